@@ -32,6 +32,9 @@ public final class OrderIds {
     /** Live orders below this id are in the lists of their owners; never below {@link #ringFrom}. */
     private long listedBelow;
 
+    /** Both indexes have room for the handles below this one. */
+    private int handles;
+
     private long lastId;
     private int unlisted;
 
@@ -48,6 +51,9 @@ public final class OrderIds {
 
     /** Adds an order that is younger than all others. */
     public void add(int order, long orderId) {
+        if (order >= handles) {
+            growFor(order);
+        }
         if (orderId - ringFrom >= ring.length) {
             makeRoom(orderId);
         }
@@ -118,13 +124,21 @@ public final class OrderIds {
         }
     }
 
+    /** Grows with the number of live orders, not with their age, so that a market of steady size allocates nothing. */
+    private void growFor(int order) {
+        handles = Math.min(Integer.highestOneBit(order | 1) * 2, order + MOST_RING);
+        old.reserve(handles);
+        owned.ensureLinks(handles - 1);
+        while (ring.length < MOST_RING && handles > ring.length / SPARSENESS) {
+            grow();
+        }
+    }
+
     private void makeRoom(long orderId) {
         while (orderId - ringFrom >= ring.length) {
             if (ringFrom > lastId) {
                 ringFrom = orderId & -Long.SIZE;
                 listedBelow = ringFrom;
-            } else if (ring.length < MOST_RING && orders.liveCount() > ring.length / SPARSENESS) {
-                grow();
             } else {
                 moveOldestOut();
             }
@@ -142,13 +156,13 @@ public final class OrderIds {
     }
 
     private void grow() {
-        int[] handles = ring;
+        int[] before = ring;
         long[] bits = liveBits;
-        ring = new int[handles.length * 2];
+        ring = new int[before.length * 2];
         liveBits = new long[bits.length * 2];
         for (long id = ringFrom; id <= lastId; id += Long.SIZE) {
-            int from = (int) id & handles.length - 1;
-            System.arraycopy(handles, from, ring, (int) id & ring.length - 1, Long.SIZE);
+            int from = (int) id & before.length - 1;
+            System.arraycopy(before, from, ring, (int) id & ring.length - 1, Long.SIZE);
             liveBits[word(id)] = bits[from / Long.SIZE];
         }
     }

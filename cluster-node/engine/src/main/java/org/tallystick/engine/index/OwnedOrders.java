@@ -22,10 +22,10 @@ public final class OwnedOrders {
         return sessions;
     }
 
-    private void ensureLinks(int order) {
+    void ensureLinks(int order) {
         if (links.length / LINKS_OF_AN_ORDER <= order) {
             int capacity = links.length / LINKS_OF_AN_ORDER;
-            links = Arrays.copyOf(links, LINKS_OF_AN_ORDER * 2 * Math.max(order + 1, capacity / 2 + capacity / 4));
+            links = Arrays.copyOf(links, LINKS_OF_AN_ORDER * Math.max(order + 1, capacity + capacity / 2));
         }
     }
 
