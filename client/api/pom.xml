@@ -46,7 +46,7 @@
               <compilerArgs combine.children="append">
                 <!-- Public for the library's other package, not for its users. -->
                 <!-- The builders say each call in a sentence; tags would repeat it. -->
-                <arg>-Xdoclint/package:-org.tallystick.client.transport,-org.tallystick.client.order</arg>
+                <arg>-Xdoclint/package:-org.tallystick.client.transport,-org.tallystick.client.order,-org.tallystick.client.trading</arg>
               </compilerArgs>
             </configuration>
           </execution>
