@@ -18,6 +18,7 @@
     <module>api</module>
     <module>embedded</module>
     <module>flow</module>
+    <module>gateway</module>
     <module>terminal</module>
   </modules>
 </project>

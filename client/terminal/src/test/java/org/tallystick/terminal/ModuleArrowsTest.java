@@ -35,8 +35,9 @@ class ModuleArrowsTest {
         "embedded, 'codecs engine node client',           true",
         "flow,     'codecs engine node client embedded',  false",
         "archive,  'codecs engine node client embedded',  true",
-        "perf,     'codecs engine node client embedded flow archive', true",
-        "terminal, 'codecs engine node client embedded flow perf archive', false",
+        "gateway,  'codecs engine node client embedded archive', false",
+        "perf,     'codecs engine node client embedded flow archive gateway', true",
+        "terminal, 'codecs engine node client embedded flow perf archive gateway', false",
     })
     void shouldSeeOnlyWhatItMay(String module, String others, boolean aeron) {
         List<String> allowed = new ArrayList<>(List.of(
@@ -59,8 +60,11 @@ class ModuleArrowsTest {
         if (module.equals("node")) {
             allowed.add("com.sun.net.httpserver..");
         }
-        if (List.of("flow", "archive", "perf", "terminal").contains(module)) {
+        if (List.of("flow", "archive", "gateway", "perf", "terminal").contains(module)) {
             allowed.add("com.fasterxml.jackson..");
+        }
+        if (module.equals("gateway")) {
+            allowed.add("org.eclipse.jetty..");
         }
         if (module.equals("flow")) {
             allowed.add("com.github.luben.zstd..");

@@ -1,0 +1,16 @@
+package org.tallystick.gateway.http;
+
+import java.util.Locale;
+
+/** The role that a route asks of its caller. */
+public enum Access {
+    PUBLIC,
+    VIEW,
+    TRADE,
+    MARKET;
+
+    /** {@return the name of the role, as keys have it} */
+    public String role() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,131 @@
+package org.tallystick.gateway.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.tallystick.codecs.DecimalText;
+
+/** One request, with its whole body. */
+public final class Call {
+    /** What an action returns that completes the {@link #callback} itself, as by an upgrade to WebSocket. */
+    public static final Object ANSWERED = new Object();
+
+    private final Request request;
+    private final Response response;
+    private final Callback callback;
+    private final Route route;
+    private final String[] segments;
+    private final byte[] bytes;
+    private final Map<String, String> query = new LinkedHashMap<>();
+    private ObjectNode body;
+    private Caller caller;
+
+    Call(Request request, Response response, Callback callback, Route route, String[] segments, byte[] bytes) {
+        this.request = request;
+        this.response = response;
+        this.callback = callback;
+        this.route = route;
+        this.segments = segments;
+        this.bytes = bytes;
+        for (String pair :
+                Objects.requireNonNullElse(request.getHttpURI().getQuery(), "").split("&")) {
+            String[] parts = pair.split("=", 2);
+            String name = decode(parts[0]);
+            if (!name.isEmpty() && query.put(name, parts.length == 2 ? decode(parts[1]) : "") != null) {
+                throw ApiException.badValue(name, "the query has " + ApiException.quote(name) + " twice");
+            }
+        }
+    }
+
+    /** {@return a parameter of the path; null where the route has none of this name} */
+    public String path(String name) {
+        int index = route.indexOf(name);
+        return index < 0 ? null : decode(segments[index].replace("+", "%2B"));
+    }
+
+    /** {@return a parameter of the query, or else of the body; null where there is none} */
+    public String param(String name) {
+        if (query.containsKey(name)) {
+            return query.get(name);
+        }
+        JsonNode value = body().get(name);
+        return value == null || value.isNull() ? null : value.isValueNode() ? value.asText() : value.toString();
+    }
+
+    /** {@return a parameter that is a whole number in a range} */
+    public long number(String name, long least, long most, long otherwise) {
+        String text = param(name);
+        return text == null ? otherwise : wholeNumber(name, text, least, most);
+    }
+
+    /** {@return the text of a field as a whole number in a range} */
+    public static long wholeNumber(String field, String text, long least, long most) {
+        long value = DecimalText.parse(text, 0);
+        if (!DecimalText.isNumber(value) || value < least || value > most) {
+            throw ApiException.badValue(
+                    field,
+                    field + " must be a whole number from " + least + " to " + most + ", not "
+                            + ApiException.quote(text));
+        }
+        return value;
+    }
+
+    public Map<String, String> query() {
+        return query;
+    }
+
+    public ObjectNode body() {
+        if (body == null) {
+            body = ApiJson.parse(bytes);
+        }
+        return body;
+    }
+
+    public byte[] bytes() {
+        return bytes;
+    }
+
+    public String header(String name) {
+        return request.getHeaders().get(name);
+    }
+
+    /** {@return who asks; null where a public route is called without a credential} */
+    public Caller caller() {
+        return caller;
+    }
+
+    void admit(Caller who) {
+        caller = who;
+    }
+
+    public Route route() {
+        return route;
+    }
+
+    public Request request() {
+        return request;
+    }
+
+    public Response response() {
+        return response;
+    }
+
+    public Callback callback() {
+        return callback;
+    }
+
+    private static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw new ApiException(400, "BAD_REQUEST", ApiException.quote(text) + " has a % without two hex digits");
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package org.tallystick.gateway.http;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Who has proved to be behind a request.
+ *
+ * @param participant   name of the participant
+ * @param participantId its number
+ * @param roles         names of the roles, in lower case
+ * @param credential    names the key or token, and is no secret
+ * @param validity      answers {@link #isValid}
+ */
+public record Caller(
+        String participant, int participantId, List<String> roles, String credential, BooleanSupplier validity) {
+    /** {@return whether the roles allow it; whoever may trade may see his orders} */
+    public boolean may(Access access) {
+        return access == Access.PUBLIC || roles.contains(access.role()) || access == Access.VIEW && may(Access.TRADE);
+    }
+
+    /** {@return false once the key or token is revoked, or the log-in has ended; cheap, and for any thread} */
+    public boolean isValid() {
+        return validity.getAsBoolean();
+    }
+}

@@ -1,0 +1,95 @@
+package org.tallystick.gateway.http;
+
+import java.util.Arrays;
+
+/** A method and a path, who may call them, and what answers. */
+public final class Route {
+    /** Answers a request, on a thread of the server. */
+    @FunctionalInterface
+    public interface Action {
+        /**
+         * {@return what jackson can write, bytes of JSON, a {@code CompletionStage} of either, or {@link Call#ANSWERED}}
+         *
+         * @throws ApiException to refuse the request
+         */
+        Object answer(Call call) throws Exception;
+    }
+
+    private final String method;
+    private final String path;
+    private final String[] segments;
+    private final Access access;
+    private final Action action;
+    private boolean isLocal;
+    private boolean isCancel;
+
+    Route(String method, String path, Access access, Action action) {
+        this.method = method;
+        this.path = path;
+        this.segments = path.split("/");
+        this.access = access;
+        this.action = action;
+    }
+
+    /** Answers without catching up with the exchange first. */
+    public Route local() {
+        isLocal = true;
+        return this;
+    }
+
+    /** Passes whatever the caller's limit says. */
+    public Route cancels() {
+        isCancel = true;
+        return this;
+    }
+
+    public boolean isLocal() {
+        return isLocal;
+    }
+
+    public boolean isCancel() {
+        return isCancel;
+    }
+
+    /** {@return whether it sends a command to the exchange} */
+    public boolean isCommand() {
+        return access == Access.TRADE || access == Access.MARKET;
+    }
+
+    public String method() {
+        return method;
+    }
+
+    public String path() {
+        return path;
+    }
+
+    public Access access() {
+        return access;
+    }
+
+    Action action() {
+        return action;
+    }
+
+    int indexOf(String parameter) {
+        return Arrays.asList(segments).indexOf("{" + parameter + "}");
+    }
+
+    /** {@return how many segments fit by their letters; negative where the path is another} */
+    int fit(String[] asked) {
+        if (asked.length != segments.length) {
+            return -1;
+        }
+        int letters = 0;
+        for (int i = segments.length - 1; i >= 0; i--) {
+            if (!segments[i].startsWith("{")) {
+                if (!segments[i].equals(asked[i])) {
+                    return -1;
+                }
+                letters++;
+            }
+        }
+        return letters;
+    }
+}

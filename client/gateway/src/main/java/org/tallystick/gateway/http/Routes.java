@@ -1,0 +1,46 @@
+package org.tallystick.gateway.http;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The table of routes. Paths lie below {@link #PREFIX}; a word wins over a <code>{parameter}</code>. */
+public final class Routes {
+    public static final String PREFIX = "/api/v1";
+
+    private final List<Route> all = new ArrayList<>();
+
+    public Route get(String path, Access access, Route.Action action) {
+        return add("GET", path, access, action);
+    }
+
+    public Route post(String path, Access access, Route.Action action) {
+        return add("POST", path, access, action);
+    }
+
+    public Route add(String method, String path, Access access, Route.Action action) {
+        Route route = new Route(method, PREFIX + path, access, action);
+        all.add(route);
+        return route;
+    }
+
+    public List<Route> all() {
+        return List.copyOf(all);
+    }
+
+    /** {@return the routes of the path that fits best, one for each method} */
+    public List<Route> at(String[] segments) {
+        List<Route> found = new ArrayList<>(2);
+        int best = 0;
+        for (Route route : all) {
+            int fit = route.fit(segments);
+            if (fit > best) {
+                best = fit;
+                found.clear();
+            }
+            if (fit == best) {
+                found.add(route);
+            }
+        }
+        return found;
+    }
+}
