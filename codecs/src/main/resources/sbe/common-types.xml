@@ -128,9 +128,9 @@
         <validValue name="PROTOCOL_ERROR">5</validValue>
     </enum>
     <enum name="CauseKind" encodingType="uint8" description="What a transaction was caused by">
-        <validValue name="COMMAND" description="A message of a session">1</validValue>
+        <validValue name="COMMAND" description="A message of a session; frames state CONNECTION for it, with the session">1</validValue>
         <validValue name="TIMER">2</validValue>
-        <validValue name="CONNECTION" description="A connection opened or closed, or a message outside any session">3</validValue>
+        <validValue name="CONNECTION" description="A connection opened, closed or sent a message">3</validValue>
         <validValue name="LEADERSHIP" description="A new term of leadership began: after a failover, or a restart of all nodes">4</validValue>
     </enum>
     <enum name="Topic" encodingType="uint8" description="What an event is about">

@@ -236,7 +236,7 @@
     <sbe:message name="NewOrderBracket" id="28" sinceVersion="1" description="An order whose fills activate a pair that closes the position (FIX E, 1385=2)">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="accountId" id="1" type="Id"/>
-        <field name="entry" id="5213" type="orderEntry"/>
+        <field name="parent" id="5213" type="orderEntry" description="The entry order"/>
         <field name="takeProfit" id="5214" type="orderEntry"/>
         <field name="stopLoss" id="5215" type="orderEntry"/>
     </sbe:message>

@@ -142,7 +142,7 @@ final class SampleMessages {
                 }),
                 sample("NewOrderBracket", new NewOrderBracketEncoder(), (m, b) -> {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
-                    order(m.accountId(1).entry());
+                    order(m.accountId(1).parent());
                     order(m.takeProfit());
                     order(m.stopLoss());
                 }),

@@ -150,7 +150,7 @@ final class CommandDispatcher {
     }
 
     private void bracket(Session session, NewOrderBracketDecoder message) {
-        read(session, message.accountId(), message.entry(), bracket[0]);
+        read(session, message.accountId(), message.parent(), bracket[0]);
         read(session, message.accountId(), message.takeProfit(), bracket[1]);
         read(session, message.accountId(), message.stopLoss(), bracket[2]);
         enter(session, bracket);

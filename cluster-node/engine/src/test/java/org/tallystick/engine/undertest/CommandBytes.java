@@ -307,7 +307,7 @@ final class CommandBytes {
         NewOrderBracketEncoder message = new NewOrderBracketEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header(), orders.get(0).sessionId());
         message.accountId(orders.get(0).accountId());
-        write(orders.get(0), message.entry());
+        write(orders.get(0), message.parent());
         write(orders.get(1), message.takeProfit());
         write(orders.get(2), message.stopLoss());
         return message(orders.get(0).sessionId(), message.encodedLength());
