@@ -1,0 +1,210 @@
+#!/usr/bin/env python3
+"""Prints the commands or events in a node's folder as JSON lines.
+
+It needs the standard library, the SBE schemas and docs/protocol.md, and no generated code. It checks the numbers
+and the running hash of the events. Prices and quantities are whole numbers of the instrument's smallest unit.
+Exit codes: 0 done, 1 damaged or missing record, 2 wrong usage.
+"""
+
+import argparse
+import json
+import os
+import struct
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+LOG_STREAM, EVENT_STREAM = 100, 7110
+CLUSTER_SCHEMA, CLIENT_MESSAGE = 111, 1
+SBE_HEADER = struct.Struct("<4H")
+AERON_HEADER = struct.Struct("<iBBH8xi12x")
+FORMATS = dict(char="B", int8="b", uint8="B", int16="h", uint16="H", int32="i", uint32="I", int64="q", uint64="Q")
+
+
+class RecordError(Exception):
+    """The folder does not hold what was asked for, or its bytes break the protocol."""
+
+
+class Schema:
+    """Decodes the messages of one SBE schema file."""
+
+    def __init__(self, path):
+        root = ElementTree.parse(path).getroot()
+        included = [ElementTree.parse(path.parent / e.get("href")).getroot() for e in root.findall("{*}include")]
+        self.id = int(root.get("id"))
+        self.types = {name: ElementTree.Element("type", primitiveType=name) for name in FORMATS}
+        self.types.update({t.get("name"): t for types in included + root.findall("types") for t in types})
+        self.messages = {int(m.get("id")): m for m in root.findall("{*}message")}
+
+    def decode(self, data):
+        """Returns the message and its length. One that the schema does not know has the name None."""
+        length, template, schema, version = SBE_HEADER.unpack_from(data)
+        if schema != self.id or template not in self.messages:
+            return {"message": None, "templateId": template}, len(data)
+        fields, end = self._block(self.messages[template], data, SBE_HEADER.size, length, version)
+        return {"message": self.messages[template].get("name"), **fields}, end
+
+    def _block(self, element, data, at, length, version):
+        fields, end = {}, at + length
+        for field in element.findall("field"):
+            if int(field.get("sinceVersion", 0)) <= version and at < end:
+                fields[field.get("name")], at = self._value(field, data, at)
+        for group in element.findall("group"):
+            size, end = self._value(self.types[group.get("dimensionType")], data, end)
+            entries = fields[group.get("name")] = []
+            for _ in range(size["numInGroup"]):
+                entry, end = self._block(group, data, end, size["blockLength"], version)
+                entries.append(entry)
+        return fields, end
+
+    def _value(self, member, data, at):
+        kind = self.types[member.get("type")] if member.tag in ("field", "ref") else member
+        if kind.tag == "composite":
+            parts = {}
+            for part in kind:
+                parts[part.get("name")], at = self._value(part, data, at)
+            return parts, at
+        primitive = kind.get("primitiveType") or kind.get("encodingType")
+        layout = struct.Struct("<" + kind.get("length", "") + FORMATS[primitive])
+        numbers = layout.unpack_from(data, at)
+        value, bits = numbers[0], 8 * layout.size
+        if member.get("name") == "token":
+            value = "***"
+        elif kind.tag == "enum":
+            code = chr(value) if primitive == "char" else str(value)
+            value = next((v.get("name") for v in kind if v.text == code), None)
+        elif kind.tag == "set":
+            value = [choice.get("name") for choice in kind if value >> int(choice.text) & 1]
+        elif primitive == "char":
+            value = bytes(numbers).split(b"\0")[0].decode("latin-1")
+        elif len(numbers) > 1:
+            value = data[at : at + layout.size].hex()
+        elif "optional" in (member.get("presence"), kind.get("presence")):
+            null = 2**bits - 1 if primitive.startswith("u") else -(2 ** (bits - 1))
+            value = None if value == int(kind.get("nullValue", null)) else value
+        return value, at + layout.size
+
+
+def xxh64(data, seed):
+    """XXH64 by its specification, as a signed number like the schema's Hash64."""
+    p1, p2, p3 = 0x9E3779B185EBCA87, 0xC2B2AE3D27D4EB4F, 0x165667B19E3779F9
+    p4, p5, mask = 0x85EBCA77C2B2AE63, 0x27D4EB2F165667C5, 2**64 - 1
+
+    def rotate(value, bits):
+        return (value << bits | (value & mask) >> (64 - bits)) & mask
+
+    def mix(value, word):
+        return rotate(value + word * p2, 31) * p1
+
+    stripes, words, halves = (len(data) // size * size for size in (32, 8, 4))
+    h = seed + p5
+    if stripes:
+        lanes = [seed + p1 + p2, seed + p2, seed, seed - p1]
+        for stripe in struct.iter_unpack("<4Q", data[:stripes]):
+            lanes = list(map(mix, lanes, stripe))
+        h = sum(map(rotate, lanes, (1, 7, 12, 18)))
+        for lane in lanes:
+            h = (h ^ mix(0, lane)) * p1 + p4
+    h += len(data)
+    for (word,) in struct.iter_unpack("<Q", data[stripes:words]):
+        h = rotate(h ^ mix(0, word), 27) * p1 + p4
+    for (half,) in struct.iter_unpack("<I", data[words:halves]):
+        h = rotate(h ^ half * p1, 23) * p2 + p3
+    for byte in data[halves:]:
+        h = rotate(h ^ byte * p5, 11) * p1
+    h &= mask
+    for shift, factor in ((33, p2), (29, p3), (32, 1)):
+        h = (h ^ h >> shift) * factor & mask
+    return h - (h >> 63 << 64)
+
+
+def payloads(folder, stream):
+    """Yields the Aeron messages of a stream from the archive's segment files, each with the position of its end."""
+    files = sorted((folder / "archive").glob("[0-9]*-[0-9]*.rec"), key=lambda f: int(f.stem.split("-")[1]))
+    message, reached = b"", 0
+    for path in files:
+        with path.open("rb") as file:
+            while len(header := file.read(AERON_HEADER.size)) == AERON_HEADER.size:
+                length, _, flags, kind, stream_id = AERON_HEADER.unpack(header)
+                if length < AERON_HEADER.size or stream_id != stream:
+                    break
+                body = file.read(length - AERON_HEADER.size)
+                position = int(path.stem.split("-")[1]) + file.seek(-length % 32, os.SEEK_CUR)
+                if kind == 1 and position > reached:
+                    message, reached = body if flags & 0x80 else message + body, position
+                    if flags & 0x40:
+                        yield position, message
+    if not reached:
+        raise RecordError(f"no recording of stream {stream}; name a node's folder, such as CLUSTER/node-0")
+
+
+def commands(folder, schemas):
+    schema = Schema(schemas / "order-entry.xml")
+    for position, entry in payloads(folder, LOG_STREAM):
+        length, template, schema_id, _ = SBE_HEADER.unpack_from(entry)
+        if (schema_id, template) == (CLUSTER_SCHEMA, CLIENT_MESSAGE):
+            try:
+                message, _ = schema.decode(entry[SBE_HEADER.size + length :])
+            except struct.error:
+                # The log also holds what the exchange refused as too short.
+                message = {"message": None}
+            yield {"logPosition": position, **message}
+
+
+def events(folder, schemas):
+    schema = Schema(schemas / "events.xml")
+    seq, running_hash = None, 0
+    for position, data in payloads(folder, EVENT_STREAM):
+        frame, at = schema.decode(data)
+        if frame["message"] != "FrameHeader" or seq not in (None, frame["firstSeq"]):
+            raise RecordError(f"the frame that ends at {position} does not begin with event {seq or 1}")
+        # After a purge, nothing tells the seed of the first frame.
+        if (seq or frame["firstSeq"] == 1) and xxh64(data[at:], running_hash) != frame["runningHash"]:
+            raise RecordError(f"the running hash is wrong in the frame of event {frame['firstSeq']}")
+        seq, running_hash = frame["firstSeq"], frame["runningHash"]
+        cause = {name: frame[name] for name in ("logPosition", "engineTime", "causeSessionId", "causeClientSeq")}
+        for _ in range(frame["count"]):
+            (length,) = struct.unpack_from("<H", data, at)
+            yield {"seq": seq, "frame": cause, **schema.decode(data[at + 4 : at + length])[0]}
+            seq, at = seq + 1, at + length
+
+
+def session_ids(folder, schemas, name):
+    names = {e["sessionId"]: e["name"] for e in events(folder, schemas) if e["message"] == "SessionCreated"}
+    ids = {number for number in names if name in (names[number], str(number))}
+    if not ids:
+        raise RecordError(f"no session {name}; it has: {', '.join(list(names.values())[:20]) or 'none'}")
+    return ids
+
+
+def concerns(row, ids):
+    parts = [row, *(part for part in row.values() if isinstance(part, dict))]
+    return any(part.get(name) in ids for part in parts for name in ("sessionId", "causeSessionId"))
+
+
+def main():
+    here = Path(__file__).resolve().parent
+    installed = here.parent / "schemas"
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("what", choices=("commands", "events"))
+    parser.add_argument("folder", type=Path, help="of a node, or a copy of it")
+    parser.add_argument("--session", help="only what concerns the session of this name or number")
+    parser.add_argument("--schemas", type=Path, help="folder of the schemas; default: those of this release")
+    args = parser.parse_args()
+    schemas = args.schemas or (installed if installed.is_dir() else here / "../../codecs/src/main/resources/sbe")
+    try:
+        ids = args.session and session_ids(args.folder, schemas, args.session)
+        for row in (commands if args.what == "commands" else events)(args.folder, schemas):
+            if not ids or concerns(row, ids):
+                print(json.dumps(row, separators=(",", ":")))
+        sys.stdout.flush()
+    except BrokenPipeError:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+    except KeyboardInterrupt:
+        sys.exit(130)
+    except (RecordError, OSError, struct.error) as e:
+        sys.exit(f"{args.folder}: {e}")
+
+
+if __name__ == "__main__":
+    main()
