@@ -47,6 +47,9 @@
         <validValue name="MARKET_TO_LIMIT" sinceVersion="1">K</validValue>
         <validValue name="PEGGED" sinceVersion="1">P</validValue>
         <validValue name="TRAILING_STOP" description="FIX has no value for it" sinceVersion="1">T</validValue>
+        <validValue name="DARK_ABOVE" description="A limit order that sleeps until the last trade price is at or above stopPx" sinceVersion="1">u</validValue>
+        <validValue name="DARK_BELOW" description="A limit order that sleeps until the last trade price is at or below stopPx" sinceVersion="1">d</validValue>
+        <validValue name="DARK" description="Accepted as DARK_BELOW if stopPx is below the last trade price, else as DARK_ABOVE" sinceVersion="1">t</validValue>
     </enum>
     <enum name="TimeInForce" encodingType="char" description="Time in force (FIX 59)">
         <validValue name="DAY">0</validValue>
@@ -233,6 +236,10 @@
         <validValue name="LINKED_ORDER_REJECTED" description="Another order of the same message was refused" sinceVersion="1">89</validValue>
         <validValue name="MEMBERS_NOT_READY" description="Not every member has stated that it knows the rules version" sinceVersion="1">90</validValue>
         <validValue name="RULES_IN_FORCE" description="The exchange has this rules version already, or a newer one" sinceVersion="1">91</validValue>
+
+        <validValue name="DUPLICATE_REQUEST" description="A request with this key and this body was applied before" sinceVersion="1">110</validValue>
+        <validValue name="REQUEST_KEY_REUSED" description="A request with this key and another body was applied before" sinceVersion="1">111</validValue>
+        <validValue name="UNKNOWN_ALERT" description="No waiting alert of the account has this id" sinceVersion="1">112</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -289,6 +296,36 @@
         <validValue name="PEG_OFFSET">14</validValue>
         <validValue name="CL_ORD_TEXT">15</validValue>
     </enum>
+    <enum name="PriceCondition" encodingType="uint8" description="The trade price that an alert waits for (compare FIX 1109)">
+        <validValue name="AT_OR_ABOVE">1</validValue>
+        <validValue name="AT_OR_BELOW">2</validValue>
+        <validValue name="FROM_LAST_PRICE" description="Accepted as AT_OR_BELOW if the price is below the last trade price, else as AT_OR_ABOVE">3</validValue>
+    </enum>
+    <enum name="AlertStatus" encodingType="uint8" description="What an alert report says">
+        <validValue name="SET">1</validValue>
+        <validValue name="CANCELLED">2</validValue>
+        <validValue name="TRIGGERED">3</validValue>
+        <validValue name="LISTED" description="Answer to a ListRequest">4</validValue>
+    </enum>
+    <enum name="ListKind" encodingType="uint8" description="What a ListRequest asks for">
+        <validValue name="NOTHING" description="Only the ListEnd">1</validValue>
+        <validValue name="INSTRUMENTS">2</validValue>
+        <validValue name="PARTICIPANTS">3</validValue>
+        <validValue name="ACCOUNTS">4</validValue>
+        <validValue name="SESSION_ORDERS" description="Live orders that this session entered">5</validValue>
+        <validValue name="PARTICIPANT_ORDERS" description="Live orders of all sessions of its participant">6</validValue>
+        <validValue name="ALERTS" description="Alerts of its participant">7</validValue>
+    </enum>
+    <composite name="alertState" description="A price alert">
+        <ref name="alertId" type="Sequence" description="Given by the exchange"/>
+        <ref name="price" type="Price"/>
+        <ref name="lastPx" type="OptionalPrice" description="The trade price that met the condition; absent before"/>
+        <ref name="accountId" type="Id"/>
+        <ref name="sessionId" type="Id" description="Session that set it"/>
+        <ref name="instrumentId" type="Id"/>
+        <ref name="condition" type="PriceCondition"/>
+        <ref name="note" type="Description"/>
+    </composite>
     <composite name="orderTerms" description="What an order has besides side, price and quantity; what it lacks is null">
         <ref name="stopPx" type="OptionalPrice" description="(FIX 99)"/>
         <ref name="displayQty" type="OptionalQuantity" description="Size of the slices of an iceberg (FIX 1138)"/>

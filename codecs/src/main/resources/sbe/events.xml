@@ -144,6 +144,17 @@
         <field name="terms" id="5200" type="orderTerms"/>
     </sbe:message>
 
+    <!-- Topic ORDERS: alerts -->
+    <sbe:message name="AlertSet" id="110" sinceVersion="1" description="An alert waits for its price">
+        <field name="alert" id="5407" type="alertState"/>
+    </sbe:message>
+    <sbe:message name="AlertCancelled" id="111" sinceVersion="1" description="Its owner cancelled an alert">
+        <field name="alert" id="5407" type="alertState"/>
+    </sbe:message>
+    <sbe:message name="AlertTriggered" id="112" sinceVersion="1" description="A trade price met the condition of an alert, which ends with this">
+        <field name="alert" id="5407" type="alertState"/>
+    </sbe:message>
+
     <!-- Topic TRADES -->
     <sbe:message name="Trade" id="20" description="Two orders traded">
         <field name="tradeId" id="1003" type="OrderId" description="(FIX 1003)"/>

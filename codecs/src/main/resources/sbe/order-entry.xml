@@ -23,6 +23,12 @@
             <type name="transactTime" primitiveType="int64" description="Engine time of the cause (FIX 60), ns since the epoch"/>
             <type name="sessionId" primitiveType="int32" description="Session number"/>
         </composite>
+        <composite name="listCursor" description="Where a list goes on: all 0 for its first page, then as the last ListEnd has it">
+            <ref name="fromId" type="Count" description="Next instrument, participant, account, alert or session"/>
+            <ref name="fromOrderId" type="Count" description="Orders of that session below this id were listed"/>
+            <ref name="seekOrderId" type="Count" description="Order at which the search for that place goes on"/>
+            <ref name="endId" type="Count" description="Orders and alerts from this id on came after the first page"/>
+        </composite>
         <composite name="orderEntry" description="A new order with all that it may have; what it lacks is null">
             <ref name="clOrdId" type="ClOrdId"/>
             <ref name="price" type="OptionalPrice" description="Limit, also of a pegged order; worst price of a market order"/>
@@ -32,7 +38,7 @@
             <ref name="expireTime" type="OptionalTimeNs"/>
             <ref name="minQty" type="OptionalQuantity"/>
             <ref name="trailOffset" type="OptionalOffset"/>
-            <ref name="pegOffset" type="OptionalOffset" description="Ticks to add to the price that it follows"/>
+            <ref name="pegOffset" type="OptionalOffset" description="Ticks to add to the price that it follows; of a dark order, to stopPx"/>
             <ref name="selfTradeGroup" type="OptionalId"/>
             <ref name="instrumentId" type="Id"/>
             <ref name="side" type="Side"/>
@@ -257,6 +263,33 @@
         <field name="clOrdText" id="5201" type="ClOrdText" description="Replace: new text id"/>
     </sbe:message>
 
+    <!-- Lists and alerts: sequenced. -->
+    <sbe:message name="ListRequest" id="30" sinceVersion="1" description="Ask for one page of reference data (compare FIX x), of live orders (FIX AF) or of alerts. It needs no transactTime">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="cursor" id="5400" type="listCursor"/>
+        <field name="accountId" id="1" type="OptionalId" description="Only orders or alerts of this account"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="Only orders or alerts of this instrument"/>
+        <field name="list" id="5401" type="ListKind"/>
+    </sbe:message>
+    <sbe:message name="NewAlert" id="31" sinceVersion="1" description="Ask for one report and one event when an instrument trades at or beyond a price">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="condition" id="1109" type="PriceCondition"/>
+        <field name="note" id="58" type="Description" description="(FIX 58), may be empty"/>
+    </sbe:message>
+    <sbe:message name="AlertCancelRequest" id="32" sinceVersion="1" description="Cancel an alert">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="accountId" id="1" type="OptionalId" description="Absent: any account of the participant"/>
+        <field name="alertId" id="5402" type="Sequence"/>
+    </sbe:message>
+    <sbe:message name="RequestKey" id="33" sinceVersion="1" description="Never sent alone: it follows a sequenced message in the same transport message, and lets that take effect once among all sessions of the participant">
+        <field name="keyHigh" id="5403" type="Hash64" description="Any 64 bits"/>
+        <field name="keyLow" id="5404" type="Hash64" description="Any 64 bits"/>
+        <field name="bodyHash" id="5405" type="Hash64" description="Any 64 bits that tell a repetition from another request with this key"/>
+    </sbe:message>
+
     <!-- Administration: sequenced, role operator. -->
     <sbe:message name="ParticipantDefinition" id="40" description="Define a participant">
         <field name="header" id="5000" type="commandHeader"/>
@@ -384,5 +417,77 @@
         <field name="price" id="44" type="OptionalPrice" description="Absent where nothing would trade"/>
         <field name="volume" id="5065" type="Quantity" description="Saturates at 2^63 - 1"/>
         <field name="surplus" id="5066" type="Quantity" description="Buy surplus positive, sell surplus negative; saturates"/>
+    </sbe:message>
+    <sbe:message name="ListedInstrument" id="68" sinceVersion="1" description="An entry of the list INSTRUMENTS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="tickSize" id="969" type="Price"/>
+        <field name="lotSize" id="561" type="Quantity"/>
+        <field name="minQty" id="562" type="Quantity"/>
+        <field name="maxQty" id="1140" type="Quantity"/>
+        <field name="lastPx" id="31" type="OptionalPrice" description="Absent before the first trade"/>
+        <field name="priceDecimals" id="5052" type="uint8"/>
+        <field name="qtyDecimals" id="5053" type="uint8"/>
+        <field name="kind" id="167" type="InstrumentKind"/>
+        <field name="phase" id="625" type="TradingPhase"/>
+        <field name="symbol" id="55" type="Symbol"/>
+        <field name="description" id="107" type="Description"/>
+    </sbe:message>
+    <sbe:message name="ListedParticipant" id="69" sinceVersion="1" description="An entry of the list PARTICIPANTS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="roles" id="452" type="Roles"/>
+        <field name="name" id="448" type="Name"/>
+        <group name="represents" id="5050" dimensionType="groupSizeEncoding">
+            <field name="participantId" id="453" type="Id"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ListedAccount" id="70" sinceVersion="1" description="An entry of the list ACCOUNTS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="name" id="5051" type="Name"/>
+    </sbe:message>
+    <sbe:message name="ListedSession" id="71" sinceVersion="1" description="In a list of orders: the session that entered those that follow, each an ExecutionReport with ORDER_STATUS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="ownerSessionId" id="5406" type="Id"/>
+        <field name="name" id="49" type="Name"/>
+    </sbe:message>
+    <sbe:message name="ListEnd" id="72" sinceVersion="1" description="Last report of a page">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="participantId" id="453" type="Id" description="Participant of the session that asked"/>
+        <field name="cursor" id="5400" type="listCursor" description="For the next page"/>
+        <field name="eventSeq" id="5064" type="Count" description="Newest event: the page shows the state after it"/>
+        <field name="clusterId" id="5020" type="Hash64"/>
+        <field name="maxOpenOrders" id="5021" type="Bound"/>
+        <field name="maxFillsPerCommand" id="5022" type="Bound"/>
+        <field name="maxAuctionOrders" id="5036" type="Bound"/>
+        <field name="maxWorkPerStep" id="5023" type="Bound"/>
+        <field name="ringBytesPerSession" id="5024" type="Bound"/>
+        <field name="maxInstruments" id="5026" type="Id"/>
+        <field name="maxParticipants" id="5027" type="Id"/>
+        <field name="maxAccounts" id="5028" type="Id"/>
+        <field name="maxSessions" id="5029" type="Id"/>
+        <field name="shard" id="5031" type="Id"/>
+        <field name="rulesVersion" id="5032" type="Id"/>
+        <field name="count" id="5011" type="int32" description="Entries of this page; may be 0 although more follow"/>
+        <field name="clockMode" id="5033" type="ClockMode"/>
+        <field name="list" id="5401" type="ListKind"/>
+        <field name="lastPage" id="893" type="uint8" description="1: the list is complete (FIX 893)"/>
+    </sbe:message>
+    <sbe:message name="AlertReport" id="73" sinceVersion="1" description="What happened to an alert. A refusal is a BusinessMessageReject">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="alert" id="5407" type="alertState"/>
+        <field name="status" id="5408" type="AlertStatus"/>
+    </sbe:message>
+    <sbe:message name="RequestRepeated" id="74" sinceVersion="1" description="A message was not applied, because its RequestKey is known; tells what became of the first">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="refTemplateId" id="372" type="Id" description="Template of the first message"/>
+        <field name="eventSeq" id="5064" type="OptionalSequence" description="Its first event; absent if it had none"/>
+        <field name="orderId" id="37" type="OptionalOrderId" description="The first order that it created; those of a pair or bracket have the next ids"/>
+        <field name="alertId" id="5402" type="OptionalSequence" description="The alert that it set"/>
+        <field name="firstTime" id="5409" type="TimeNs" description="Its engine time"/>
+        <field name="firstReason" id="5410" type="RejectReason" description="Why it was refused, or NONE"/>
+        <field name="reason" id="5006" type="RejectReason" description="DUPLICATE_REQUEST or REQUEST_KEY_REUSED"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -177,6 +177,23 @@
         <field name="participantId" id="1" type="Id"/>
         <field name="selfTradePrevention" id="2" type="SelfTradePrevention"/>
     </sbe:message>
+    <sbe:message name="AlertCounterRecord" id="45" sinceVersion="1" description="Only if an alert was ever set">
+        <field name="lastAlertId" id="1" type="Sequence"/>
+    </sbe:message>
+    <sbe:message name="AlertRecord" id="46" sinceVersion="1" description="By participant id, then alert id">
+        <field name="alert" id="1" type="alertState"/>
+    </sbe:message>
+    <sbe:message name="RequestKeyRecord" id="47" sinceVersion="1" description="A remembered request; oldest first">
+        <field name="keyHigh" id="1" type="Hash64"/>
+        <field name="keyLow" id="2" type="Hash64"/>
+        <field name="bodyHash" id="3" type="Hash64"/>
+        <field name="firstTime" id="4" type="TimeNs"/>
+        <field name="eventSeq" id="5" type="OptionalSequence"/>
+        <field name="createdId" id="6" type="OptionalSequence" description="Order or alert"/>
+        <field name="participantId" id="7" type="Id"/>
+        <field name="refTemplateId" id="8" type="Id"/>
+        <field name="reason" id="9" type="RejectReason"/>
+    </sbe:message>
     <sbe:message name="BlockHashesRecord" id="12" description="Hashes of a block that members stated; in order of block">
         <field name="block" id="1" type="Sequence"/>
         <field name="memberCount" id="2" type="int32"/>

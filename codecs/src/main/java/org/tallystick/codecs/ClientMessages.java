@@ -6,13 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.tallystick.codecs.entry.AccountDefinitionDecoder;
+import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.EstablishDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.HashRequestDecoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
+import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.NegotiateDecoder;
+import org.tallystick.codecs.entry.NewAlertDecoder;
 import org.tallystick.codecs.entry.NewOrderBracketDecoder;
 import org.tallystick.codecs.entry.NewOrderExtendedDecoder;
 import org.tallystick.codecs.entry.NewOrderPairDecoder;
@@ -36,8 +39,10 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
@@ -65,6 +70,9 @@ final class ClientMessages {
             OrdType.MARKET_TO_LIMIT,
             OrdType.PEGGED,
             OrdType.TRAILING_STOP,
+            OrdType.DARK_ABOVE,
+            OrdType.DARK_BELOW,
+            OrdType.DARK,
             TimeInForce.AT_THE_OPENING,
             TimeInForce.AT_THE_CLOSE,
             InstrumentKind.SPREAD);
@@ -117,6 +125,9 @@ final class ClientMessages {
                     newOrders("NewOrderBracket", NewOrderBracketDecoder.TEMPLATE_ID, 3)
                             .build(NewOrderBracketDecoder.BLOCK_LENGTH),
                     orderChangeRequest(),
+                    listRequest(),
+                    newAlert(),
+                    alertCancelRequest(),
                     selfTradeDefaultRequest()));
         }
         layouts.sort(Comparator.comparingInt(layout -> layout.templateId));
@@ -420,6 +431,38 @@ final class ClientMessages {
                 .orderText("origClOrdText")
                 .orderText("clOrdText")
                 .build(OrderChangeRequestDecoder.BLOCK_LENGTH);
+    }
+
+    private static MessageLayout listRequest() {
+        return message("ListRequest", ListRequestDecoder.TEMPLATE_ID)
+                .commandHeader()
+                .int64("fromId", 0, Long.MAX_VALUE)
+                .int64("fromOrderId", 0, Long.MAX_VALUE)
+                .int64("seekOrderId", 0, Long.MAX_VALUE)
+                .int64("endId", 0, Long.MAX_VALUE)
+                .optionalId("accountId")
+                .optionalId("instrumentId")
+                .enumeration("list", ListKind.values(), ListKind.NULL_VAL, ListKind::value)
+                .build(ListRequestDecoder.BLOCK_LENGTH);
+    }
+
+    private static MessageLayout newAlert() {
+        return message("NewAlert", NewAlertDecoder.TEMPLATE_ID)
+                .commandHeader()
+                .id("accountId")
+                .int64("price")
+                .id("instrumentId")
+                .enumeration("condition", PriceCondition.values(), PriceCondition.NULL_VAL, PriceCondition::value)
+                .freeText("note", MessageLimits.MAX_DESCRIPTION_LENGTH)
+                .build(NewAlertDecoder.BLOCK_LENGTH);
+    }
+
+    private static MessageLayout alertCancelRequest() {
+        return message("AlertCancelRequest", AlertCancelRequestDecoder.TEMPLATE_ID)
+                .commandHeader()
+                .optionalId("accountId")
+                .sequence("alertId")
+                .build(AlertCancelRequestDecoder.BLOCK_LENGTH);
     }
 
     private static MessageLayout selfTradeDefaultRequest() {

@@ -5,6 +5,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.RequestKeyDecoder;
 import org.tallystick.codecs.types.GroupSizeEncodingDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -29,6 +30,8 @@ public final class CommandValidator {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int GROUP_HEADER_LENGTH = GroupSizeEncodingDecoder.ENCODED_LENGTH;
 
+    private static final int KEY_LENGTH = HEADER_LENGTH + RequestKeyDecoder.BLOCK_LENGTH;
+
     private final MessageLayout[] layouts;
     private final int newestVersion;
 
@@ -38,6 +41,7 @@ public final class CommandValidator {
     private int version;
     private int groupOffset;
     private int groupCount;
+    private int requestKeyOffset;
     private int templateId;
     private int sessionId;
     private long token;
@@ -118,6 +122,7 @@ public final class CommandValidator {
         templateId = template;
         version = 0;
         groupCount = 0;
+        requestKeyOffset = 0;
         return isSenderGood();
     }
 
@@ -165,7 +170,7 @@ public final class CommandValidator {
         return token != ABSENT && clientSeq > 0 && clientSeq <= MessageLimits.MAX_SEQUENCE && sessionId > 0;
     }
 
-    /** The message ends where its block, or else its group, ends. */
+    /** The message ends where its block, or else its group, ends. Only a request key may follow. */
     private RejectReason checkLength(MessageLayout layout, int blockLength, int bodyLength) {
         int end = blockLength;
         groupCount = 0;
@@ -184,7 +189,21 @@ public final class CommandValidator {
             groupOffset = group + GROUP_HEADER_LENGTH;
             groupCount = count;
         }
+        if (bodyLength - end == KEY_LENGTH && layout.isSequenced() && isRequestKey(base + end)) {
+            requestKeyOffset = base + end;
+            return RejectReason.NONE;
+        }
         return end < bodyLength ? RejectReason.TRAILING_BYTES : RejectReason.NONE;
+    }
+
+    private boolean isRequestKey(int offset) {
+        return newestVersion > 0
+                && uint16(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset())
+                        == RequestKeyDecoder.BLOCK_LENGTH
+                && uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset())
+                        == RequestKeyDecoder.TEMPLATE_ID
+                && uint16(buffer, offset + MessageHeaderDecoder.schemaIdEncodingOffset()) == RequestKeyDecoder.SCHEMA_ID
+                && uint16(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) <= newestVersion;
     }
 
     /**
@@ -232,6 +251,7 @@ public final class CommandValidator {
     private void forget() {
         layout = null;
         version = 0;
+        requestKeyOffset = 0;
         templateId = ABSENT_ID;
         sessionId = ABSENT_ID;
         token = ABSENT;
@@ -300,5 +320,10 @@ public final class CommandValidator {
     /** Time that the message carries, ns since the epoch, {@link #ABSENT} where it carries none; in a refused frame, any value. */
     public long transactTime() {
         return transactTime;
+    }
+
+    /** Where in the buffer the SBE header of the message's {@code RequestKey} is; 0 where none follows it. */
+    public int requestKeyOffset() {
+        return requestKeyOffset;
     }
 }

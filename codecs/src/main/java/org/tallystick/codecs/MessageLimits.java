@@ -43,6 +43,21 @@ public final class MessageLimits {
     /** Greatest cancel-on-disconnect window in nanoseconds: one hour; the least is 0. */
     public static final long MAX_CANCEL_WINDOW_NS = TimeUnit.HOURS.toNanos(1);
 
+    /** Most alerts of one participant; fixed by version 2 of the rules, like the next four. */
+    public static final int MAX_ALERTS_PER_PARTICIPANT = 1_000;
+
+    /** Most alerts of all participants together. */
+    public static final int MAX_ALERTS = 100_000;
+
+    /** Most request keys that are remembered for one participant. */
+    public static final int MAX_REQUEST_KEYS_PER_PARTICIPANT = 250_000;
+
+    /** Most request keys that are remembered for all participants together. */
+    public static final int MAX_REQUEST_KEYS = 1_000_000;
+
+    /** Engine time for which a request key is remembered, in nanoseconds: 24 hours. */
+    public static final long REQUEST_KEY_WINDOW_NS = TimeUnit.HOURS.toNanos(24);
+
     /** Oldest version of the rules that this release knows. */
     public static final int MIN_RULES_VERSION = 1;
 

@@ -4,7 +4,9 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.client.order.AlertBuilder;
 import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.client.order.Listing;
 import org.tallystick.client.order.MessageSender;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
@@ -76,6 +78,7 @@ public abstract class ExchangeCommands {
     // Made when they are first asked for.
     private OrderBuilder orderBuilder;
     private ChangeBuilder changeBuilder;
+    private AlertBuilder alertBuilder;
 
     /** Makes a writer whose messages carry no time. */
     protected ExchangeCommands() {}
@@ -192,6 +195,19 @@ public abstract class ExchangeCommands {
             changeBuilder = new ChangeBuilder(new Sender());
         }
         return changeBuilder.begin(defaultAccountId, instrumentId);
+    }
+
+    /** {@return the session's builder of alerts, begun anew} */
+    public AlertBuilder alert() {
+        if (alertBuilder == null) {
+            alertBuilder = new AlertBuilder(new Sender());
+        }
+        return alertBuilder.begin(defaultAccountId);
+    }
+
+    /** {@return a new walk through instruments, participants, accounts, live orders or alerts} */
+    public Listing listing() {
+        return new Listing(new Sender());
     }
 
     /**

@@ -1,8 +1,12 @@
 package org.tallystick.client;
 
+import java.util.function.LongSupplier;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.RequestKeyEncoder;
 
 /**
  * A session of a participant, attached to an {@link ExchangeConnection}. Every method that sends a message returns its
@@ -33,10 +37,35 @@ public final class ExchangeSession extends ExchangeCommands {
 
     private final SessionConfig config;
     private final SessionDialog dialog;
+    private final UnsafeBuffer keyBytes =
+            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RequestKeyEncoder.BLOCK_LENGTH]);
+    private final RequestKeyEncoder key =
+            new RequestKeyEncoder().wrapAndApplyHeader(keyBytes, 0, new MessageHeaderEncoder());
+    private boolean isKeyed;
 
     ExchangeSession(Outbound connection, SessionConfig config, SessionListener listener) {
         this.config = config;
         this.dialog = new SessionDialog(connection, this, config, listener);
+    }
+
+    /**
+     * Sends a message that takes effect once, however many sessions of the participant send it. A repetition gets
+     * {@link SessionListener#onRequestRepeated} in place of its reports. {@code docs/protocol.md} says how long a key is known.
+     *
+     * @param keyHigh  first half of the request's key, any value
+     * @param keyLow   second half
+     * @param bodyHash of what the user asked for; it tells a repetition from another request with the same key
+     * @param send     sends one message on this session, and does not poll
+     * @return what {@code send} returns; after a negative result, repeat the whole call
+     */
+    public long once(long keyHigh, long keyLow, long bodyHash, LongSupplier send) {
+        key.keyHigh(keyHigh).keyLow(keyLow).bodyHash(bodyHash);
+        isKeyed = true;
+        try {
+            return send.getAsLong();
+        } finally {
+            isKeyed = false;
+        }
     }
 
     /** Ends the attachment; the session, its orders and its numbers stay. */
@@ -110,6 +139,13 @@ public final class ExchangeSession extends ExchangeCommands {
 
     @Override
     protected long send(int offset, int length) {
-        return dialog.send(offset, length);
+        return isKeyed ? sendWithKey(offset, length) : dialog.send(offset, length);
+    }
+
+    private long sendWithKey(int offset, int length) {
+        buffer().putBytes(offset + length, keyBytes, 0, keyBytes.capacity());
+        long result = dialog.send(offset, length + keyBytes.capacity());
+        isKeyed = result < 0;
+        return result;
     }
 }

@@ -2,13 +2,20 @@ package org.tallystick.client;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.AdminReportDecoder;
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedSessionDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.RequestRepeatedDecoder;
 
 /** The reports of a session: handed on in order, each once; what is missing is asked for again. */
 final class IncomingReports {
@@ -21,6 +28,13 @@ final class IncomingReports {
     private final AdminReportDecoder adminReport = new AdminReportDecoder();
     private final HashReportDecoder hashReport = new HashReportDecoder();
     private final AuctionIndicativeDecoder indicative = new AuctionIndicativeDecoder();
+    private final ListedInstrumentDecoder listedInstrument = new ListedInstrumentDecoder();
+    private final ListedParticipantDecoder listedParticipant = new ListedParticipantDecoder();
+    private final ListedAccountDecoder listedAccount = new ListedAccountDecoder();
+    private final ListedSessionDecoder listedSession = new ListedSessionDecoder();
+    private final ListEndDecoder listEnd = new ListEndDecoder();
+    private final AlertReportDecoder alertReport = new AlertReportDecoder();
+    private final RequestRepeatedDecoder requestRepeated = new RequestRepeatedDecoder();
     private long nextSeq;
     private boolean isMissing;
     private boolean isRequestDue;
@@ -107,6 +121,19 @@ final class IncomingReports {
                 listener.onHashReport(hashReport.wrapAndApplyHeader(buffer, offset, header));
             case AuctionIndicativeDecoder.TEMPLATE_ID ->
                 listener.onAuctionIndicative(indicative.wrapAndApplyHeader(buffer, offset, header));
+            case ListedInstrumentDecoder.TEMPLATE_ID ->
+                listener.onListedInstrument(listedInstrument.wrapAndApplyHeader(buffer, offset, header));
+            case ListedParticipantDecoder.TEMPLATE_ID ->
+                listener.onListedParticipant(listedParticipant.wrapAndApplyHeader(buffer, offset, header));
+            case ListedAccountDecoder.TEMPLATE_ID ->
+                listener.onListedAccount(listedAccount.wrapAndApplyHeader(buffer, offset, header));
+            case ListedSessionDecoder.TEMPLATE_ID ->
+                listener.onListedSession(listedSession.wrapAndApplyHeader(buffer, offset, header));
+            case ListEndDecoder.TEMPLATE_ID -> listener.onListEnd(listEnd.wrapAndApplyHeader(buffer, offset, header));
+            case AlertReportDecoder.TEMPLATE_ID ->
+                listener.onAlertReport(alertReport.wrapAndApplyHeader(buffer, offset, header));
+            case RequestRepeatedDecoder.TEMPLATE_ID ->
+                listener.onRequestRepeated(requestRepeated.wrapAndApplyHeader(buffer, offset, header));
             default -> {
                 // A report of a later version: its number counts, its content is not for this release.
             }

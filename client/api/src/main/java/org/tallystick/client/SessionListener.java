@@ -1,13 +1,20 @@
 package org.tallystick.client;
 
 import org.tallystick.codecs.entry.AdminReportDecoder;
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedSessionDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.RequestRepeatedDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 
@@ -107,6 +114,55 @@ public interface SessionListener {
      * @param report price, volume and surplus
      */
     default void onAuctionIndicative(AuctionIndicativeDecoder report) {}
+
+    /**
+     * An entry of the list of instruments.
+     *
+     * @param report definition, phase and last trade price
+     */
+    default void onListedInstrument(ListedInstrumentDecoder report) {}
+
+    /**
+     * An entry of the list of participants.
+     *
+     * @param report name and roles
+     */
+    default void onListedParticipant(ListedParticipantDecoder report) {}
+
+    /**
+     * An entry of the list of accounts.
+     *
+     * @param report name and owner
+     */
+    default void onListedAccount(ListedAccountDecoder report) {}
+
+    /**
+     * In a list of orders: the execution reports with {@code ORDER_STATUS} that follow are of this session's orders.
+     *
+     * @param report number and name
+     */
+    default void onListedSession(ListedSessionDecoder report) {}
+
+    /**
+     * A page of a list is complete.
+     *
+     * @param report where the list goes on, the newest event, clock mode and bounds
+     */
+    default void onListEnd(ListEndDecoder report) {}
+
+    /**
+     * An alert was set, cancelled, triggered or listed.
+     *
+     * @param report the alert, and which of these
+     */
+    default void onAlertReport(AlertReportDecoder report) {}
+
+    /**
+     * A message of {@link ExchangeSession#once} was not applied, because its key is known.
+     *
+     * @param report whether the body was the same, and what became of the first request
+     */
+    default void onRequestRepeated(RequestRepeatedDecoder report) {}
 
     /**
      * A message was refused before it reached the session's sequence. After {@code UNSUPPORTED_RULES}, for a message that

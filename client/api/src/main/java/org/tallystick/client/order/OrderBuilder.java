@@ -165,6 +165,27 @@ public final class OrderBuilder {
         return type(OrdType.TRAILING_STOP);
     }
 
+    /** A dark order: it enters the book when the market reaches this price, from the side of the last trade price. */
+    public OrderBuilder when(long triggerPrice) {
+        return stop(triggerPrice).type(OrdType.DARK);
+    }
+
+    /** A dark order that waits for a last trade price at or above this one. */
+    public OrderBuilder whenAtOrAbove(long triggerPrice) {
+        return stop(triggerPrice).type(OrdType.DARK_ABOVE);
+    }
+
+    /** A dark order that waits for a last trade price at or below this one. */
+    public OrderBuilder whenAtOrBelow(long triggerPrice) {
+        return stop(triggerPrice).type(OrdType.DARK_BELOW);
+    }
+
+    /** The limit of a dark order is its trigger price plus so many ticks, which may be negative. Not with {@link #limit}. */
+    public OrderBuilder offset(long ticks) {
+        order.pegOffset(ticks);
+        return this;
+    }
+
     /** Follows the best bid, the best ask or their middle. */
     public OrderBuilder pegged(PegType to) {
         return pegged(to, ABSENT);

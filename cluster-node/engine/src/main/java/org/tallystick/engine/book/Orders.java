@@ -27,15 +27,13 @@ public final class Orders {
     /** Attributes in the low half, session id in the high half. */
     static final int ATTRIBUTES_SESSION = 6;
 
-    // Attributes: instrument id in 20 bits, then side, order type, time in force, flags, has terms, has old names.
+    // Attributes: instrument id in 20 bits, then side, type with time in force, flags, has terms, has old names.
     private static final int INSTRUMENT_BITS = 20;
     private static final int INSTRUMENT_MASK = (1 << INSTRUMENT_BITS) - 1;
     private static final int SIDE_SHIFT = INSTRUMENT_BITS;
     private static final int TYPE_SHIFT = SIDE_SHIFT + 1;
-    private static final int TYPE_MASK = 7;
-    private static final int TIF_SHIFT = TYPE_SHIFT + 3;
-    private static final int TIF_MASK = 7;
-    private static final int FLAGS_SHIFT = TIF_SHIFT + 3;
+    private static final int PAIRS = 64;
+    private static final int FLAGS_SHIFT = TYPE_SHIFT + 6;
     private static final int FLAGS_MASK = 7;
     private static final long HAS_TERMS = 1L << 30;
     private static final long ALIASED = 1L << 31;
@@ -47,8 +45,16 @@ public final class Orders {
     private static final int CHUNK_ORDERS = 1 << CHUNK_BITS;
 
     private static final Side[] SIDES = Side.values();
-    private static final OrdType[] TYPES = OrdType.values();
-    private static final TimeInForce[] TIFS = TimeInForce.values();
+
+    // Nine types and seven times in force share six bits. No live order has the tenth type, DARK.
+    private static final int TIF_COUNT = TimeInForce.NULL_VAL.ordinal();
+    private static final OrdType[] TYPES = new OrdType[PAIRS];
+    private static final TimeInForce[] TIFS = new TimeInForce[PAIRS];
+
+    static {
+        Arrays.setAll(TYPES, pair -> OrdType.values()[pair / TIF_COUNT]);
+        Arrays.setAll(TIFS, pair -> TimeInForce.values()[pair % TIF_COUNT]);
+    }
 
     /** A bit for each of the 64 pairs of type and time in force. */
     private static final long IMMEDIATE = immediateBits();
@@ -338,11 +344,11 @@ public final class Orders {
     }
 
     public OrdType ordType(int order) {
-        return TYPES[attributes(order) >>> TYPE_SHIFT & TYPE_MASK];
+        return TYPES[attributes(order) >>> TYPE_SHIFT & PAIRS - 1];
     }
 
     public TimeInForce timeInForce(int order) {
-        return TIFS[attributes(order) >>> TIF_SHIFT & TIF_MASK];
+        return TIFS[attributes(order) >>> TYPE_SHIFT & PAIRS - 1];
     }
 
     /** Whether an active order may not rest: it has no limit, or is immediate-or-cancel or fill-or-kill. */
@@ -360,12 +366,8 @@ public final class Orders {
 
     private static long immediateBits() {
         long bits = 0;
-        for (OrdType type : TYPES) {
-            for (TimeInForce timeInForce : TIFS) {
-                bits |= isImmediate(type, timeInForce)
-                        ? 1L << (attributes(0, Side.BUY, type, timeInForce, 0) >>> TYPE_SHIFT)
-                        : 0;
-            }
+        for (int pair = 0; pair < PAIRS; pair++) {
+            bits |= isImmediate(TYPES[pair], TIFS[pair]) ? 1L << pair : 0;
         }
         return bits;
     }
@@ -380,8 +382,8 @@ public final class Orders {
         for (int i = 0; i < table.length; i++) {
             int of = i << SIDE_SHIFT;
             table[i] = SIDES[i & 1].value()
-                    | TYPES[of >>> TYPE_SHIFT & TYPE_MASK].value() << 8
-                    | TIFS[of >>> TIF_SHIFT & TIF_MASK].value() << 16
+                    | TYPES[of >>> TYPE_SHIFT & PAIRS - 1].value() << 8
+                    | TIFS[of >>> TYPE_SHIFT & PAIRS - 1].value() << 16
                     | of >>> FLAGS_SHIFT << 24;
         }
         return table;
@@ -400,8 +402,7 @@ public final class Orders {
     public static int attributes(int instrumentId, Side side, OrdType type, TimeInForce timeInForce, int flags) {
         return instrumentId
                 | side.ordinal() << SIDE_SHIFT
-                | type.ordinal() << TYPE_SHIFT
-                | timeInForce.ordinal() << TIF_SHIFT
+                | type.ordinal() * TIF_COUNT + timeInForce.ordinal() << TYPE_SHIFT
                 | flags << FLAGS_SHIFT;
     }
 

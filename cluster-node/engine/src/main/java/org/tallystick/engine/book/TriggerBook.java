@@ -1,6 +1,7 @@
 package org.tallystick.engine.book;
 
 import java.util.List;
+import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Standing;
 
 /**
@@ -44,7 +45,9 @@ public final class TriggerBook {
     }
 
     private int stopSide(int order) {
-        return orders.isBuy(order) ? LOWEST_FIRST : HIGHEST_FIRST;
+        OrdType type = orders.ordType(order);
+        boolean awaitsRise = type == OrdType.DARK_ABOVE || type != OrdType.DARK_BELOW && orders.isBuy(order);
+        return awaitsRise ? LOWEST_FIRST : HIGHEST_FIRST;
     }
 
     /** Only the market orders of an auction queue by side. */
@@ -70,12 +73,14 @@ public final class TriggerBook {
         return side.isReachedBy(lastPrice) ? levels.head(side.best()) : Orders.NONE;
     }
 
-    /** Buy stops, sell stops, queues. */
+    /** Stops that await a rise, those that await a fall, queues. */
     public List<BookSide> sides() {
         return List.of(stops.asks(), stops.bids(), queues.asks());
     }
 
     public BookSide sideOf(int order) {
-        return terms.standing(order) == Standing.SLEEPING ? stops.side(!orders.isBuy(order)) : queues.asks();
+        return terms.standing(order) == Standing.SLEEPING
+                ? stops.side(stopSide(order) == HIGHEST_FIRST)
+                : queues.asks();
     }
 }

@@ -127,6 +127,11 @@ final class OrderChanges {
                     OrderField.STOP_PX,
                     waits ? OrderRules.checkLimit(request.stopPrice, instrument) : RejectReason.FIELD_NOT_ALLOWED);
         }
+        if (reason == NONE
+                && DarkOrders.movesLimit(request, orders, order)
+                && DarkOrders.movedLimit(orders, order, request.stopPrice, instrument) == Instrument.NO_PRICE) {
+            reason = request.refuse(OrderField.STOP_PX, RejectReason.BAD_VALUE);
+        }
         if (reason == NONE && request.quantity != NewOrder.ABSENT) {
             reason = checkNewQuantity(request, order, instrument);
         }
@@ -192,7 +197,9 @@ final class OrderChanges {
         long previousName = orders.clOrdId(order);
         long previousPrice = orders.price(order);
         long previousOpen = orders.leavesQty(order);
-        long price = newPrice(order, instrument, request.price);
+        long price = DarkOrders.movesLimit(request, orders, order)
+                ? DarkOrders.movedLimit(orders, order, request.stopPrice, instrument)
+                : newPrice(order, instrument, request.price);
         boolean isNewStop =
                 request.stopPrice != NewOrder.ABSENT && request.stopPrice != terms.get(order, Term.STOP_PRICE);
         boolean priorityKept = price == previousPrice && open <= previousOpen && !isNewStop;

@@ -177,9 +177,10 @@ final class OrderEntry {
                     && list.size() + count > (list == special.auctionOrders ? maxAuctionOrders : maxFollowers)) {
                 return RejectReason.BOUND_REACHED;
             }
-            boolean lacksPrice = type == OrdType.MARKET && instrument.lastPrice() == Instrument.NO_PRICE
-                    || type == OrdType.TRAILING_STOP
-                            && TrailingStops.firstStop(instrument, request) == Instrument.NO_PRICE;
+            boolean lacksPrice =
+                    (type == OrdType.MARKET || type == OrdType.DARK) && instrument.lastPrice() == Instrument.NO_PRICE
+                            || type == OrdType.TRAILING_STOP
+                                    && TrailingStops.firstStop(instrument, request) == Instrument.NO_PRICE;
             return lacksPrice ? RejectReason.NO_REFERENCE_PRICE : NONE;
         }
         if (type == OrdType.MARKET_TO_LIMIT && opposite(request, instrument).isEmpty()) {
@@ -201,7 +202,7 @@ final class OrderEntry {
             return Standing.AWAITING_AUCTION;
         }
         return switch (request.ordType) {
-            case STOP, STOP_LIMIT, TRAILING_STOP -> Standing.SLEEPING;
+            case STOP, STOP_LIMIT, TRAILING_STOP, DARK_ABOVE, DARK_BELOW, DARK -> Standing.SLEEPING;
             case PEGGED -> Standing.PARKED;
             case MARKET -> instrument.isCall() ? Standing.IN_AUCTION : Standing.ACTIVE;
             default -> Standing.ACTIVE;
@@ -209,6 +210,9 @@ final class OrderEntry {
     }
 
     private int create(NewOrder request, Instrument instrument, Standing standing, boolean isLinked) {
+        if (standing == Standing.SLEEPING && DarkOrders.isDark(request.ordType)) {
+            DarkOrders.resolve(request, instrument);
+        }
         int order = live.create(request);
         if (request.terms.get(Term.DISPLAY_QTY) == request.quantity) {
             request.terms.set(Term.DISPLAY_QTY, ABSENT);

@@ -28,7 +28,10 @@ final class OrderRules {
     }
 
     static boolean isStop(OrdType type) {
-        return type == OrdType.STOP || type == OrdType.STOP_LIMIT || type == OrdType.TRAILING_STOP;
+        return type == OrdType.STOP
+                || type == OrdType.STOP_LIMIT
+                || type == OrdType.TRAILING_STOP
+                || DarkOrders.isDark(type);
     }
 
     static boolean isForOneAuction(TimeInForce timeInForce) {

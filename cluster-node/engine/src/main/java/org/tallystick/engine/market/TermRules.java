@@ -77,7 +77,8 @@ final class TermRules {
             return request.refuse(
                     OrderField.PEG_TYPE, isPegged ? RejectReason.PEG_TYPE_MISSING : RejectReason.FIELD_NOT_ALLOWED);
         }
-        if (terms.has(Term.PEG_OFFSET) && !isPegged) {
+        boolean takesOffset = isPegged || DarkOrders.isDark(request.ordType) && request.price == ABSENT;
+        if (terms.has(Term.PEG_OFFSET) && !takesOffset) {
             return request.refuse(OrderField.PEG_OFFSET, RejectReason.FIELD_NOT_ALLOWED);
         }
         return NONE;
@@ -95,6 +96,11 @@ final class TermRules {
         RejectReason reason = NONE;
         if (terms.has(Term.STOP_PRICE)) {
             reason = request.refuse(OrderField.STOP_PX, OrderRules.checkLimit(terms.get(Term.STOP_PRICE), instrument));
+        }
+        if (reason == NONE
+                && DarkOrders.isDark(request.ordType)
+                && DarkOrders.limitOf(request, instrument) == Instrument.NO_PRICE) {
+            reason = request.refuse(OrderField.PEG_OFFSET, RejectReason.BAD_VALUE);
         }
         if (reason == NONE && terms.has(Term.DISPLAY_QTY)) {
             reason = request.refuse(
@@ -169,6 +175,7 @@ final class TermRules {
         };
         long shown = terms.get(Term.DISPLAYED_QTY);
         return canStand
+                && type != OrdType.DARK
                 && terms.text.isPrintable()
                 && checkPresence(state, canRest) == NONE
                 && isPriceIf(OrderRules.hasLimit(type) && standing != Standing.PARKED, state.price, instrument)
