@@ -117,6 +117,15 @@
         <choice name="auditor">3</choice>
         <choice name="operator">4</choice>
     </set>
+    <set name="KeyRoles" encodingType="uint16" description="What a key may do, within what its participant may">
+        <choice name="view">0</choice>
+        <choice name="trade">1</choice>
+        <choice name="risk">2</choice>
+        <choice name="market">3</choice>
+        <choice name="money">4</choice>
+        <choice name="admin">5</choice>
+    </set>
+    <type name="PublicKey" primitiveType="char" length="64" characterEncoding="US-ASCII" description="Ed25519 public key (RFC 8032) as small hexadecimal digits"/>
     <enum name="CancelOnDisconnect" encodingType="uint8" description="When the orders of a session are cancelled for it (compare FIX 35002 of several venues)">
         <validValue name="NEVER">0</validValue>
         <validValue name="DISCONNECT">1</validValue>
@@ -240,6 +249,15 @@
         <validValue name="DUPLICATE_REQUEST" description="A request with this key and this body was applied before" sinceVersion="1">110</validValue>
         <validValue name="REQUEST_KEY_REUSED" description="A request with this key and another body was applied before" sinceVersion="1">111</validValue>
         <validValue name="UNKNOWN_ALERT" description="No waiting alert of the account has this id" sinceVersion="1">112</validValue>
+
+        <validValue name="UNKNOWN_KEY" description="The key is not registered" sinceVersion="1">120</validValue>
+        <validValue name="KEY_REVOKED" description="The key was revoked, for ever" sinceVersion="1">121</validValue>
+        <validValue name="KEY_REQUIRED" description="A name alone is not enough: connect with a key" sinceVersion="1">122</validValue>
+        <validValue name="MISSING_ROLE" description="The key lacks the role that this needs" sinceVersion="1">123</validValue>
+        <validValue name="TOO_MANY_KEYS" description="The client has two live keys: revoke one first" sinceVersion="1">124</validValue>
+        <validValue name="LAST_ADMIN_KEY" description="No admin key of an operator would be left: register another first" sinceVersion="1">125</validValue>
+        <validValue name="BAD_SIGNATURE" description="The signature does not answer the challenge" sinceVersion="1">126</validValue>
+        <validValue name="TOO_MANY_ATTEMPTS" description="Too many attempts to connect at once: try again" sinceVersion="1">127</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>

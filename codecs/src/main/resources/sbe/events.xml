@@ -220,6 +220,22 @@
         <field name="participantId" id="453" type="Id"/>
         <field name="selfTradePrevention" id="2964" type="SelfTradePrevention"/>
     </sbe:message>
+    <sbe:message name="KeyRegistered" id="53" sinceVersion="1" description="A key is live; its participant needs a key from now on">
+        <field name="keyId" id="5400" type="Id"/>
+        <field name="participantId" id="453" type="OptionalId" description="Absent for a key that was revoked without being registered"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="owner" id="448" type="Name"/>
+        <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
+        <field name="publicKey" id="5402" type="PublicKey"/>
+    </sbe:message>
+    <sbe:message name="KeyRevoked" id="54" sinceVersion="1" description="A key has ended for ever">
+        <field name="keyId" id="5400" type="Id"/>
+        <field name="participantId" id="453" type="OptionalId" description="Absent for a key that was revoked without being registered"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="owner" id="448" type="Name"/>
+        <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
+        <field name="publicKey" id="5402" type="PublicKey"/>
+    </sbe:message>
 
     <!-- Topic SESSIONS -->
     <sbe:message name="SessionCreated" id="60">

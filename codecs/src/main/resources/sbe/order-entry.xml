@@ -341,6 +341,24 @@
         <field name="participantId" id="453" type="Id"/>
         <field name="selfTradePrevention" id="2964" type="SelfTradePrevention"/>
     </sbe:message>
+    <sbe:message name="KeyRegistration" id="48" sinceVersion="1" description="Register a public key; AdminReport answers with its number. Repeating it is harmless">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="participant" id="448" type="Name"/>
+        <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
+        <field name="publicKey" id="5402" type="PublicKey"/>
+    </sbe:message>
+    <sbe:message name="KeyRevocation" id="49" sinceVersion="1" description="Revoke a key for ever, and cut its connections; AdminReport answers. Repeating it is harmless">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="publicKey" id="5402" type="PublicKey"/>
+    </sbe:message>
+    <sbe:message name="KeyListRequest" id="50" sinceVersion="1" description="Ask for keys: up to 16 KeyReport, then an AdminReport whose entityId, if present, is the number to go on with">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="fromKeyId" id="5400" type="Id"/>
+    </sbe:message>
+    <sbe:message name="ConnectionCut" id="51" sinceVersion="1" description="Exchange, not sequenced: this connection counts no more. Connect again, unless the reason forbids it">
+        <field name="reason" id="5006" type="RejectReason"/>
+    </sbe:message>
 
     <!-- Reports: sequenced, kept in the session's ring. -->
     <sbe:message name="ExecutionReport" id="60" description="What happened to an order (FIX 8)" semanticType="8">
@@ -417,6 +435,16 @@
         <field name="price" id="44" type="OptionalPrice" description="Absent where nothing would trade"/>
         <field name="volume" id="5065" type="Quantity" description="Saturates at 2^63 - 1"/>
         <field name="surplus" id="5066" type="Quantity" description="Buy surplus positive, sell surplus negative; saturates"/>
+    </sbe:message>
+    <sbe:message name="KeyReport" id="67" sinceVersion="1" description="One key, in answer to KeyListRequest">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="keyId" id="5400" type="Id"/>
+        <field name="participantId" id="453" type="OptionalId" description="Absent for a key that was revoked without being registered"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="owner" id="448" type="Name"/>
+        <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
+        <field name="publicKey" id="5402" type="PublicKey"/>
+        <field name="revoked" id="5404" type="uint8" description="1 where it is"/>
     </sbe:message>
     <sbe:message name="ListedInstrument" id="68" sinceVersion="1" description="An entry of the list INSTRUMENTS">
         <field name="header" id="5000" type="reportHeader"/>

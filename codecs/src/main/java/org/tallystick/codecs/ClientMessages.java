@@ -13,6 +13,9 @@ import org.tallystick.codecs.entry.EstablishDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.HashRequestDecoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
+import org.tallystick.codecs.entry.KeyListRequestDecoder;
+import org.tallystick.codecs.entry.KeyRegistrationDecoder;
+import org.tallystick.codecs.entry.KeyRevocationDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.NegotiateDecoder;
 import org.tallystick.codecs.entry.NewAlertDecoder;
@@ -35,6 +38,7 @@ import org.tallystick.codecs.entry.SequenceFillDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestDecoder;
 import org.tallystick.codecs.entry.UncrossRequestDecoder;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
@@ -118,6 +122,9 @@ final class ClientMessages {
         if (version > 0) {
             layouts.addAll(List.of(
                     rulesUpgrade(),
+                    keyRegistration(),
+                    keyRevocation(),
+                    keyListRequest(),
                     newOrders("NewOrderExtended", NewOrderExtendedDecoder.TEMPLATE_ID, 1)
                             .build(NewOrderExtendedDecoder.BLOCK_LENGTH),
                     newOrders("NewOrderPair", NewOrderPairDecoder.TEMPLATE_ID, 2)
@@ -373,6 +380,30 @@ final class ClientMessages {
         return message("HashRequest", HashRequestDecoder.TEMPLATE_ID)
                 .commandHeader()
                 .build(HashRequestDecoder.BLOCK_LENGTH);
+    }
+
+    private static MessageLayout keyRegistration() {
+        return message("KeyRegistration", KeyRegistrationDecoder.TEMPLATE_ID)
+                .commandHeader()
+                .set16("roles", KeyRole.values().length)
+                .text("participant", MessageLimits.MAX_NAME_LENGTH)
+                .text("client", MessageLimits.MAX_NAME_LENGTH)
+                .text("publicKey", KeyRegistrationDecoder.publicKeyLength())
+                .build(KeyRegistrationDecoder.BLOCK_LENGTH);
+    }
+
+    private static MessageLayout keyRevocation() {
+        return message("KeyRevocation", KeyRevocationDecoder.TEMPLATE_ID)
+                .commandHeader()
+                .text("publicKey", KeyRevocationDecoder.publicKeyLength())
+                .build(KeyRevocationDecoder.BLOCK_LENGTH);
+    }
+
+    private static MessageLayout keyListRequest() {
+        return message("KeyListRequest", KeyListRequestDecoder.TEMPLATE_ID)
+                .commandHeader()
+                .id("fromKeyId")
+                .build(KeyListRequestDecoder.BLOCK_LENGTH);
     }
 
     private static MessageLayout rulesUpgrade() {

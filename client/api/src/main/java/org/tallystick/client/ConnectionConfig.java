@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.access.ClientKey;
 
 /**
  * How to reach an exchange.
@@ -18,6 +19,7 @@ import org.agrona.concurrent.IdleStrategy;
  * @param idle             called while a method of the connection waits; drives the node where one thread does all
  * @param newLeaderTimeout how long the connection waits for a new leader before it is lost
  * @param reconnection     what follows when the connection is lost
+ * @param key              proves who the connection is; null for none
  */
 public record ConnectionConfig(
         String aeronFolder,
@@ -29,11 +31,51 @@ public record ConnectionConfig(
         Duration timeout,
         IdleStrategy idle,
         Duration newLeaderTimeout,
-        Reconnection reconnection) {
+        Reconnection reconnection,
+        ClientKey key) {
     /** Election and start of a new leader take less, with heartbeats of up to a second. */
     private static final Duration NEW_LEADER_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int EGRESS_STREAM_ID = 102;
+
+    /**
+     * A connection without a key.
+     *
+     * @param aeronFolder      folder of the media driver that the connection uses
+     * @param ingressChannel   Aeron channel to the exchange: {@code aeron:ipc}, or {@code aeron:udp} with endpoints
+     * @param ingressEndpoints members and their addresses
+     * @param egressChannel    Aeron channel of the answers
+     * @param egressStreamId   Aeron stream of the answers
+     * @param principal        name of the participant, printable ASCII of at most 24 characters
+     * @param timeout          of connecting the first time, and of waiting for a session
+     * @param idle             called while a method of the connection waits
+     * @param newLeaderTimeout how long the connection waits for a new leader before it is lost
+     * @param reconnection     what follows when the connection is lost
+     */
+    public ConnectionConfig(
+            String aeronFolder,
+            String ingressChannel,
+            String ingressEndpoints,
+            String egressChannel,
+            int egressStreamId,
+            String principal,
+            Duration timeout,
+            IdleStrategy idle,
+            Duration newLeaderTimeout,
+            Reconnection reconnection) {
+        this(
+                aeronFolder,
+                ingressChannel,
+                ingressEndpoints,
+                egressChannel,
+                egressStreamId,
+                principal,
+                timeout,
+                idle,
+                newLeaderTimeout,
+                reconnection,
+                null);
+    }
 
     /**
      * A connection that waits 5 s for a new leader and reconnects as {@link Reconnection#DEFAULT} says.
@@ -120,6 +162,27 @@ public record ConnectionConfig(
         return with(egressChannel, newLeaderTimeout, policy);
     }
 
+    /**
+     * Changes the key.
+     *
+     * @param newKey with which the connection proves who it is; null for none
+     * @return the changed configuration
+     */
+    public ConnectionConfig key(ClientKey newKey) {
+        return new ConnectionConfig(
+                aeronFolder,
+                ingressChannel,
+                ingressEndpoints,
+                egressChannel,
+                egressStreamId,
+                principal,
+                timeout,
+                idle,
+                newLeaderTimeout,
+                reconnection,
+                newKey);
+    }
+
     /** The same exchange, with what can be refined. */
     private ConnectionConfig with(String channel, Duration limit, Reconnection policy) {
         return new ConnectionConfig(
@@ -132,7 +195,8 @@ public record ConnectionConfig(
                 timeout,
                 idle,
                 limit,
-                policy);
+                policy,
+                key);
     }
 
     void validate() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.access.ClientKey;
 
 /**
  * Where an event stream is read, and from which event on.
@@ -23,6 +24,7 @@ import org.agrona.concurrent.IdleStrategy;
  * @param timeout          of an answer of an archive
  * @param idle             called while the reader waits; drives the node where one thread does all
  * @param stallTimeout     time without any event after which another node is tried, where there are several
+ * @param key              proves who the reader is; null for none
  */
 public record EventStreamConfig(
         String aeronFolder,
@@ -37,13 +39,62 @@ public record EventStreamConfig(
         long topics,
         Duration timeout,
         IdleStrategy idle,
-        Duration stallTimeout) {
+        Duration stallTimeout,
+        ClientKey key) {
     /** A running exchange ends a block every second, which is an event. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(3);
 
     private static final String ANY_PORT = "aeron:udp?endpoint=localhost:0";
     private static final int RESPONSE_STREAM_ID = 7131;
     private static final int REPLAY_STREAM_ID = 7132;
+
+    /**
+     * A reader without a key.
+     *
+     * @param aeronFolder      folder of the media driver that the reader uses
+     * @param archives         Aeron control channels of the nodes' archives, in the order in which they are tried
+     * @param requestStreamId  Aeron stream to the archives
+     * @param responseChannel  Aeron channel of the archives' answers
+     * @param responseStreamId Aeron stream of the archives' answers
+     * @param replayChannel    Aeron channel of the events
+     * @param replayStreamId   Aeron stream of the events
+     * @param checkpoint       where an earlier reader stopped
+     * @param fromSeq          first event to be handed over
+     * @param topics           bits {@code 1 << topic} of the wanted topics
+     * @param timeout          of an answer of an archive
+     * @param idle             called while the reader waits
+     * @param stallTimeout     time without any event after which another node is tried, where there are several
+     */
+    public EventStreamConfig(
+            String aeronFolder,
+            List<String> archives,
+            int requestStreamId,
+            String responseChannel,
+            int responseStreamId,
+            String replayChannel,
+            int replayStreamId,
+            Checkpoint checkpoint,
+            long fromSeq,
+            long topics,
+            Duration timeout,
+            IdleStrategy idle,
+            Duration stallTimeout) {
+        this(
+                aeronFolder,
+                archives,
+                requestStreamId,
+                responseChannel,
+                responseStreamId,
+                replayChannel,
+                replayStreamId,
+                checkpoint,
+                fromSeq,
+                topics,
+                timeout,
+                idle,
+                stallTimeout,
+                null);
+    }
 
     /**
      * The stream of one node.
@@ -206,6 +257,30 @@ public record EventStreamConfig(
         return with(archives, responseChannel, replayChannel, checkpoint, fromSeq, topics, timeout, limit);
     }
 
+    /**
+     * Changes the key.
+     *
+     * @param newKey with which the reader proves who it is; null for none
+     * @return the changed configuration
+     */
+    public EventStreamConfig key(ClientKey newKey) {
+        return new EventStreamConfig(
+                aeronFolder,
+                archives,
+                requestStreamId,
+                responseChannel,
+                responseStreamId,
+                replayChannel,
+                replayStreamId,
+                checkpoint,
+                fromSeq,
+                topics,
+                timeout,
+                idle,
+                stallTimeout,
+                newKey);
+    }
+
     /** The same for the same driver, with what can be refined. */
     private EventStreamConfig with(
             List<String> newArchives,
@@ -229,7 +304,8 @@ public record EventStreamConfig(
                 newTopics,
                 newTimeout,
                 idle,
-                newStallTimeout);
+                newStallTimeout,
+                key);
     }
 
     void validate() {

@@ -1,6 +1,7 @@
 package org.tallystick.client;
 
 import java.nio.ByteOrder;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -14,6 +15,9 @@ import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.HashRequestEncoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionEncoder;
+import org.tallystick.codecs.entry.KeyListRequestEncoder;
+import org.tallystick.codecs.entry.KeyRegistrationEncoder;
+import org.tallystick.codecs.entry.KeyRevocationEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestEncoder;
@@ -25,6 +29,8 @@ import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -545,6 +551,49 @@ public abstract class ExchangeCommands {
      */
     public long hash() {
         return send(hashRequest, () -> {});
+    }
+
+    /**
+     * Registers a public key; needs a key with role admin. The {@code AdminReport} has its number.
+     *
+     * @param participant name of its participant
+     * @param client      which of the participant's clients has it; each may have two live keys
+     * @param key         the public half
+     * @param roles       one or more
+     * @return clientSeq or a negative result
+     */
+    public long registerKey(String participant, String client, VerifyingKey key, Set<KeyRole> roles) {
+        KeyRegistrationEncoder message = new KeyRegistrationEncoder();
+        return send(
+                message,
+                () -> KeyRole.encode(
+                        KeyRole.bits(roles),
+                        message.participant(participant)
+                                .client(client)
+                                .publicKey(key.hex())
+                                .roles()));
+    }
+
+    /**
+     * Revokes a key for ever, and cuts its connections; needs a key with role admin.
+     *
+     * @param key the public half
+     * @return clientSeq or a negative result
+     */
+    public long revokeKey(VerifyingKey key) {
+        KeyRevocationEncoder message = new KeyRevocationEncoder();
+        return send(message, () -> message.publicKey(key.hex()));
+    }
+
+    /**
+     * Asks for up to 16 keys. An {@code AdminReport} follows them; its entity, if it has one, is the number to go on with.
+     *
+     * @param fromKeyId 1 for the first
+     * @return clientSeq or a negative result
+     */
+    public long listKeys(int fromKeyId) {
+        KeyListRequestEncoder message = new KeyListRequestEncoder();
+        return send(message, () -> message.fromKeyId(fromKeyId));
     }
 
     /**

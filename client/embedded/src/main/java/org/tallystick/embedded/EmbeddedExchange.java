@@ -18,18 +18,22 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.FrameReader;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.embedded.EmbeddedConfig.Threading;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.NodeFailedException;
+import org.tallystick.node.local.LocalCluster;
 
 /**
  * A whole exchange of one node in the caller's process: commands go through a real Raft log, are matched, and come out as
  * reports and as a recorded event stream. Nothing is bound to a network port. Where the data folder was used before, the
  * exchange continues where it ended.
  */
-public final class EmbeddedExchange implements AutoCloseable {
+public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Stream ids of connections and readers, several for each; below are those of the node itself. */
@@ -87,18 +91,33 @@ public final class EmbeddedExchange implements AutoCloseable {
      * @param listener  hears what concerns no session
      * @return the connection
      */
+    @Override
     public ExchangeConnection connect(String principal, ConnectionListener listener) {
-        return ExchangeConnection.connect(
-                new ConnectionConfig(
-                        node.aeronFolder(),
-                        CommonContext.IPC_CHANNEL,
-                        null,
-                        EGRESS_CHANNEL,
-                        nextStreamId.getAndIncrement(),
-                        principal,
-                        TIMEOUT,
-                        idleStrategy()),
-                listener);
+        return ExchangeEndpoint.super.connect(principal, listener);
+    }
+
+    /**
+     * The bootstrap key of this exchange, made in its folder on first use. It has all roles and acts for any participant:
+     * {@code withKey(developmentKey())} is the endpoint that registers other keys.
+     *
+     * @return the key
+     */
+    public synchronized ClientKey developmentKey() {
+        ClientKey key = ClientKey.of(SigningKey.readOrCreate(folder.resolve(LocalCluster.DEVELOPMENT_KEY)));
+        return key;
+    }
+
+    @Override
+    public ConnectionConfig connectionConfig(String principal) {
+        return new ConnectionConfig(
+                node.aeronFolder(),
+                CommonContext.IPC_CHANNEL,
+                null,
+                EGRESS_CHANNEL,
+                nextStreamId.getAndIncrement(),
+                principal,
+                TIMEOUT,
+                idleStrategy());
     }
 
     /**
@@ -107,6 +126,7 @@ public final class EmbeddedExchange implements AutoCloseable {
      * @param handler takes the events
      * @return the reader
      */
+    @Override
     public EventStreamReader events(EventHandler handler) {
         return new EventStreamReader(eventStreamConfig(), handler);
     }
@@ -116,6 +136,7 @@ public final class EmbeddedExchange implements AutoCloseable {
      *
      * @return the configuration of a reader
      */
+    @Override
     public EventStreamConfig eventStreamConfig() {
         return new EventStreamConfig(
                 node.aeronFolder(),
@@ -149,6 +170,7 @@ public final class EmbeddedExchange implements AutoCloseable {
      *
      * @return an idle strategy for one thread
      */
+    @Override
     public IdleStrategy idleStrategy() {
         return new Waiting();
     }

@@ -77,7 +77,7 @@ final class ExchangeClient implements Peer {
 
     /** Connects one session to a new cluster, over a media driver of its own. */
     static ExchangeClient open(LocalCluster cluster, Mix mix) throws IOException {
-        ClusterAccess access = new ClusterAccess(cluster.members(), cluster.durability());
+        ClusterAccess access = new ClusterAccess(cluster);
         return new ExchangeClient(new MarketClient(access), access.idleStrategy(), new Market(mix, 1), 1);
     }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.fault.Faults.Fault;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
@@ -182,8 +183,10 @@ public final class ClusterTorture implements AutoCloseable {
 
     private ClusterAccess access() {
         return driver == null
-                ? new ClusterAccess(cluster.members(), terms.durability)
-                : new ClusterAccess(cluster.members(), terms.durability, driver.folder(), faults.address(terms.nodes));
+                ? new ClusterAccess(cluster)
+                : new ClusterAccess(
+                        RemoteExchange.at(cluster).driver(driver.folder(), faults.address(terms.nodes)),
+                        terms.durability);
     }
 
     public List<Path> folders() {

@@ -50,7 +50,7 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
 
     /** Connects to a cluster over a media driver of its own, as another process would. */
     public MarketClient(LocalCluster cluster) {
-        this(new ClusterAccess(cluster.members(), cluster.durability()));
+        this(new ClusterAccess(cluster));
     }
 
     /** Connects to an exchange, whose access is closed with this client. */

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.console;
 
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -13,6 +14,15 @@ public abstract class SharedOptions {
     protected final void check(boolean isRight, String problem) {
         if (!isRight) {
             throw new ParameterException(spec.commandLine(), problem);
+        }
+    }
+
+    /** Makes something of an option; what that refuses as an illegal argument is wrong usage. */
+    protected final <T> T checked(String option, Supplier<T> value) {
+        try {
+            return value.get();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), option + e.getMessage(), e);
         }
     }
 }

@@ -31,6 +31,9 @@ public final class LocalCluster implements AutoCloseable {
     /** Time in which a cluster starts even on a busy machine. */
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /** Name of the file, in the cluster's folder, of the key that administers it. */
+    public static final String DEVELOPMENT_KEY = "development.key";
+
     private final Path folder;
     private final List<LocalNode> nodes;
     private final List<NodeProcess> processes;

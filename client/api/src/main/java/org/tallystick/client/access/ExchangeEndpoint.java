@@ -1,0 +1,79 @@
+package org.tallystick.client.access;
+
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionConfig;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.ExchangeConnection;
+
+/** An exchange as its clients reach it, embedded or a cluster alike. Any thread may call it. */
+public interface ExchangeEndpoint {
+    /**
+     * {@return the configuration of one connection, to be refined}
+     *
+     * @param principal name of the participant
+     */
+    ConnectionConfig connectionConfig(String principal);
+
+    /** {@return the configuration of one reader of the event stream, to be refined} */
+    EventStreamConfig eventStreamConfig();
+
+    /** {@return what one thread calls while it waits; it drives an exchange that has no thread} */
+    IdleStrategy idleStrategy();
+
+    /**
+     * Connects, and waits until the exchange has taken the connection.
+     *
+     * @param principal name of the participant
+     * @param listener  hears what concerns no session
+     * @return the connection
+     */
+    default ExchangeConnection connect(String principal, ConnectionListener listener) {
+        return ExchangeConnection.connect(connectionConfig(principal), listener);
+    }
+
+    /**
+     * {@return a reader of the event stream from its beginning}
+     *
+     * @param handler takes the events
+     */
+    default EventStreamReader events(EventHandler handler) {
+        return new EventStreamReader(eventStreamConfig(), handler);
+    }
+
+    /**
+     * {@return a name for a session that no other client uses until the lease is closed}
+     *
+     * @param prefix 1 to 12 letters, digits or dashes
+     */
+    default SessionLease leaseSession(String prefix) {
+        return SessionLease.take(prefix);
+    }
+
+    /**
+     * {@return the same exchange for the holder of a key}
+     *
+     * @param key of its connections and readers; null for names alone
+     */
+    default ExchangeEndpoint withKey(ClientKey key) {
+        ExchangeEndpoint exchange = this;
+        return new ExchangeEndpoint() {
+            @Override
+            public ConnectionConfig connectionConfig(String principal) {
+                return exchange.connectionConfig(principal).key(key);
+            }
+
+            @Override
+            public EventStreamConfig eventStreamConfig() {
+                return exchange.eventStreamConfig().key(key);
+            }
+
+            @Override
+            public IdleStrategy idleStrategy() {
+                return exchange.idleStrategy();
+            }
+        };
+    }
+}

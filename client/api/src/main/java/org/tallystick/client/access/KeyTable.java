@@ -1,0 +1,125 @@
+package org.tallystick.client.access;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.entry.KeyReportDecoder;
+import org.tallystick.codecs.events.KeyRegisteredDecoder;
+import org.tallystick.codecs.events.KeyRevokedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.keys.VerifyingKey;
+
+/**
+ * The keys of an exchange, from its events of topic {@code ACCOUNTS} or from the answers to {@code listKeys}. One thread
+ * feeds it, any may read it. A bootstrap key is a setting of the nodes, and shows here only once it is revoked.
+ */
+public final class KeyTable implements EventHandler {
+    /**
+     * A key that the exchange knows.
+     *
+     * @param keyId         its number, from 1
+     * @param participantId whose it is; 0 for one that was revoked without being registered
+     * @param participant   that participant's name, or empty
+     * @param client        which of the participant's clients has it
+     * @param publicKey     verifies its signatures
+     * @param roles         what it may do while it is live
+     * @param isRevoked     whether it has ended, for ever
+     */
+    public record Entry(
+            int keyId,
+            int participantId,
+            String participant,
+            String client,
+            VerifyingKey publicKey,
+            Set<KeyRole> roles,
+            boolean isRevoked) {
+        /**
+         * {@return whether the key is live and has a role}
+         *
+         * @param role any
+         */
+        public boolean allows(KeyRole role) {
+            return !isRevoked && roles.contains(role);
+        }
+    }
+
+    private final Map<String, Entry> byName = new ConcurrentHashMap<>();
+
+    /** Makes an empty table. */
+    public KeyTable() {}
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (templateId == KeyRegisteredDecoder.TEMPLATE_ID) {
+            KeyRegisteredDecoder key =
+                    new KeyRegisteredDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            put(
+                    key.keyId(),
+                    key.participantId(),
+                    key.owner(),
+                    key.client(),
+                    key.publicKey(),
+                    key.roles().getRaw(),
+                    false);
+        } else if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
+            KeyRevokedDecoder key =
+                    new KeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            put(
+                    key.keyId(),
+                    key.participantId(),
+                    key.owner(),
+                    key.client(),
+                    key.publicKey(),
+                    key.roles().getRaw(),
+                    true);
+        }
+    }
+
+    /**
+     * Takes a key from a list. A revoked key stays revoked, in whichever order events and reports come.
+     *
+     * @param key one answer to {@code listKeys}
+     */
+    public void onKeyReport(KeyReportDecoder key) {
+        put(
+                key.keyId(),
+                key.participantId(),
+                key.owner(),
+                key.client(),
+                key.publicKey(),
+                key.roles().getRaw(),
+                key.revoked() != 0);
+    }
+
+    private void put(
+            int id, int participantId, String participant, String client, String hex, int roles, boolean isRevoked) {
+        VerifyingKey key = new VerifyingKey(hex);
+        Entry entry = new Entry(id, Math.max(0, participantId), participant, client, key, KeyRole.of(roles), isRevoked);
+        for (String name : List.of(hex, key.fingerprint())) {
+            byName.merge(name, entry, (old, next) -> old.isRevoked() || old.keyId() != id ? old : next);
+        }
+    }
+
+    /**
+     * {@return a key, live or revoked; null where there is none}
+     *
+     * @param name its fingerprint, or its 64 hexadecimal digits
+     */
+    public Entry find(String name) {
+        return byName.get(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** {@return all keys, in the order of their numbers} */
+    public List<Entry> all() {
+        return byName.values().stream()
+                .distinct()
+                .sorted(Comparator.comparingInt(Entry::keyId))
+                .toList();
+    }
+}

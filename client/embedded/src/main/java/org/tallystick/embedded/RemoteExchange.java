@@ -1,0 +1,240 @@
+package org.tallystick.embedded;
+
+import io.aeron.exceptions.TimeoutException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionConfig;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.node.ClientDriver;
+import org.tallystick.node.Member;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterException;
+import org.tallystick.node.local.NodeStatus;
+
+/**
+ * A cluster in other processes, reached over UDP. It has a media driver of its own, which sleeps when idle; close it after
+ * its connections and readers.
+ */
+public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
+    private static final int EGRESS_STREAM_ID = 102;
+
+    private final List<Member> members;
+    private final ClientKey key;
+    private final Duration timeout;
+    private final Threading threading;
+    private final String responses;
+    private final ClientDriver driver;
+    private final String aeronFolder;
+
+    private RemoteExchange(Builder from) {
+        members = from.members;
+        key = from.keyFile == null ? from.key : ClientKey.read(from.keyFile);
+        timeout = from.timeout;
+        threading = from.threading;
+        responses = "aeron:udp?endpoint=" + (from.address == null ? addressTowards(members) : from.address) + ":0";
+        driver = from.aeronFolder == null ? ClientDriver.launch(threading) : null;
+        aeronFolder = driver == null ? from.aeronFolder : driver.folder();
+    }
+
+    /**
+     * {@return the way to a cluster of this machine, with the development key in its folder}
+     *
+     * @param folder of {@code tally cluster start}
+     * @throws IllegalStateException where it has no cluster, or too few of its nodes run
+     */
+    public static Builder at(Path folder) {
+        String start = "'tally cluster start --dir " + folder + "'";
+        LocalCluster cluster;
+        try {
+            cluster = LocalCluster.open(folder);
+        } catch (LocalClusterException e) {
+            throw new IllegalStateException(
+                    e.getMessage() + (e.getCause() == null ? "; start one with " + start : ""), e);
+        }
+        long running =
+                cluster.glance().nodes().stream().filter(NodeStatus::isRunning).count();
+        int all = cluster.nodes().size();
+        if (running <= all / 2) {
+            String state =
+                    running == 0 ? "is stopped" : "has no majority, with " + running + " of " + all + " nodes running";
+            throw new IllegalStateException(folder + ": the cluster " + state + "; start it with " + start);
+        }
+        return at(cluster);
+    }
+
+    /**
+     * {@return the way to a cluster of this machine, running or not, with the development key in its folder}
+     *
+     * @param cluster any
+     */
+    public static Builder at(LocalCluster cluster) {
+        Builder builder = at(cluster.members());
+        Path file = cluster.folder().resolve(LocalCluster.DEVELOPMENT_KEY);
+        builder.keyFile = Files.isReadable(file) ? file : null;
+        return builder;
+    }
+
+    /**
+     * {@return the way to any cluster}
+     *
+     * @param members its nodes in the order of their ids, see {@link Member#parse}
+     */
+    public static Builder at(List<Member> members) {
+        return new Builder(members);
+    }
+
+    /** This machine's address on the route to the first member that has one. Nothing is sent. */
+    private static String addressTowards(List<Member> members) {
+        Exception failure = null;
+        for (Member member : members) {
+            try (DatagramSocket socket = new DatagramSocket()) {
+                socket.connect(new InetSocketAddress(member.host(), member.basePort()));
+                String own = socket.getLocalAddress().getHostAddress();
+                return own.indexOf(':') >= 0 ? '[' + own + ']' : own;
+            } catch (IOException | UncheckedIOException e) {
+                failure = e;
+            }
+        }
+        throw new IllegalStateException("none of the hosts of " + members + " is known and has a route", failure);
+    }
+
+    @Override
+    public ConnectionConfig connectionConfig(String principal) {
+        return new ConnectionConfig(
+                        aeronFolder,
+                        "aeron:udp",
+                        Member.ingressEndpoints(members),
+                        responses,
+                        EGRESS_STREAM_ID,
+                        principal,
+                        timeout,
+                        idleStrategy())
+                .key(key);
+    }
+
+    @Override
+    public ExchangeConnection connect(String principal, ConnectionListener listener) {
+        try {
+            return ExchangeEndpoint.super.connect(principal, listener);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException(
+                    "no leader of " + members + " answered within " + timeout.toMillis() / 1000.0
+                            + " s: does the cluster run, and does it reach this machine?",
+                    e);
+        }
+    }
+
+    @Override
+    public EventStreamConfig eventStreamConfig() {
+        List<String> archives = members.stream()
+                .map(member -> "aeron:udp?endpoint=" + member.archive())
+                .toList();
+        return EventStreamConfig.of(aeronFolder, archives)
+                .responsesTo(responses)
+                .key(key);
+    }
+
+    @Override
+    public IdleStrategy idleStrategy() {
+        return threading == Threading.LOCAL
+                ? new BackoffIdleStrategy(100, 100, 1_000, 100_000)
+                : threading.newIdleStrategy();
+    }
+
+    /** {@return the nodes, in the order of their ids} */
+    public List<Member> members() {
+        return members;
+    }
+
+    /** {@return the key of connections and readers, or null} */
+    public ClientKey key() {
+        return key;
+    }
+
+    /** {@return the folder of the media driver} */
+    public String aeronFolder() {
+        return aeronFolder;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.close(driver);
+    }
+
+    /** How a cluster is reached. */
+    public static final class Builder {
+        private final List<Member> members;
+        private Path keyFile;
+        private ClientKey key;
+        private Duration timeout = Duration.ofSeconds(10);
+        private Threading threading = Threading.QUIET;
+        private String aeronFolder;
+        private String address;
+
+        private Builder(List<Member> members) {
+            this.members = List.copyOf(members);
+        }
+
+        /**
+         * {@return this, with another key}
+         *
+         * @param value null for names alone
+         */
+        public Builder key(ClientKey value) {
+            key = value;
+            keyFile = null;
+            return this;
+        }
+
+        /**
+         * {@return this, with another limit for connecting and for attaching a session}
+         *
+         * @param value 10 s by default
+         */
+        public Builder timeout(Duration value) {
+            timeout = value;
+            return this;
+        }
+
+        /**
+         * {@return this, with another way to wait}
+         *
+         * @param value {@code QUIET}, the default, sleeps up to 4 ms; {@code LOCAL} answers sooner and keeps a core busy
+         */
+        public Builder threading(Threading value) {
+            threading = value;
+            return this;
+        }
+
+        /**
+         * {@return this, with a media driver that runs already}
+         *
+         * @param folder     of the driver
+         * @param ownAddress at which the nodes reach it
+         */
+        public Builder driver(String folder, String ownAddress) {
+            aeronFolder = folder;
+            address = ownAddress;
+            return this;
+        }
+
+        /** {@return the endpoint; nothing is connected yet} */
+        public RemoteExchange open() {
+            return new RemoteExchange(this);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package org.tallystick.terminal.console;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.GenesisAckDecoder;
+import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.node.Member;
+import picocli.CommandLine.Option;
+
+/** Which exchange a command speaks to, and as whom. */
+public final class ConnectionOptions extends SharedOptions {
+    /** Operator of an exchange whose genesis the terminal sends. */
+    public static final String OPERATOR = "OPERATOR";
+
+    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
+
+    @Option(
+            names = {"--cluster", "--dir"},
+            paramLabel = "DIR",
+            description = "Folder of a cluster of this machine; default: TALLY_CLUSTER.")
+    private Path folder;
+
+    @Option(
+            names = "--members",
+            paramLabel = "HOST:PORT,...",
+            description = "Or the nodes of any cluster, as in their setting 'members'.")
+    private String members;
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "Your private key; default: TALLY_KEY, else the development key in the cluster's folder.")
+    private Path keyFile;
+
+    @Option(
+            names = "--as",
+            paramLabel = "PARTICIPANT",
+            description = "For whom to act; default: TALLY_AS, else the key's participant.")
+    private String participant;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "How long to wait for the exchange; default: 15.")
+    private int timeout = 15;
+
+    /** Reaches the cluster; fails at once where its folder shows that it does not run. The caller closes it. */
+    public RemoteExchange open() {
+        return builder().open();
+    }
+
+    /** The same, to be refined. */
+    public RemoteExchange.Builder builder() {
+        check(folder == null || members == null, "--cluster and --members: name the cluster in one way");
+        check(
+                folder() != null || members != null,
+                "Which cluster? Give --cluster DIR or --members, or set TALLY_CLUSTER");
+        check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
+        check(
+                named() == null || named().matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
+                "--as '" + named() + "': no participant can have this name");
+        RemoteExchange.Builder way = members == null
+                ? RemoteExchange.at(folder())
+                : RemoteExchange.at(checked("--members: ", () -> Member.parse(members)));
+        return (keyFile() == null ? way : way.key(ClientKey.read(keyFile()))).timeout(timeout());
+    }
+
+    /** Folder of the cluster; null where it is named by its members, or not at all. */
+    public Path folder() {
+        return members == null ? orVariable(folder, "TALLY_CLUSTER", Path::of) : null;
+    }
+
+    /** The key that the user named, or null. */
+    public Path keyFile() {
+        return orVariable(keyFile, "TALLY_KEY", Path::of);
+    }
+
+    /** The participant that the user named, or null. */
+    public String named() {
+        return orVariable(participant, "TALLY_AS", name -> name);
+    }
+
+    /** Whether the command line itself names a cluster or a key. */
+    public boolean isGiven() {
+        return folder != null || members != null || keyFile != null;
+    }
+
+    /** Equal for two command lines that mean the same cluster, key and participant. */
+    public List<Object> identity() {
+        return Arrays.asList(folder(), members, keyFile(), named());
+    }
+
+    public Duration timeout() {
+        return Duration.ofSeconds(timeout);
+    }
+
+    static <T> T orVariable(T given, String variable, Function<String, T> reader) {
+        String value = System.getenv(variable);
+        return given != null || value == null || value.isEmpty() ? given : reader.apply(value);
+    }
+
+    /** For whom the command acts: the principal of its connection, and the participant of its session. */
+    public String participant(ExchangeEndpoint exchange) {
+        if (named() != null) {
+            return named();
+        }
+        ClientKey key = exchange.connectionConfig("").key();
+        return key == null || key.participant().isEmpty() ? OPERATOR : key.participant();
+    }
+
+    /** Gives an empty exchange its genesis, with the clock of the log; returns whether it was empty. */
+    public boolean ensureGenesis(ExchangeEndpoint exchange) {
+        GenesisAnswer answer = new GenesisAnswer();
+        GenesisParameters genesis =
+                GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, OPERATOR);
+        IdleStrategy idle = exchange.idleStrategy();
+        try (ExchangeConnection connection = exchange.connect("", answer)) {
+            long beganNs = System.nanoTime();
+            long askedNs = beganNs - ASK_AGAIN_NS;
+            while (answer.reason == null) {
+                long nowNs = System.nanoTime();
+                if (nowNs - beganNs >= timeout().toNanos()) {
+                    throw new IllegalStateException(
+                            "no answer to the genesis within " + timeout + " s; the command is safe to repeat");
+                }
+                if (nowNs - askedNs >= ASK_AGAIN_NS && connection.sendGenesis(genesis) > 0) {
+                    askedNs = nowNs;
+                }
+                idle.idle(connection.poll());
+            }
+        }
+        if (answer.reason != RejectReason.NONE && answer.reason != RejectReason.GENESIS_EXISTS) {
+            throw new IllegalStateException("the exchange refused its genesis: " + answer.reason);
+        }
+        return answer.reason == RejectReason.NONE;
+    }
+
+    private static final class GenesisAnswer implements ConnectionListener {
+        private RejectReason reason;
+
+        @Override
+        public void onGenesisAck(GenesisAckDecoder ack) {
+            reason = RejectReason.NONE;
+        }
+
+        @Override
+        public void onConnectionMessageReject(MessageRejectDecoder reject) {
+            reason = reason == null ? reject.reason() : reason;
+        }
+    }
+}

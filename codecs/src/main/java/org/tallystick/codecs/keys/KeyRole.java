@@ -1,0 +1,68 @@
+package org.tallystick.codecs.keys;
+
+import java.nio.ByteOrder;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import org.tallystick.codecs.types.KeyRolesEncoder;
+
+/** What a key may do. Each role is one bit of the schema's {@code KeyRoles}; no role includes another. */
+public enum KeyRole {
+    /** Ask for reference data and the state of orders; read the event stream. */
+    VIEW,
+    /** Enter, change and cancel orders and alerts. */
+    TRADE,
+    /** Cancel orders, and set self-trade prevention. */
+    RISK,
+    /** Define instruments, set phases, uncross. */
+    MARKET,
+    /** Define accounts. */
+    MONEY,
+    /** Define participants, register and revoke keys. */
+    ADMIN;
+
+    /** The bits of all roles. */
+    public static final int ALL = (1 << values().length) - 1;
+
+    /** {@return the bit of this role} */
+    public int bit() {
+        return 1 << ordinal();
+    }
+
+    /**
+     * {@return the bits of some roles}
+     *
+     * @param roles any
+     */
+    public static int bits(Collection<KeyRole> roles) {
+        return roles.stream().mapToInt(KeyRole::bit).reduce(0, (a, b) -> a | b);
+    }
+
+    /**
+     * {@return the roles that some bits stand for}
+     *
+     * @param bits as on the wire
+     */
+    public static Set<KeyRole> of(int bits) {
+        Set<KeyRole> roles = EnumSet.allOf(KeyRole.class);
+        roles.removeIf(role -> (bits & role.bit()) == 0);
+        return Collections.unmodifiableSet(roles);
+    }
+
+    /**
+     * Writes roles into a message.
+     *
+     * @param bits  of the roles
+     * @param field of the message
+     */
+    public static void encode(int bits, KeyRolesEncoder field) {
+        field.buffer().putShort(field.offset(), (short) bits, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
