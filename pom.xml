@@ -2,22 +2,21 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <groupId>org.tallystick</groupId>
+  <parent>
+    <groupId>org.tallystick</groupId>
+    <artifactId>tallystick-bom</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>bom</relativePath>
+  </parent>
+
   <artifactId>tallystick</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>tallystick</name>
   <description>An open exchange core: SBE order entry, a Raft-replicated log, deterministic matching.</description>
 
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
-    </license>
-  </licenses>
-
   <modules>
+    <module>bom</module>
     <module>codecs</module>
     <module>cluster-node</module>
     <module>client</module>
@@ -65,17 +64,15 @@
 
     <!-- Build plugins. -->
     <antrun.plugin.version>3.2.0</antrun.plugin.version>
+    <assembly.plugin.version>3.8.0</assembly.plugin.version>
     <build.helper.plugin.version>3.6.2</build.helper.plugin.version>
-    <clean.plugin.version>3.5.0</clean.plugin.version>
     <compiler.plugin.version>3.13.0</compiler.plugin.version>
     <dependency.plugin.version>3.11.0</dependency.plugin.version>
-    <deploy.plugin.version>3.1.4</deploy.plugin.version>
     <enforcer.plugin.version>3.7.0</enforcer.plugin.version>
-    <install.plugin.version>3.1.4</install.plugin.version>
     <jar.plugin.version>3.5.1</jar.plugin.version>
+    <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
     <resources.plugin.version>3.5.0</resources.plugin.version>
-    <site.plugin.version>3.21.0</site.plugin.version>
-    <spotless.plugin.version>3.0.0</spotless.plugin.version>
+    <source.plugin.version>3.4.0</source.plugin.version>
     <surefire.plugin.version>3.6.1</surefire.plugin.version>
     <palantir.format.version>2.103.0</palantir.format.version>
 
@@ -105,16 +102,6 @@
     <dependencies>
       <dependency>
         <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-codecs</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-engine</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-engine</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
@@ -123,48 +110,13 @@
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-node</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-node</artifactId>
-        <version>${project.version}</version>
         <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-client-api</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-embedded</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-flow</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-archive-tools</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-gateway</artifactId>
-        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-gateway</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-perf</artifactId>
-        <version>${project.version}</version>
       </dependency>
 
       <dependency>
@@ -339,6 +291,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${tallystick.root}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
+
     <pluginManagement>
       <plugins>
         <plugin>
@@ -350,11 +315,6 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>${build.helper.plugin.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-clean-plugin</artifactId>
-          <version>${clean.plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -387,18 +347,8 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-deploy-plugin</artifactId>
-          <version>${deploy.plugin.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>${enforcer.plugin.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-install-plugin</artifactId>
-          <version>${install.plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -419,16 +369,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>${resources.plugin.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-site-plugin</artifactId>
-          <version>${site.plugin.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>com.diffplug.spotless</groupId>
-          <artifactId>spotless-maven-plugin</artifactId>
-          <version>${spotless.plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -505,6 +445,60 @@
             <phase>verify</phase>
             <goals>
               <goal>check</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+
+      <!-- Only an installation pays for sources and Javadoc. It comes after them, in the order of these plugins. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>${source.plugin.version}</version>
+        <executions>
+          <execution>
+            <id>source</id>
+            <phase>install</phase>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>${javadoc.plugin.version}</version>
+        <configuration>
+          <!-- The compiler has checked it. -->
+          <doclint>none</doclint>
+          <detectOfflineLinks>false</detectOfflineLinks>
+          <quiet>true</quiet>
+          <use>false</use>
+        </configuration>
+        <executions>
+          <execution>
+            <id>javadoc</id>
+            <phase>install</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install</goal>
             </goals>
           </execution>
         </executions>

@@ -45,7 +45,8 @@ public final class JvmFlags {
     private static void check(String packageName, boolean isUsable) {
         if (!isUsable) {
             throw new IllegalStateException("Java keeps " + packageName
-                    + " closed, which Tallystick needs. Start it with: java " + String.join(" ", REQUIRED) + " ...");
+                    + " closed, which Tallystick needs. Start it with: java " + String.join(" ", REQUIRED) + " ..."
+                    + " In Maven, the flags go into the property argLine; in Gradle, into jvmArgs.");
         }
     }
 }

@@ -63,7 +63,7 @@ final class RecordedTransaction implements EventHandler {
         }
         return new StorageException(Text.of(
                 "%s has no event %,d: it recorded events %,d to %,d. This explains the last one:%n"
-                        + "  scripts/tally log explain %d %s",
+                        + "  tally log explain %d %s",
                 node.name(), seq, first, last, last, node.option()));
     }
 

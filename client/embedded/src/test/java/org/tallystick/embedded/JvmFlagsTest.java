@@ -27,8 +27,8 @@ class JvmFlagsTest {
     @Test
     void shouldNameTheFlagsAtOnceWhereverAProgramBegins() throws Exception {
         JavaProgram program = JavaProgram.run(List.of(), Entries.class.getName());
-        String refusal =
-                "Java keeps jdk.internal.misc closed, which Tallystick needs. Start it with: java " + FLAGS + " ...";
+        String refusal = "Java keeps jdk.internal.misc closed, which Tallystick needs. Start it with: java " + FLAGS
+                + " ... In Maven, the flags go into the property argLine; in Gradle, into jvmArgs.";
 
         assertEquals(Collections.nCopies(Entries.values().length, refusal), program.lines());
     }
@@ -41,7 +41,7 @@ class JvmFlagsTest {
 
         assertEquals(
                 List.of("Java keeps java.util.zip closed, which Tallystick needs. Start it with: java " + FLAGS
-                        + " ..."),
+                        + " ... In Maven, the flags go into the property argLine; in Gradle, into jvmArgs."),
                 program.lines());
     }
 

@@ -231,8 +231,7 @@ final class LogQueryCommandsTest {
     @Test
     void shouldSayThatThereIsNoSuchEventToExplain() {
         assertEquals(Tally.FAILED, log("explain", "7000"));
-        Matcher said = Pattern.compile(
-                        "has no event 7,000: it recorded events 1 to (\\d+)\\. .*\\R  scripts/tally (.*)")
+        Matcher said = Pattern.compile("has no event 7,000: it recorded events 1 to (\\d+)\\. .*\\R  tally (.*)")
                 .matcher(err.toString());
         assertTrue(said.find(), err::toString);
         assertTrue(said.group(2).startsWith("log explain " + said.group(1) + " --dir "), err::toString);
