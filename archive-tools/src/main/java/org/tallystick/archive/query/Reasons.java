@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The table {@code explanations.txt}: a sentence and rules for each event and reason. */
-final class Reasons {
+public final class Reasons {
     /** Where a rule is written down: a page of the project's folder, and a heading of it. */
-    record Rule(String page, String section) {
+    public record Rule(String page, String section) {
         @Override
         public String toString() {
             return page + ", " + section;
@@ -25,12 +25,12 @@ final class Reasons {
     }
 
     /** Why something happens: a sentence with names of facts in braces, and the rules that say so. */
-    record Reason(List<Rule> rules, String sentence) {
+    public record Reason(List<Rule> rules, String sentence) {
         private static final Pattern PART = Pattern.compile("\\[([^]]*)]|\\{([^}]*)}");
         private static final Pattern FACT = Pattern.compile("\\{([^}]*)}");
 
         /** The sentence with its facts, which are given by their names; null for one that is not there. */
-        String text(UnaryOperator<String> facts) {
+        public String text(UnaryOperator<String> facts) {
             return PART.matcher(sentence).replaceAll(part -> {
                 String text = part.group(1) == null
                         ? Objects.requireNonNullElse(facts.apply(part.group(2)), "none")
@@ -81,7 +81,7 @@ final class Reasons {
     }
 
     /** Why an event happens, by the name of its message and the reason that it states, or null. */
-    static Reason of(String event, String reason) {
+    public static Reason of(String event, String reason) {
         return Stream.of(event + '.' + reason, String.valueOf(reason), event)
                 .map(REASONS::get)
                 .filter(Objects::nonNull)

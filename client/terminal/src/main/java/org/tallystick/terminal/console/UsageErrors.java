@@ -101,7 +101,7 @@ public final class UsageErrors implements IParameterExceptionHandler {
     }
 
     /** The only word that begins so, or else the one that takes the fewest changes; none where all are far away. */
-    private static Optional<String> similar(String typed, Collection<String> words) {
+    public static Optional<String> similar(String typed, Collection<String> words) {
         List<String> longer =
                 words.stream().filter(word -> word.startsWith(typed)).toList();
         if (longer.size() == 1) {
