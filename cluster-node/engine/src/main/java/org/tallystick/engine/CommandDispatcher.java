@@ -1,7 +1,10 @@
 package org.tallystick.engine;
 
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
+import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.NewAlertDecoder;
 import org.tallystick.codecs.entry.NewOrderBracketDecoder;
 import org.tallystick.codecs.entry.NewOrderExtendedDecoder;
 import org.tallystick.codecs.entry.NewOrderPairDecoder;
@@ -16,6 +19,8 @@ import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.engine.alert.Alert;
+import org.tallystick.engine.alert.Alerts;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.TermsCodec;
@@ -37,6 +42,8 @@ final class CommandDispatcher {
     private final Participants participants;
     private final Accounts accounts;
     private final AdminCommands admin;
+    private final ListPages lists;
+    private final Alerts alerts;
     private final EventSink events;
 
     private final NewOrderSingleDecoder newOrderSingle = new NewOrderSingleDecoder();
@@ -50,17 +57,23 @@ final class CommandDispatcher {
     private final NewOrderPairDecoder newOrderPair = new NewOrderPairDecoder();
     private final NewOrderBracketDecoder newOrderBracket = new NewOrderBracketDecoder();
     private final OrderChangeRequestDecoder changeRequest = new OrderChangeRequestDecoder();
+    private final ListRequestDecoder listRequest = new ListRequestDecoder();
+    private final NewAlertDecoder newAlert = new NewAlertDecoder();
+    private final AlertCancelRequestDecoder alertCancel = new AlertCancelRequestDecoder();
+    private final Alert alert = new Alert();
     private final NewOrder newOrder = new NewOrder();
     private final NewOrder[] pair = {new NewOrder(), new NewOrder()};
     private final NewOrder[] bracket = {pair[0], pair[1], new NewOrder()};
     private final OrderChange change = new OrderChange();
     private final MassCancel massCancel = new MassCancel();
 
-    CommandDispatcher(TradingVenue venue, AdminCommands admin, EventSink events) {
+    CommandDispatcher(TradingVenue venue, AdminCommands admin, ListPages lists, EventSink events) {
         this.exchange = venue.exchange();
         this.participants = venue.participants();
         this.accounts = venue.accounts();
         this.admin = admin;
+        this.lists = lists;
+        this.alerts = venue.alerts();
         this.events = events;
     }
 
@@ -91,8 +104,46 @@ final class CommandDispatcher {
                 bracket(session, newOrderBracket.wrap(buffer, body, blockLength, version));
             case OrderChangeRequestDecoder.TEMPLATE_ID ->
                 change(session, changeRequest.wrap(buffer, body, blockLength, version));
+            default -> dispatchOther(session, templateId, version, blockLength, buffer, body);
+        }
+    }
+
+    private void dispatchOther(
+            Session session, int templateId, int version, int blockLength, DirectBuffer buffer, int body) {
+        RejectReason reason = RejectReason.NONE;
+        switch (templateId) {
+            case ListRequestDecoder.TEMPLATE_ID ->
+                reason = lists.answer(session, listRequest.wrap(buffer, body, blockLength, version));
+            case NewAlertDecoder.TEMPLATE_ID ->
+                reason = setAlert(session, newAlert.wrap(buffer, body, blockLength, version));
+            case AlertCancelRequestDecoder.TEMPLATE_ID ->
+                reason = cancelAlert(session, alertCancel.wrap(buffer, body, blockLength, version));
             default -> admin.dispatch(session, templateId, version, blockLength, buffer, body);
         }
+        if (reason != RejectReason.NONE) {
+            events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, reason);
+        }
+    }
+
+    private RejectReason setAlert(Session session, NewAlertDecoder message) {
+        alert.participantId = session.participantId();
+        alert.sessionId = session.id();
+        alert.accountId = message.accountId();
+        alert.instrumentId = message.instrumentId();
+        alert.price = message.price();
+        alert.condition = message.condition();
+        message.getNote(alert.note, 0);
+        RejectReason reason = checkTrader(session, alert.accountId);
+        return reason == RejectReason.NONE ? alerts.set(alert) : reason;
+    }
+
+    private RejectReason cancelAlert(Session session, AlertCancelRequestDecoder message) {
+        RejectReason reason = checkTrader(session, message.accountId());
+        boolean isAnyAccount = reason == RejectReason.UNKNOWN_ACCOUNT
+                && message.accountId() == AlertCancelRequestDecoder.accountIdNullValue();
+        return reason == RejectReason.NONE || isAnyAccount
+                ? alerts.cancel(session.participantId(), message.accountId(), message.alertId())
+                : reason;
     }
 
     private void newOrder(Session session, NewOrderSingleDecoder message) {

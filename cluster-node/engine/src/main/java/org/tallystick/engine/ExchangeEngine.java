@@ -5,6 +5,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
+import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
@@ -57,6 +58,7 @@ public final class ExchangeEngine {
     private TradingVenue venue;
     private SessionCommands sessionCommands;
     private CommandDispatcher dispatcher;
+    private KeyedCommands keyed;
 
     private long engineTimeNs;
     private long logPosition;
@@ -70,9 +72,14 @@ public final class ExchangeEngine {
         this.indexSeed = indexSeed;
         this.orders = new Orders(indexSeed);
         this.replies = new SessionReplies(egress);
-        this.events = new FrameEncoder(frames, orders, new ReportEncoder(new RingAppender(), orders), counts::onReject);
+        this.events = new FrameEncoder(frames, orders, new ReportEncoder(new RingAppender(), orders), this::onReject);
         this.blocks = new Blocks(events);
         open(Genesis.NOT_YET);
+    }
+
+    private void onReject(RejectReason reason) {
+        counts.onReject(reason);
+        keyed.onReject(reason);
     }
 
     /** Lets reports be written before there are sessions to hold them: there are none then. */
@@ -101,7 +108,7 @@ public final class ExchangeEngine {
         venue.exchange().advance(engineTimeNs);
         venue.sessions().onClose(connectionId);
         connections.close(connectionId);
-        venue.exchange().settle();
+        venue.settle();
         events.end();
     }
 
@@ -111,10 +118,10 @@ public final class ExchangeEngine {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
         counts.commands++;
         RejectReason reason = validator.validateFrame(buffer, offset, length);
-        if (reason == RejectReason.UNKNOWN_TEMPLATE
+        if ((reason == RejectReason.UNKNOWN_TEMPLATE || reason == RejectReason.TRAILING_BYTES)
                 && validator != newest
                 && newest.validateFrame(buffer, offset, length) == RejectReason.NONE) {
-            applyNewer(connectionId, buffer, offset);
+            applyNewer(connectionId, reason, buffer, offset);
         } else if (reason != RejectReason.NONE) {
             refuse(connectionId, reason);
         } else if (validator.isSequenced()) {
@@ -122,7 +129,7 @@ public final class ExchangeEngine {
         } else {
             applyUnsequenced(connectionId, buffer, offset);
         }
-        venue.exchange().settle();
+        venue.settle();
         events.end();
     }
 
@@ -135,6 +142,8 @@ public final class ExchangeEngine {
             venue.exchange().advanceByTimer(engineTimeNs);
             venue.sessions().onTimer(venue.genesis().maxWorkPerStep());
             venue.exchange().onTimer(timerFirings);
+            venue.alerts().trigger();
+            venue.requests().expire(engineTimeNs, venue.genesis().maxWorkPerStep());
             if (timerFirings % Blocks.FIRINGS_PER_BLOCK == 0) {
                 events.blockEnded(blocks.lastBlock() + 1);
                 blocks.onBlockEnd(events.runningHash());
@@ -183,7 +192,11 @@ public final class ExchangeEngine {
         }
         if (reason == RejectReason.NONE) {
             Session session = venue.sessions().get(sessionId);
-            dispatcher.dispatch(session, templateId, validator.version(), validator.blockLength(), buffer, offset);
+            if (KeyedCommands.isKeyed(validator, buffer, offset)) {
+                keyed.dispatch(session, validator, buffer, offset, engineTimeNs);
+            } else {
+                dispatcher.dispatch(session, templateId, validator.version(), validator.blockLength(), buffer, offset);
+            }
         } else {
             events.commandRejected(sessionId, templateId, EventSink.NO_ENTITY, reason);
         }
@@ -192,7 +205,10 @@ public final class ExchangeEngine {
     private RejectReason advanceTime(long transactTimeNs) {
         if (venue.genesis().clockMode() == ClockMode.FLOW) {
             if (transactTimeNs == CommandValidator.ABSENT) {
-                return RejectReason.MISSING_FIELD;
+                // A list tells the clock mode, so its sender cannot know it yet.
+                return validator.templateId() == ListRequestDecoder.TEMPLATE_ID
+                        ? RejectReason.NONE
+                        : RejectReason.MISSING_FIELD;
             }
             engineTimeNs = Math.max(engineTimeNs, transactTimeNs);
             transaction.engineTimeNs(engineTimeNs);
@@ -236,18 +252,13 @@ public final class ExchangeEngine {
      * A message that the rules in force do not know. Unless it upgrades them, its event is that of an older release, which
      * another node may still run. Only the reply, which is no part of the state, tells the client more.
      */
-    private void applyNewer(long connectionId, DirectBuffer buffer, int offset) {
+    private void applyNewer(long connectionId, RejectReason olderReason, DirectBuffer buffer, int offset) {
         int templateId = newest.templateId();
         RejectReason reason = templateId == RulesUpgradeDecoder.TEMPLATE_ID
                 ? applyUpgrade(connectionId, buffer, offset)
                 : RejectReason.UNSUPPORTED_RULES;
         if (reason != RejectReason.NONE) {
-            events.messageRefused(
-                    connectionId,
-                    Transaction.NO_SESSION,
-                    Transaction.NO_SEQUENCE,
-                    templateId,
-                    RejectReason.UNKNOWN_TEMPLATE);
+            events.messageRefused(connectionId, validator.sessionId(), validator.clientSeq(), templateId, olderReason);
             replies.messageReject(connectionId, newest.sessionId(), newest.clientSeq(), templateId, reason);
         }
     }
@@ -321,7 +332,9 @@ public final class ExchangeEngine {
         validator = genesis.rulesVersion() == 1 ? CommandValidator.ofRules(1) : newest;
         venue = TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs);
         sessionCommands = new SessionCommands(venue.sessions());
-        dispatcher = new CommandDispatcher(venue, new AdminCommands(this, venue, events), events);
+        dispatcher = new CommandDispatcher(
+                venue, new AdminCommands(this, venue, events), new ListPages(this, events), events);
+        keyed = new KeyedCommands(venue, dispatcher, events);
     }
 
     private void refuse(long connectionId, RejectReason reason) {

@@ -7,11 +7,15 @@ import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MarketHash;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.engine.alert.Alerts;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.TermsCodec;
+import org.tallystick.engine.index.RequestWindow;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.market.SelfTrades;
@@ -26,7 +30,13 @@ import org.tallystick.engine.session.Sessions;
 
 /** Participants, accounts, sessions and the market, within the bounds of a genesis; empty and unused before there is one. */
 public record TradingVenue(
-        Genesis genesis, Participants participants, Accounts accounts, Sessions sessions, Exchange exchange) {
+        Genesis genesis,
+        Participants participants,
+        Accounts accounts,
+        Sessions sessions,
+        Exchange exchange,
+        Alerts alerts,
+        RequestWindow requests) {
     static TradingVenue of(
             Genesis genesis,
             Connections connections,
@@ -59,13 +69,27 @@ public record TradingVenue(
                 new Cancels(exchange));
         Accounts accounts = new Accounts(genesis.maxAccounts(), participants);
         exchange.follow(genesis.rulesVersion(), new Owners(accounts));
-        return new TradingVenue(genesis, participants, accounts, sessions, exchange);
+        long stepBudget = genesis.clockMode() == ClockMode.FLOW ? Long.MAX_VALUE : genesis.maxWorkPerStep();
+        Alerts alerts = new Alerts(exchange.instruments(), stepBudget, events::alert);
+        RequestWindow requests = new RequestWindow(
+                MessageLimits.MAX_REQUEST_KEYS_PER_PARTICIPANT,
+                MessageLimits.MAX_REQUEST_KEYS,
+                MessageLimits.REQUEST_KEY_WINDOW_NS,
+                indexSeed);
+        return new TradingVenue(genesis, participants, accounts, sessions, exchange, alerts, requests);
+    }
+
+    /** Ends a transaction that is not the timer's. */
+    void settle() {
+        exchange.settle();
+        alerts.trigger();
     }
 
     /** The same venue under newer rules. */
     TradingVenue upgrade(int rulesVersion) {
         exchange.follow(rulesVersion, new Owners(accounts));
-        return new TradingVenue(genesis.withRules(rulesVersion), participants, accounts, sessions, exchange);
+        return new TradingVenue(
+                genesis.withRules(rulesVersion), participants, accounts, sessions, exchange, alerts, requests);
     }
 
     private record Owners(Accounts accounts) implements SelfTrades.AccountOwners {

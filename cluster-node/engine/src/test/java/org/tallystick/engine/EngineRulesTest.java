@@ -234,6 +234,7 @@ final class EngineRulesTest {
                         .onlyDependOnClassesThat(resideInAnyPackage(
                                         "org.tallystick.engine.event..",
                                         "org.tallystick.engine.block..",
+                                        "org.tallystick.engine.alert..",
                                         "org.tallystick.engine.book..",
                                         "org.tallystick.engine.market..",
                                         "org.tallystick.engine.session..",

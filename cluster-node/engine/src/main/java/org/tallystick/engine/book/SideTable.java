@@ -2,9 +2,9 @@ package org.tallystick.engine.book;
 
 import java.util.Arrays;
 
-/** Rows of longs for what few orders have. It grows by chunks, so that growth copies no row; freed rows are used again. */
-final class SideTable {
-    static final int NONE = -1;
+/** Rows of longs for what is seldom needed. It grows by chunks, so that growth copies no row; freed rows are used again. */
+public final class SideTable {
+    public static final int NONE = -1;
     private static final int CHUNK_BITS = 10;
     private static final int CHUNK_ROWS = 1 << CHUNK_BITS;
 
@@ -13,12 +13,12 @@ final class SideTable {
     private int firstUnused;
     private int freeHead = NONE;
 
-    SideTable(int columns) {
+    public SideTable(int columns) {
         this.columns = columns;
     }
 
     /** A row with any content. */
-    int allocate() {
+    public int allocate() {
         int row = freeHead;
         if (row != NONE) {
             freeHead = (int) get(row, 0);
@@ -34,16 +34,16 @@ final class SideTable {
         return firstUnused++;
     }
 
-    void free(int row) {
+    public void free(int row) {
         set(row, 0, freeHead);
         freeHead = row;
     }
 
-    long get(int row, int column) {
+    public long get(int row, int column) {
         return chunks[row >>> CHUNK_BITS][(row & CHUNK_ROWS - 1) * columns + column];
     }
 
-    void set(int row, int column, long value) {
+    public void set(int row, int column, long value) {
         chunks[row >>> CHUNK_BITS][(row & CHUNK_ROWS - 1) * columns + column] = value;
     }
 

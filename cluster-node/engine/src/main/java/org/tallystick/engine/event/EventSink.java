@@ -1,8 +1,10 @@
 package org.tallystick.engine.event;
 
+import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.engine.Genesis;
+import org.tallystick.engine.alert.Alert;
 import org.tallystick.engine.block.BlockEvents;
 import org.tallystick.engine.market.MarketEvents;
 import org.tallystick.engine.session.SessionEvents;
@@ -14,6 +16,9 @@ public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
     default void genesisApplied(Genesis genesis) {}
 
     default void rulesUpgraded(int rulesVersion) {}
+
+    /** An alert was set, cancelled or triggered; {@code LISTED} is a report and no event. */
+    default void alert(Alert alert, AlertStatus status) {}
 
     default void selfTradeDefaultSet(int participantId, SelfTradePrevention mode) {}
 

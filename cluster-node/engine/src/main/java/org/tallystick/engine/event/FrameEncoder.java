@@ -31,6 +31,7 @@ import org.tallystick.codecs.events.SequenceGapEncoder;
 import org.tallystick.codecs.events.SessionAttachedEncoder;
 import org.tallystick.codecs.events.SessionCreatedEncoder;
 import org.tallystick.codecs.events.SessionDetachedEncoder;
+import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RolesEncoder;
 import org.tallystick.codecs.types.SelfTradePrevention;
@@ -41,6 +42,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.Transaction;
+import org.tallystick.engine.alert.Alert;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.InstrumentDefinition;
@@ -85,6 +87,7 @@ public final class FrameEncoder extends OrderEventEncoder {
     private final NodeDivergedEncoder nodeDiverged = new NodeDivergedEncoder();
     private final NodeAgreedEncoder nodeAgreed = new NodeAgreedEncoder();
     private final BlockDisputedEncoder blockDisputed = new BlockDisputedEncoder();
+    private final AlertEncoder alerts = new AlertEncoder(this, reports);
 
     /** An encoder of the event stream alone: nobody gets reports. */
     public FrameEncoder(FrameSink sink, Orders orders) {
@@ -123,9 +126,18 @@ public final class FrameEncoder extends OrderEventEncoder {
     }
 
     /** Makes room for an event without a group, and wraps its encoder around its block. */
-    private <E extends MessageEncoderFlyweight> E begin(Topic topic, E event) {
+    <E extends MessageEncoderFlyweight> E begin(Topic topic, E event) {
         event.wrap(buffer, writer.claim(topic, event.sbeTemplateId(), 0, event.sbeBlockLength(), 0));
         return event;
+    }
+
+    public ReportEncoder reports() {
+        return reports;
+    }
+
+    @Override
+    public void alert(Alert alert, AlertStatus status) {
+        alerts.tell(alert, status);
     }
 
     @Override
@@ -349,12 +361,17 @@ public final class FrameEncoder extends OrderEventEncoder {
 
     @Override
     public void commandRejected(int sessionId, int templateId, int entityId, RejectReason reason) {
+        recordRejection(sessionId, templateId, entityId, reason);
+        reports.commandRejected(sessionId, templateId, entityId, reason);
+    }
+
+    /** The event of {@link #commandRejected} without its report. */
+    public void recordRejection(int sessionId, int templateId, int entityId, RejectReason reason) {
         begin(Topic.CONTROLS, commandRejected)
                 .entityId(entityId)
                 .sessionId(sessionId)
                 .refTemplateId(templateId)
                 .reason(counted(reason));
-        reports.commandRejected(sessionId, templateId, entityId, reason);
     }
 
     @Override

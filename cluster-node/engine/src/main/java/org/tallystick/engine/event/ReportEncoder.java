@@ -33,6 +33,7 @@ import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.session.RingBudget;
 
 /**
  * Encodes what happens as reports to the sessions that it concerns, as {@code docs/protocol.md} says. Orders and
@@ -66,9 +67,8 @@ public final class ReportEncoder implements EventSink {
     private final ExecutionReportEncoder executionReport =
             new ExecutionReportEncoder().wrapAndApplyHeader(executionBuffer, 0, header);
 
-    /** Of all others, cancel rejects are the longest. */
-    private final UnsafeBuffer buffer =
-            new UnsafeBuffer(new byte[HEADER_LENGTH + OrderCancelRejectEncoder.BLOCK_LENGTH]);
+    /** For all others; any ring holds a report of this length. */
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[RingBudget.MIN_CAPACITY - Integer.BYTES]);
 
     private final OrderCancelRejectEncoder cancelReject = new OrderCancelRejectEncoder();
     private final OrderMassCancelReportEncoder massCancelReport = new OrderMassCancelReportEncoder();
@@ -407,7 +407,21 @@ public final class ReportEncoder implements EventSink {
         putInt(bytes, REPORT_HEADER + ReportHeaderEncoder.sessionIdEncodingOffset(), sessionId);
     }
 
-    private void append(int sessionId, MessageEncoderFlyweight report) {
+    int requester() {
+        return transaction.sessionId;
+    }
+
+    /** Begins a report whose fields the caller writes before {@link #append}. */
+    public <E extends MessageEncoderFlyweight> E wrap(E report) {
+        OwnBytes.putLong(
+                buffer.byteArray(),
+                0,
+                OwnBytes.header(report.sbeBlockLength(), report.sbeTemplateId(), report.sbeSchemaId(), 0));
+        report.wrap(buffer, BLOCK);
+        return report;
+    }
+
+    public void append(int sessionId, MessageEncoderFlyweight report) {
         if (sessionId > 0) {
             boolean isCause = sessionId == transaction.sessionId;
             reportHeader

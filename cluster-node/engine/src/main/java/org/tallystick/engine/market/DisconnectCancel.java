@@ -4,7 +4,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.engine.request.MassCancel;
 
-/** The cancel of a session whose client stayed away: its orders, oldest first. */
+/** The cancel of a session whose client stayed away: its orders but the dark ones, oldest first. */
 final class DisconnectCancel extends LongWork {
     private final int sessionId;
     private final Int2ObjectHashMap<DisconnectCancel> pending;
@@ -31,7 +31,7 @@ final class DisconnectCancel extends LongWork {
 
     @Override
     boolean reaches(int order) {
-        return true;
+        return !DarkOrders.outlivesDisconnect(live, order);
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
+import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.NewOrder;
@@ -212,6 +213,11 @@ public final class Exchange {
     /** Visits an instrument's live orders as snapshots have them: bids, asks, then those outside the book, each by priority. */
     public void forEachOrder(Instrument instrument, IntConsumer visitor) {
         instrument.sides().forEach(side -> side.forEachOrder(visitor));
+    }
+
+    /** Finds live orders by id and by owner. For reading only. */
+    public OrderIds orderIds() {
+        return live.byId();
     }
 
     public int restingOrders(Instrument instrument) {

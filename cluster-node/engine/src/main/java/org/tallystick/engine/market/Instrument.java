@@ -3,7 +3,9 @@ package org.tallystick.engine.market;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.BookSide;
@@ -33,6 +35,9 @@ public final class Instrument {
     private long indicativeSurplus;
     private boolean auctionChanged;
     private boolean expiring;
+
+    /** Hears every trade price; null until it has had an alert. */
+    private LongConsumer watcher;
 
     /** Null until it has had an order with terms. */
     private SpecialOrders special;
@@ -108,8 +113,20 @@ public final class Instrument {
                 || phase == TradingPhase.CLOSING_AUCTION;
     }
 
+    public void watch(LongConsumer tradePrices) {
+        watcher = tradePrices;
+    }
+
+    /** Why it cannot trade at this price, or {@code NONE}. */
+    public RejectReason checkPrice(long price) {
+        return OrderRules.checkLimit(price, this);
+    }
+
     void traded(long price) {
         lastPrice = price;
+        if (watcher != null) {
+            watcher.accept(price);
+        }
         if (special != null) {
             special.high = Math.max(special.high, price);
             special.low = Math.min(special.low, price);

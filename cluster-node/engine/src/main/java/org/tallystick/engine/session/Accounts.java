@@ -17,6 +17,7 @@ public final class Accounts {
     private Account[] byId = new Account[FIRST_CAPACITY];
     private int[] owners = new int[FIRST_CAPACITY];
     private int count;
+    private int lastId;
 
     /** Creates a registry without accounts; no account has a number above the bound. */
     public Accounts(int bound, Participants participants) {
@@ -56,6 +57,7 @@ public final class Accounts {
         owners[id] = account.participantId();
         idByName.put(key(account.participantId(), account.name()), id);
         count++;
+        lastId = Math.max(lastId, id);
     }
 
     /** Names of one participant's things, made unique over all participants. */
@@ -80,8 +82,8 @@ public final class Accounts {
         return count;
     }
 
-    /** No account has a number above this one, which may exceed the greatest defined. */
+    /** No account has a number above this one, the greatest defined. */
     public int lastId() {
-        return byId.length - 1;
+        return lastId;
     }
 }

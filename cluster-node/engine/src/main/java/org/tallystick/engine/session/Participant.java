@@ -21,7 +21,7 @@ public record Participant(int id, String name, int roles, int[] represented) {
 
     public static final int ALL_ROLES = TRADER | GATEWAY | CONSUMER | AUDITOR | OPERATOR;
 
-    boolean represents(int participantId) {
+    public boolean represents(int participantId) {
         return (roles & GATEWAY) != 0 && Arrays.binarySearch(represented, participantId) >= 0;
     }
 }

@@ -16,6 +16,7 @@ public final class Participants {
     private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
     private Participant[] byId = new Participant[FIRST_CAPACITY];
     private int count;
+    private int lastId;
 
     public Participants(int bound) {
         this.bound = bound;
@@ -80,6 +81,7 @@ public final class Participants {
         byId[id] = participant;
         idByName.put(participant.name(), id);
         count++;
+        lastId = Math.max(lastId, id);
     }
 
     public Participant get(int id) {
@@ -100,8 +102,8 @@ public final class Participants {
         return count;
     }
 
-    /** No participant has a number above this one, which may exceed the greatest defined. */
+    /** No participant has a number above this one, the greatest defined. */
     public int lastId() {
-        return byId.length - 1;
+        return lastId;
     }
 }

@@ -44,6 +44,10 @@ final class ReportRing {
         return oldestSeq;
     }
 
+    int reach() {
+        return budget.reach(capacity);
+    }
+
     int capacity() {
         return capacity;
     }

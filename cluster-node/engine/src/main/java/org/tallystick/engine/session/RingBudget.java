@@ -48,6 +48,16 @@ public final class RingBudget {
         return next;
     }
 
+    /** The capacity that a ring could grow to now. */
+    int reach(int capacity) {
+        int present = Math.max(capacity, MIN_CAPACITY);
+        int reach = present;
+        while (reach < capacityPerSession && next(reach) - present <= growthLeft) {
+            reach = next(reach);
+        }
+        return reach;
+    }
+
     private int next(int capacity) {
         return capacity == 0 ? MIN_CAPACITY : (int) Math.min(capacity * 2L, capacityPerSession);
     }
@@ -76,7 +86,8 @@ public final class RingBudget {
         return scratch;
     }
 
-    static int sizeOf(int reportLength) {
+    /** Bytes that a report takes in a ring. */
+    public static int sizeOf(int reportLength) {
         return BitUtil.align(Integer.BYTES + reportLength, ReportRing.ALIGNMENT);
     }
 }

@@ -78,6 +78,11 @@ public final class Session {
         return reports.oldestSeq();
     }
 
+    /** Bytes that its ring holds, or could grow to hold now. */
+    public int ringBytes() {
+        return reports.reach();
+    }
+
     public long attachId() {
         return attachId;
     }

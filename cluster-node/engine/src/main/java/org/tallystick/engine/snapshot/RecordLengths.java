@@ -3,6 +3,8 @@ package org.tallystick.engine.snapshot;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.snapshot.AccountRecordDecoder;
+import org.tallystick.codecs.snapshot.AlertCounterRecordDecoder;
+import org.tallystick.codecs.snapshot.AlertRecordDecoder;
 import org.tallystick.codecs.snapshot.AliasChunkDecoder;
 import org.tallystick.codecs.snapshot.BacklogRecordDecoder;
 import org.tallystick.codecs.snapshot.BlockHashesRecordDecoder;
@@ -13,6 +15,7 @@ import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.OrderChunkDecoder;
 import org.tallystick.codecs.snapshot.ParticipantRecordDecoder;
 import org.tallystick.codecs.snapshot.ReportChunkDecoder;
+import org.tallystick.codecs.snapshot.RequestKeyRecordDecoder;
 import org.tallystick.codecs.snapshot.SelfTradeDefaultRecordDecoder;
 import org.tallystick.codecs.snapshot.SessionRecordDecoder;
 import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
@@ -60,6 +63,10 @@ final class RecordLengths {
                 fixed(end, blockLength, TermsChunkDecoder.BLOCK_LENGTH)
                         + group(buffer, offset, end, length, TermsChunkDecoder.OrdersDecoder.sbeBlockLength());
             case TextAliasRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, TextAliasRecordDecoder.BLOCK_LENGTH);
+            case AlertCounterRecordDecoder.TEMPLATE_ID ->
+                fixed(end, blockLength, AlertCounterRecordDecoder.BLOCK_LENGTH);
+            case AlertRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, AlertRecordDecoder.BLOCK_LENGTH);
+            case RequestKeyRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, RequestKeyRecordDecoder.BLOCK_LENGTH);
             case BacklogRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, BacklogRecordDecoder.BLOCK_LENGTH);
             case SelfTradeDefaultRecordDecoder.TEMPLATE_ID ->
                 fixed(end, blockLength, SelfTradeDefaultRecordDecoder.BLOCK_LENGTH);

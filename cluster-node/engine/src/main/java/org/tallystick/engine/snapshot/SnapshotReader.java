@@ -27,6 +27,7 @@ public final class SnapshotReader {
 
     private SessionSnapshotReader sessions;
     private MarketSnapshotReader market;
+    private AlertAndRequestRecords alertsAndRequests;
     private long messages;
     private long hash;
     private boolean finished;
@@ -75,6 +76,7 @@ public final class SnapshotReader {
             readHeader(buffer, offset);
         } else {
             boolean known = market.onRecord(templateId, buffer, offset)
+                    || alertsAndRequests.onRecord(templateId, buffer, offset)
                     || blocks.onRecord(templateId, buffer, offset)
                     || sessions.onRecord(templateId, buffer, offset, length);
             require(known, "a record of a snapshot, not template " + templateId);
@@ -99,6 +101,7 @@ public final class SnapshotReader {
         sessions = new SessionSnapshotReader(venue.participants(), venue.accounts(), connections, venue.sessions());
         new ExchangeState(venue.exchange()).restoreCounters(from.nextOrderId(), from.nextTradeId());
         market = new MarketSnapshotReader(venue);
+        alertsAndRequests = new AlertAndRequestRecords(venue);
     }
 
     /** Throws where the restored engine's hash is another than that of what was read. */

@@ -19,8 +19,8 @@ import org.tallystick.engine.session.SessionSnapshotWriter;
 
 /**
  * Writes the complete state of an engine in canonical order, so that equal states give equal bytes: header, connections,
- * participants, accounts, sessions with their reports, instruments, orders, old names, pending work, blocks, members, footer with counts
- * and hash.
+ * participants, accounts, sessions with their reports, instruments, orders, old names, pending work, alerts, request keys,
+ * blocks, members, footer with counts and hash.
  */
 public final class SnapshotWriter {
     private final Connections connections;
@@ -51,6 +51,7 @@ public final class SnapshotWriter {
         SessionCounts counts =
                 sessions.write(venue.participants(), venue.accounts(), connections, venue.sessions(), this::emit);
         market.write(this::emit);
+        new AlertAndRequestRecords(venue).write(this::emit);
         blocks.write(this::emit);
         long result = hash;
         writeFooter(counts, result);

@@ -1,0 +1,304 @@
+package org.tallystick.engine;
+
+import java.nio.ByteOrder;
+import java.util.List;
+import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.entry.AlertReportEncoder;
+import org.tallystick.codecs.entry.ExecutionReportEncoder;
+import org.tallystick.codecs.entry.ListEndEncoder;
+import org.tallystick.codecs.entry.ListRequestDecoder;
+import org.tallystick.codecs.entry.ListedAccountEncoder;
+import org.tallystick.codecs.entry.ListedInstrumentEncoder;
+import org.tallystick.codecs.entry.ListedParticipantEncoder;
+import org.tallystick.codecs.entry.ListedSessionEncoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.alert.Alert;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.event.FrameEncoder;
+import org.tallystick.engine.event.ReportEncoder;
+import org.tallystick.engine.index.OwnedOrders;
+import org.tallystick.engine.market.Instrument;
+import org.tallystick.engine.request.InstrumentDefinition;
+import org.tallystick.engine.session.Account;
+import org.tallystick.engine.session.Participant;
+import org.tallystick.engine.session.RingBudget;
+import org.tallystick.engine.session.Session;
+
+/**
+ * Answers a {@code ListRequest} with one page. The exchange keeps nothing between pages: the cursor holds ids, which stay
+ * meaningful when what they name has ended. A page enters the session's ring, so its bounds are part of the rules.
+ */
+final class ListPages {
+    private static final int PAGES_PER_RING = 4;
+    private static final int MAX_PAGE_BYTES = 64 << 10;
+
+    /** Ids, sessions and orders that one request looks at. */
+    private static final int MAX_VISITS = 1 << 14;
+
+    /** Order ids behind one that has ended among which the next order of its session is looked for first. */
+    private static final int NEAR_IDS = 1 << 12;
+
+    private static final int SEES_ALL = Participant.OPERATOR | Participant.AUDITOR | Participant.CONSUMER;
+    private static final int ALL = ListRequestDecoder.accountIdNullValue();
+
+    private final ExchangeEngine engine;
+    private final Orders orders;
+    private final FrameEncoder events;
+    private final ReportEncoder reports;
+    private final ListedInstrumentEncoder listedInstrument = new ListedInstrumentEncoder();
+    private final ListedParticipantEncoder listedParticipant = new ListedParticipantEncoder();
+    private final ListedAccountEncoder listedAccount = new ListedAccountEncoder();
+    private final ListedSessionEncoder listedSession = new ListedSessionEncoder();
+    private final ListEndEncoder end = new ListEndEncoder();
+
+    // The page that is being made.
+    private TradingVenue venue;
+    private Session asker;
+    private ListRequestDecoder request;
+    private long fromId;
+    private long fromOrderId;
+    private long seekOrderId;
+    private long endId;
+    private int bytesLeft;
+    private int visitsLeft;
+    private int count;
+
+    ListPages(ExchangeEngine engine, FrameEncoder events) {
+        this.engine = engine;
+        this.orders = engine.orders();
+        this.events = events;
+        this.reports = events.reports();
+    }
+
+    /** Answers why there is no page, or {@code NONE}. */
+    RejectReason answer(Session session, ListRequestDecoder message) {
+        venue = engine.venue();
+        asker = session;
+        request = message;
+        int owner = message.accountId() == ALL
+                ? session.participantId()
+                : venue.accounts().ownerOf(message.accountId());
+        if (owner != session.participantId()) {
+            return owner == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER;
+        }
+        if (message.instrumentId() != ALL && venue.exchange().instruments().get(message.instrumentId()) == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        fromId = Math.max(1, message.cursor().fromId());
+        fromOrderId = message.cursor().fromOrderId();
+        seekOrderId = message.cursor().seekOrderId();
+        endId = message.cursor().endId();
+        if (endId == 0) {
+            endId = message.list() == ListKind.ALERTS
+                    ? venue.alerts().lastId() + 1
+                    : venue.exchange().nextOrderId();
+        }
+        bytesLeft =
+                Math.min(session.ringBytes() / PAGES_PER_RING, MAX_PAGE_BYTES) - sizeOf(ListEndEncoder.BLOCK_LENGTH);
+        visitsLeft = MAX_VISITS;
+        count = 0;
+        end(
+                switch (message.list()) {
+                    case INSTRUMENTS ->
+                        listIds(1, venue.exchange().instruments().highestId());
+                    case PARTICIPANTS -> listIds(1, venue.participants().lastId());
+                    case ACCOUNTS -> listIds(1, venue.accounts().lastId());
+                    case SESSION_ORDERS -> listIds(session.id(), session.id());
+                    case PARTICIPANT_ORDERS -> listIds(1, venue.sessions().count());
+                    case ALERTS -> listAlerts();
+                    default -> true;
+                });
+        return RejectReason.NONE;
+    }
+
+    /** Like all methods that list, answers false where the page is full before it has finished. */
+    private boolean listIds(int first, int last) {
+        for (fromId = Math.max(fromId, first); fromId <= last; fromId++) {
+            if (--visitsLeft < 0 || !listId((int) fromId)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean listId(int id) {
+        return switch (request.list()) {
+            case INSTRUMENTS ->
+                venue.exchange().instruments().get(id) == null
+                        || list(venue.exchange().instruments().get(id));
+            case PARTICIPANTS -> !maySee(id) || list(venue.participants().get(id));
+            case ACCOUNTS ->
+                !maySee(venue.accounts().ownerOf(id)) || list(venue.accounts().get(id));
+            default ->
+                venue.sessions().get(id).participantId() != asker.participantId()
+                        || listOrders(venue.sessions().get(id));
+        };
+    }
+
+    private boolean maySee(int participantId) {
+        Participant own = venue.participants().get(asker.participantId());
+        return venue.participants().get(participantId) != null
+                && (participantId == own.id() || (own.roles() & SEES_ALL) != 0 || own.represents(participantId));
+    }
+
+    private static int sizeOf(int bodyLength) {
+        return RingBudget.sizeOf(MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
+    }
+
+    /** Takes the room of one entry, if the page has it. */
+    private boolean take(int bytes) {
+        if (bytes > bytesLeft && count > 0) {
+            return false;
+        }
+        bytesLeft -= bytes;
+        count++;
+        return true;
+    }
+
+    private boolean offer(MessageEncoderFlyweight entry) {
+        boolean fits = take(sizeOf(entry.encodedLength()));
+        if (fits) {
+            reports.append(asker.id(), entry);
+        }
+        return fits;
+    }
+
+    private boolean list(Instrument instrument) {
+        InstrumentDefinition definition = instrument.definition();
+        return offer(reports.wrap(listedInstrument)
+                .instrumentId(definition.id())
+                .tickSize(definition.tickSize())
+                .lotSize(definition.lotSize())
+                .minQty(definition.minQty())
+                .maxQty(definition.maxQty())
+                .lastPx(instrument.lastPrice())
+                .priceDecimals((short) definition.priceDecimals())
+                .qtyDecimals((short) definition.qtyDecimals())
+                .kind(definition.kind())
+                .phase(instrument.phase())
+                .symbol(definition.symbol())
+                .description(definition.description()));
+    }
+
+    private boolean list(Participant participant) {
+        reports.wrap(listedParticipant).participantId(participant.id()).name(participant.name());
+        listedParticipant
+                .buffer()
+                .putShort(listedParticipant.roles().offset(), (short) participant.roles(), ByteOrder.LITTLE_ENDIAN);
+        ListedParticipantEncoder.RepresentsEncoder group =
+                listedParticipant.representsCount(participant.represented().length);
+        for (int id : participant.represented()) {
+            group.next().participantId(id);
+        }
+        return offer(listedParticipant);
+    }
+
+    private boolean list(Account account) {
+        return offer(reports.wrap(listedAccount)
+                .accountId(account.id())
+                .participantId(account.participantId())
+                .name(account.name()));
+    }
+
+    private boolean isWanted(int accountId, int instrumentId) {
+        return (request.accountId() == ALL || request.accountId() == accountId)
+                && (request.instrumentId() == ALL || request.instrumentId() == instrumentId);
+    }
+
+    private boolean listAlerts() {
+
+        List<Alert> alerts = venue.alerts().of(asker.participantId());
+        for (int i = 0; i < alerts.size(); i++) {
+            Alert alert = alerts.get(i);
+            if (alert.id >= fromId && alert.id < endId && isWanted(alert.accountId, alert.instrumentId)) {
+                fromId = alert.id;
+                if (!take(sizeOf(AlertReportEncoder.BLOCK_LENGTH))) {
+                    return false;
+                }
+                events.alert(alert, AlertStatus.LISTED);
+            }
+        }
+        return true;
+    }
+
+    private boolean listOrders(Session owner) {
+
+        OwnedOrders.Owners bySession = venue.exchange().orderIds().sessions();
+        int countBefore = count;
+        int order = fromOrderId == 0 ? Orders.NONE : resume(owner.id());
+        order = order == Orders.NONE ? bySession.first(owner.id()) : order;
+        for (; order != Orders.NONE && orders.orderId(order) < endId; order = bySession.next(order)) {
+            seekOrderId = orders.orderId(order);
+            fromOrderId = Math.max(fromOrderId, seekOrderId);
+            boolean isDue = seekOrderId == fromOrderId && isWanted(orders.accountId(order), orders.instrumentId(order));
+            if (--visitsLeft < 0 || isDue && !listOrder(order, owner, count == countBefore)) {
+                return false;
+            }
+        }
+        fromOrderId = 0;
+        seekOrderId = 0;
+        return true;
+    }
+
+    /** An order of the session with no unlisted one before it; {@link Orders#NONE} where the search must begin anew. */
+    private int resume(int sessionId) {
+        int order = find(Math.min(seekOrderId, fromOrderId), sessionId);
+        for (int i = 0; order == Orders.NONE && i < NEAR_IDS; i++) {
+            order = find(fromOrderId + i, sessionId);
+        }
+        return order;
+    }
+
+    private int find(long orderId, int sessionId) {
+        int order = venue.exchange().orderIds().find(orderId);
+        return order != Orders.NONE && orders.sessionId(order) == sessionId ? order : Orders.NONE;
+    }
+
+    private boolean listOrder(int order, Session owner, boolean isFirst) {
+        int length = orders.hasTerms(order)
+                ? ExecutionReportEncoder.BLOCK_LENGTH
+                : ExecutionReportEncoder.termsEncodingOffset();
+        if (!take(sizeOf(length) + (isFirst ? sizeOf(ListedSessionEncoder.BLOCK_LENGTH) : 0))) {
+            return false;
+        }
+        if (isFirst) {
+            reports.append(
+                    asker.id(),
+                    reports.wrap(listedSession).ownerSessionId(owner.id()).name(owner.name()));
+        }
+        reports.orderStatus(order);
+        return true;
+    }
+
+    private void end(boolean isLast) {
+        Genesis genesis = venue.genesis();
+        reports.wrap(end)
+                .participantId(asker.participantId())
+                .eventSeq(events.eventSeq())
+                .clusterId(genesis.clusterId())
+                .maxOpenOrders(genesis.maxOpenOrders())
+                .maxFillsPerCommand(genesis.maxFillsPerCommand())
+                .maxAuctionOrders(genesis.maxAuctionOrders())
+                .maxWorkPerStep(genesis.maxWorkPerStep())
+                .ringBytesPerSession(genesis.ringBytesPerSession())
+                .maxInstruments(genesis.maxInstruments())
+                .maxParticipants(genesis.maxParticipants())
+                .maxAccounts(genesis.maxAccounts())
+                .maxSessions(genesis.maxSessions())
+                .shard(genesis.shard())
+                .rulesVersion(genesis.rulesVersion())
+                .clockMode(genesis.clockMode())
+                .count(count)
+                .list(request.list())
+                .lastPage((short) (isLast ? 1 : 0));
+        end.cursor()
+                .fromId(fromId)
+                .fromOrderId(fromOrderId)
+                .seekOrderId(seekOrderId)
+                .endId(endId);
+        reports.append(asker.id(), end);
+    }
+}
