@@ -39,4 +39,15 @@ public interface EventHandler {
      * @param checkpoint where a later reader may continue, on whichever node
      */
     default void onCheckpoint(EventStreamConfig.Checkpoint checkpoint) {}
+
+    /**
+     * The same place in its parts. A handler that must not allocate overrides this one.
+     *
+     * @param position    archive position behind the last frame
+     * @param nextSeq     number of the next event
+     * @param runningHash of the last frame
+     */
+    default void onCheckpointAt(long position, long nextSeq, long runningHash) {
+        onCheckpoint(new EventStreamConfig.Checkpoint(position, nextSeq, runningHash));
+    }
 }

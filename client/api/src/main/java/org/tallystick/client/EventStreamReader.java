@@ -61,6 +61,7 @@ public final class EventStreamReader implements AutoCloseable {
     private RuntimeException failure;
     private RuntimeException lastFailure;
     private long replays;
+    private long recordedPosition;
 
     /**
      * A reader that has not asked for anything yet.
@@ -176,7 +177,10 @@ public final class EventStreamReader implements AutoCloseable {
         RecordedStream recording = RecordedStream.find(archive, chain.position());
         if (recording == null) {
             lose(nowNs, "the archive holds no event stream");
-        } else if (!chain.isPlaced() || recording.startPosition() > chain.position()) {
+            return;
+        }
+        recordedPosition = recording.endPosition();
+        if (!chain.isPlaced() || recording.startPosition() > chain.position()) {
             search = new EventSearch(client.aeron(), archive, config, recording, chain.wantedSeq(), chain.position());
             state = State.SEARCHING;
         } else if (recording.endPosition() < chain.position()) {
@@ -325,6 +329,11 @@ public final class EventStreamReader implements AutoCloseable {
     /** {@return the number of the next event, from 1} */
     public long nextSeq() {
         return chain.nextSeq();
+    }
+
+    /** {@return whether it reads from a node, and has read all that the node had recorded when the reader came} */
+    public boolean isCaughtUp() {
+        return failure == null && state == State.READING && chain.position() >= recordedPosition;
     }
 
     /** {@return the archive position behind the last frame read} */

@@ -9,7 +9,9 @@ final class FrameChain {
     private final FrameReader frames;
     private final Checkpoint start;
     private final long wantedSeq;
-    private Checkpoint checkpoint;
+    private long checkpointPosition;
+    private long checkpointSeq;
+    private long checkpointHash;
     private long position;
     private boolean isPlaced;
     private boolean hasRead;
@@ -26,7 +28,6 @@ final class FrameChain {
     FrameChain(EventStreamConfig config, EventHandler handler) {
         this.handler = handler;
         this.start = config.checkpoint();
-        this.checkpoint = start;
         this.position = start.position();
         this.isPlaced = start.isHashKnown();
         this.wantedSeq = Math.max(start.nextSeq(), config.fromSeq());
@@ -55,7 +56,7 @@ final class FrameChain {
     }
 
     Checkpoint checkpoint() {
-        return checkpoint;
+        return checkpointSeq == 0 ? start : new Checkpoint(checkpointPosition, checkpointSeq, checkpointHash);
     }
 
     /** Takes over what a search has found. */
@@ -117,8 +118,10 @@ final class FrameChain {
         isFirstOfReplay = false;
         checkHashOnceThere();
         if (frames.isAtCommit() && frames.nextSeq() > wantedSeq) {
-            checkpoint = new Checkpoint(position, frames.nextSeq(), frames.runningHash());
-            handler.onCheckpoint(checkpoint);
+            checkpointPosition = position;
+            checkpointSeq = frames.nextSeq();
+            checkpointHash = frames.runningHash();
+            handler.onCheckpointAt(checkpointPosition, checkpointSeq, checkpointHash);
         }
         return true;
     }

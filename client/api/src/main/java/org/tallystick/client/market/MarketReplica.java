@@ -11,6 +11,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
+import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
@@ -37,6 +38,7 @@ import org.tallystick.codecs.types.Standing;
  */
 public final class MarketReplica {
     private final boolean ordered;
+    private final BookChanges journal;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderView state = new OrderView();
     private final OrderReplacedDecoder replaced = new OrderReplacedDecoder();
@@ -44,6 +46,7 @@ public final class MarketReplica {
     private final TradeDecoder trade = new TradeDecoder();
     private final InstrumentDefinedDecoder instrumentDefined = new InstrumentDefinedDecoder();
     private final PhaseChangedDecoder phaseChanged = new PhaseChangedDecoder();
+    private final AuctionIndicativeChangedDecoder indicative = new AuctionIndicativeChangedDecoder();
     private final AccountDefinedDecoder accountDefined = new AccountDefinedDecoder();
 
     private final Long2ObjectHashMap<ReplicaOrder> orders = new Long2ObjectHashMap<>();
@@ -60,7 +63,12 @@ public final class MarketReplica {
      * @param ordered whether levels are kept in order all the time; wanted where they are read often
      */
     public MarketReplica(boolean ordered) {
+        this(ordered, null);
+    }
+
+    MarketReplica(boolean ordered, BookChanges journal) {
         this.ordered = ordered;
+        this.journal = journal;
     }
 
     /**
@@ -85,7 +93,11 @@ public final class MarketReplica {
                 onInstrument(instrumentDefined.wrapAndApplyHeader(buffer, offset, header));
             case PhaseChangedDecoder.TEMPLATE_ID -> {
                 phaseChanged.wrapAndApplyHeader(buffer, offset, header);
-                book(phaseChanged.instrumentId()).phase = phaseChanged.phase();
+                book(phaseChanged.instrumentId()).enter(phaseChanged.phase());
+            }
+            case AuctionIndicativeChangedDecoder.TEMPLATE_ID -> {
+                indicative.wrapAndApplyHeader(buffer, offset, header);
+                book(indicative.instrumentId()).indicate(indicative.price(), indicative.volume(), indicative.surplus());
             }
             case AccountDefinedDecoder.TEMPLATE_ID -> {
                 accountDefined.wrapAndApplyHeader(buffer, offset, header);
@@ -118,6 +130,7 @@ public final class MarketReplica {
         order.clOrdId = state.clOrdId();
         order.cumQty = state.cumQty();
         order.accountId = state.accountId();
+        order.sessionId = state.sessionId();
         order.flags = state.flags().getRaw();
         order.side = state.side();
         order.ordType = state.ordType();
@@ -125,6 +138,16 @@ public final class MarketReplica {
         order.book = book(state.instrumentId());
         orders.put(order.orderId, order);
         place(order, state, terms);
+    }
+
+    /** Takes an order of a saved state; those of a level come by priority. */
+    void restore(ReplicaOrder order) {
+        orders.put(order.orderId, order);
+        if (order.standing() == Standing.ACTIVE) {
+            order.book.rest(order);
+        } else {
+            order.book.waiting.put(order.orderId, order);
+        }
     }
 
     private void place(ReplicaOrder order, OrderStateDecoder state, OrderTermsDecoder terms) {
@@ -170,6 +193,7 @@ public final class MarketReplica {
         if (order.leavesQty == quantity) {
             end(order);
             order.leavesQty = 0;
+            order.displayedQty = 0;
         } else {
             book.lower(order, quantity, isAtRest);
         }
@@ -218,8 +242,7 @@ public final class MarketReplica {
     }
 
     private void onInstrument(InstrumentDefinedDecoder event) {
-        ReplicaBook book = new ReplicaBook(
-                event.instrumentId(), event.symbol(), event.priceDecimals(), event.qtyDecimals(), ordered);
+        ReplicaBook book = new ReplicaBook(event, ordered, journal);
         books.put(book.instrumentId, book);
         bySymbol.add(book);
         bySymbol.sort(Comparator.comparing(each -> each.symbol));

@@ -4,8 +4,10 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** An instrument and its book as the events tell them; what is handed out is valid until the replica takes an event. */
@@ -14,81 +16,71 @@ public final class ReplicaBook {
     final String symbol;
     final int priceDecimals;
     final int qtyDecimals;
-    private final boolean ordered;
+    private final String description;
+    private final InstrumentKind kind;
+    private final long tickSize;
+    private final long lotSize;
+    private final long minQty;
+    private final long maxQty;
+    private final ReplicaSide bids;
+    private final ReplicaSide asks;
 
-    private final Side bids = new Side(Comparator.reverseOrder());
-    private final Side asks = new Side(Comparator.naturalOrder());
+    /** Null where nobody asks what a transaction changed. */
+    private final BookChanges journal;
 
     final Long2ObjectHashMap<ReplicaOrder> waiting = new Long2ObjectHashMap<>();
+    final WideNumber tradedQty = new WideNumber();
+    final WideNumber tradedNotional = new WideNumber();
     TradingPhase phase = TradingPhase.CLOSED;
     long lastPrice = Long.MIN_VALUE;
-    private long trades;
-    private BigInteger tradedQty = BigInteger.ZERO;
-    private BigInteger tradedNotional = BigInteger.ZERO;
-    private long qtyPending;
-    private long changes;
+    long indicativePrice = Long.MIN_VALUE;
+    long indicativeVolume;
+    long indicativeSurplus;
+    long trades;
+    long changes;
+    boolean isInJournal;
 
     /** @param ordered whether levels are kept in order all the time, as depth needs */
-    ReplicaBook(int instrumentId, String symbol, int priceDecimals, int qtyDecimals, boolean ordered) {
-        this.instrumentId = instrumentId;
-        this.symbol = symbol;
-        this.priceDecimals = priceDecimals;
-        this.qtyDecimals = qtyDecimals;
-        this.ordered = ordered;
-    }
+    ReplicaBook(InstrumentDefinedDecoder event, boolean ordered, BookChanges journal) {
+        this.instrumentId = event.instrumentId();
+        this.symbol = event.symbol();
+        this.priceDecimals = event.priceDecimals();
+        this.qtyDecimals = event.qtyDecimals();
+        this.description = event.description();
+        this.kind = event.kind();
+        this.tickSize = event.tickSize();
+        this.lotSize = event.lotSize();
+        this.minQty = event.minQty();
+        this.maxQty = event.maxQty();
 
-    /** Levels of one side, found by price; in order only where that is wanted. */
-    private final class Side {
-        private final Comparator<Long> fromBest;
-        private final Long2ObjectHashMap<ReplicaLevel> byPrice = new Long2ObjectHashMap<>();
-        private final TreeMap<Long, ReplicaLevel> inOrder;
-
-        Side(Comparator<Long> fromBest) {
-            this.fromBest = fromBest;
-            this.inOrder = new TreeMap<>(fromBest);
-        }
-
-        ReplicaLevel levelOf(long price) {
-            ReplicaLevel level = byPrice.get(price);
-            if (level == null) {
-                level = new ReplicaLevel(price);
-                byPrice.put(price, level);
-                if (ordered) {
-                    inOrder.put(price, level);
-                }
-            }
-            return level;
-        }
-
-        void drop(ReplicaLevel level) {
-            byPrice.remove(level.price);
-            if (ordered) {
-                inOrder.remove(level.price);
-            }
-        }
-
-        Iterable<ReplicaLevel> fromBest() {
-            if (ordered) {
-                return inOrder.values();
-            }
-            List<ReplicaLevel> levels = new ArrayList<>(byPrice.values());
-            levels.sort((a, b) -> fromBest.compare(a.price, b.price));
-            return levels;
-        }
+        this.bids = new ReplicaSide(this, Side.BUY, ordered);
+        this.asks = new ReplicaSide(this, Side.SELL, ordered);
+        this.journal = journal;
     }
 
     void rest(ReplicaOrder order) {
-        side(order).levelOf(order.price).append(order);
-        changes++;
+        ReplicaLevel level = side(order).open(order.price);
+        note(BookChange.ADDED, order, level);
+        level.append(order);
     }
 
     void remove(ReplicaOrder order) {
         ReplicaLevel level = order.level;
+        note(BookChange.REMOVED, order, level);
         level.remove(order);
         if (level.count == 0) {
-            side(order).drop(level);
+            side(order).close(level);
+            if (journal == null) {
+                side(order).release(level);
+            }
         }
+    }
+
+    private void note(BookChange change, ReplicaOrder order, ReplicaLevel level) {
         changes++;
+        if (journal != null) {
+            journal.before(change, order, side(order), level);
+        }
     }
 
     /** A fill of a resting order takes from what is displayed; everything else from the hidden part first. */
@@ -97,29 +89,32 @@ public final class ReplicaBook {
         long gone = isFillAtRest
                 ? Math.min(quantity, order.displayedQty)
                 : Math.max(0, order.displayedQty - order.leavesQty);
-        order.displayedQty -= gone;
         if (order.level != null) {
+            note(BookChange.REDUCED, order, order.level);
             order.level.subtract(gone);
-            changes++;
         }
+        order.displayedQty -= gone;
     }
 
     void traded(long price, long quantity) {
         trades++;
         lastPrice = price;
-        tradedNotional = tradedNotional.add(product(price, quantity));
-        qtyPending += quantity;
-        if (qtyPending < 0 || qtyPending > Long.MAX_VALUE / 2) {
-            qtyPending -= quantity;
-            tradedQty = tradedQty.add(BigInteger.valueOf(qtyPending)).add(BigInteger.valueOf(quantity));
-            qtyPending = 0;
+        tradedNotional.addProduct(price, quantity);
+        tradedQty.add(quantity);
+    }
+
+    /** An indicative result holds only during a call. */
+    void enter(TradingPhase next) {
+        phase = next;
+        if (next == TradingPhase.CONTINUOUS || next == TradingPhase.HALTED || next == TradingPhase.CLOSED) {
+            indicate(Long.MIN_VALUE, 0, 0);
         }
     }
 
-    private static BigInteger product(long price, long quantity) {
-        return Math.multiplyHigh(price, quantity) == 0 && price * quantity >= 0
-                ? BigInteger.valueOf(price * quantity)
-                : BigInteger.valueOf(price).multiply(BigInteger.valueOf(quantity));
+    void indicate(long price, long volume, long surplus) {
+        indicativePrice = price;
+        indicativeVolume = volume;
+        indicativeSurplus = surplus;
     }
 
     /** {@return the number of the instrument, from 1} */
@@ -142,6 +137,61 @@ public final class ReplicaBook {
         return qtyDecimals;
     }
 
+    /** {@return the description of the instrument, which may be empty} */
+    public String description() {
+        return description;
+    }
+
+    /** {@return the kind of the instrument} */
+    public InstrumentKind kind() {
+        return kind;
+    }
+
+    /** {@return the step of its prices, in units of the price's decimals} */
+    public long tickSize() {
+        return tickSize;
+    }
+
+    /** {@return the step of its quantities, in units of the quantity's decimals} */
+    public long lotSize() {
+        return lotSize;
+    }
+
+    /** {@return the least quantity of an order} */
+    public long minQty() {
+        return minQty;
+    }
+
+    /** {@return the greatest quantity of an order} */
+    public long maxQty() {
+        return maxQty;
+    }
+
+    /** {@return the indicative auction price; {@link Long#MIN_VALUE} outside a call, or if nothing would trade} */
+    public long indicativePrice() {
+        return indicativePrice;
+    }
+
+    /** {@return the quantity that would trade at the indicative price} */
+    public long indicativeVolume() {
+        return indicativeVolume;
+    }
+
+    /** {@return buys minus sells at the indicative price or better} */
+    public long indicativeSurplus() {
+        return indicativeSurplus;
+    }
+
+    /** {@return the highest level of the bids, null where there is none; see {@link ReplicaLevel#next}} */
+    public ReplicaLevel bestBid() {
+        return bids.best();
+    }
+
+    /** {@return the lowest level of the asks, null where there is none; see {@link ReplicaLevel#next}} */
+    public ReplicaLevel bestAsk() {
+        return asks.best();
+    }
+
     /** {@return its trading phase, {@link TradingPhase#CLOSED} before the first change} */
     public TradingPhase phase() {
         return phase;
@@ -159,12 +209,12 @@ public final class ReplicaBook {
 
     /** {@return the sum of the quantities traded, in units of the quantity's decimals} */
     public BigInteger tradedQty() {
-        return tradedQty.add(BigInteger.valueOf(qtyPending));
+        return tradedQty.toBigInteger();
     }
 
     /** {@return the sum of price by quantity over its trades, in units of the decimals of both together} */
     public BigInteger tradedNotional() {
-        return tradedNotional;
+        return tradedNotional.toBigInteger();
     }
 
     /** {@return a number that rises whenever a level changes} */
@@ -189,7 +239,7 @@ public final class ReplicaBook {
         return orders;
     }
 
-    private Side side(ReplicaOrder order) {
+    private ReplicaSide side(ReplicaOrder order) {
         return order.isBuy() ? bids : asks;
     }
 }

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 
 /** A price level as the events tell it: its orders by priority. */
 public final class ReplicaLevel {
-    final long price;
+    long price;
     ReplicaOrder first;
     ReplicaOrder last;
     int count;
@@ -13,9 +13,18 @@ public final class ReplicaLevel {
     private long quantityLow;
     private long quantityHigh;
 
-    ReplicaLevel(long price) {
-        this.price = price;
-    }
+    // Its place in an ordered ReplicaSide.
+    ReplicaLevel better;
+    ReplicaLevel worse;
+    ReplicaLevel next;
+    int rank;
+
+    // What BookChanges knows: its side while it is noted as changed, and what it showed before.
+    ReplicaSide changedIn;
+    long quantityBefore;
+    int countBefore;
+
+    ReplicaLevel() {}
 
     void append(ReplicaOrder order) {
         order.level = this;
@@ -74,6 +83,16 @@ public final class ReplicaLevel {
     /** {@return its first order by priority; the others follow by {@link ReplicaOrder#next}} */
     public ReplicaOrder first() {
         return first;
+    }
+
+    /** {@return the level with the next worse price; null after the last, and in a replica that is not ordered} */
+    public ReplicaLevel next() {
+        return next;
+    }
+
+    /** {@return the sum of its displayed quantities, or {@link Long#MAX_VALUE} where it is greater} */
+    public long cappedQuantity() {
+        return fitsLong() ? quantityLow : Long.MAX_VALUE;
     }
 
     /** {@return whether the sum of its displayed quantities is below 2^63, so that {@link #quantity} tells it} */

@@ -18,6 +18,7 @@ public final class ReplicaOrder {
     long displayedQty;
     long cumQty;
     int accountId;
+    int sessionId;
     int flags;
     Side side;
     OrdType ordType;
@@ -29,6 +30,9 @@ public final class ReplicaOrder {
 
     ReplicaOrder previous;
     ReplicaOrder next;
+
+    /** Its entry among the changes of this transaction; null where it has none. */
+    BookChanges.Entry change;
 
     private boolean hasTerms;
 
@@ -125,6 +129,21 @@ public final class ReplicaOrder {
     /** {@return the number of the account that it belongs to} */
     public int accountId() {
         return accountId;
+    }
+
+    /** {@return the number of the session that entered it} */
+    public int sessionId() {
+        return sessionId;
+    }
+
+    /** {@return the bits of its {@code OrderFlags}} */
+    public int flags() {
+        return flags;
+    }
+
+    /** {@return the book of its instrument} */
+    public ReplicaBook book() {
+        return book;
     }
 
     /** {@return the order behind it at its level, null where it is the last} */

@@ -1,0 +1,240 @@
+package org.tallystick.client.market;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.OrderCancelRejectEncoder;
+import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.OrderMassCancelReportEncoder;
+import org.tallystick.codecs.entry.ReportHeaderEncoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MassCancelCompletedDecoder;
+import org.tallystick.codecs.events.MassCancelRejectedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
+import org.tallystick.codecs.events.OrderRejectedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+
+/**
+ * The drop copies of a {@link MarketFeed}: each participant's reports from all its sessions, made from the event stream.
+ * It numbers the reports of every participant, whether or not anybody listens.
+ */
+public final class DropCopy {
+    private record Subscriber(DropCopyListener listener, String participant, long fromReportSeq) {}
+
+    private static final int BLOCK = MessageHeaderEncoder.ENCODED_LENGTH;
+
+    /** The number of the last report, by participant. */
+    final Long2LongHashMap lastReportSeqs = new Long2LongHashMap(0);
+
+    private final Names names;
+    private final FrameHeaderDecoder transaction;
+    private final ExecutionCopy execution = new ExecutionCopy();
+    private final OrderView view = new OrderView();
+    private final MessageHeaderDecoder eventHeader = new MessageHeaderDecoder();
+    private final OrderRejectedDecoder rejected = new OrderRejectedDecoder();
+    private final OrderChangeRejectedDecoder changeRejected = new OrderChangeRejectedDecoder();
+    private final MassCancelCompletedDecoder massCompleted = new MassCancelCompletedDecoder();
+    private final MassCancelRejectedDecoder massRejected = new MassCancelRejectedDecoder();
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BLOCK + OrderCancelRejectEncoder.BLOCK_LENGTH]);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final OrderCancelRejectEncoder cancelReject = new OrderCancelRejectEncoder();
+    private final OrderCancelRejectDecoder cancelRejectCopy = new OrderCancelRejectDecoder();
+    private final OrderMassCancelReportEncoder massCancel = new OrderMassCancelReportEncoder();
+    private final OrderMassCancelReportDecoder massCancelCopy = new OrderMassCancelReportDecoder();
+
+    private final List<Subscriber> subscribers = new ArrayList<>();
+
+    // The report at hand.
+    private final List<DropCopyListener> receivers = new ArrayList<>();
+    private int participantId;
+    private int sessionId;
+
+    DropCopy(Names names, FrameHeaderDecoder transaction) {
+        this.names = names;
+        this.transaction = transaction;
+    }
+
+    /**
+     * Subscribes to the reports of all participants, from where the feed stands.
+     *
+     * @param listener takes the reports
+     */
+    public void subscribeAll(DropCopyListener listener) {
+        subscribers.add(new Subscriber(listener, null, 1));
+    }
+
+    /**
+     * Subscribes to the reports of one participant, from where the feed stands.
+     *
+     * @param participant its name; it may be defined later
+     * @param listener    takes the reports
+     */
+    public void subscribe(String participant, DropCopyListener listener) {
+        subscribers.add(new Subscriber(listener, Objects.requireNonNull(participant, "participant"), 1));
+    }
+
+    /**
+     * Resumes the reports of one participant.
+     *
+     * @param participant   its name; it may be defined later
+     * @param fromReportSeq number of the first report wanted, from 1
+     * @param listener      takes the reports
+     * @throws IllegalArgumentException where the feed has passed that report
+     */
+    public void subscribe(String participant, long fromReportSeq, DropCopyListener listener) {
+        Objects.requireNonNull(participant, "participant");
+        lastReportSeqs.forEachLong((id, last) -> {
+            if (last >= fromReportSeq && participant.equals(names.participantName((int) id))) {
+                throw new IllegalArgumentException("report " + fromReportSeq + " of " + participant
+                        + " is past: the feed is at report " + last + "; use a new feed or an older saved state");
+            }
+        });
+        subscribers.add(new Subscriber(listener, participant, fromReportSeq));
+    }
+
+    /**
+     * Ends the subscriptions of a listener.
+     *
+     * @param listener gets no later report
+     */
+    public void unsubscribe(DropCopyListener listener) {
+        subscribers.removeIf(each -> each.listener == listener);
+    }
+
+    /**
+     * Where a participant's drop copy stands.
+     *
+     * @param participantId number of the participant
+     * @return the number of its last report, 0 before the first
+     */
+    public long lastReportSeq(int participantId) {
+        return lastReportSeqs.get(participantId);
+    }
+
+    void onEvent(int templateId, DirectBuffer event, int offset) {
+        switch (templateId) {
+            case OrderRejectedDecoder.TEMPLATE_ID -> {
+                if (begin(
+                        rejected.wrapAndApplyHeader(event, offset, eventHeader).sessionId())) {
+                    execution.ofReject(rejected);
+                    tellExecution();
+                }
+            }
+            case OrderChangeRejectedDecoder.TEMPLATE_ID -> {
+                if (begin(changeRejected
+                        .wrapAndApplyHeader(event, offset, eventHeader)
+                        .sessionId())) {
+                    tellCancelReject(changeRejected);
+                }
+            }
+            case MassCancelCompletedDecoder.TEMPLATE_ID -> {
+                MassCancelCompletedDecoder done = massCompleted.wrapAndApplyHeader(event, offset, eventHeader);
+                if (begin(done.sessionId())) {
+                    massCancel(done.accountId(), done.massCancelId(), done.instrumentId(), done.side());
+                    tellMassCancel(done.affectedOrders(), RejectReason.NONE);
+                }
+            }
+            case MassCancelRejectedDecoder.TEMPLATE_ID -> {
+                MassCancelRejectedDecoder refused = massRejected.wrapAndApplyHeader(event, offset, eventHeader);
+                if (begin(refused.sessionId())) {
+                    massCancel(refused.accountId(), refused.massCancelId(), refused.instrumentId(), refused.side());
+                    tellMassCancel(0, refused.reason());
+                }
+            }
+            default -> {
+                if (OrderView.isIn(templateId)
+                        && begin(view.of(templateId, event, offset).sessionId())) {
+                    execution.ofOrder(templateId, event, offset);
+                    tellExecution();
+                }
+            }
+        }
+    }
+
+    void onFill(TradeDecoder trade, ReplicaOrder order) {
+        if (begin(order.sessionId)) {
+            execution.ofFill(trade, order);
+            tellExecution();
+        }
+    }
+
+    /**
+     * Numbers a report, and returns whether anybody wants it. The session decides whose it is, because a refused request
+     * may name the account of another participant.
+     */
+    private boolean begin(int session) {
+        sessionId = session;
+        participantId = names.session(session).participantId();
+        long reportSeq = lastReportSeq(participantId) + 1;
+        lastReportSeqs.put(participantId, reportSeq);
+        receivers.clear();
+        for (int i = 0; i < subscribers.size(); i++) {
+            Subscriber each = subscribers.get(i);
+            if (reportSeq >= each.fromReportSeq
+                    && (each.participant == null || each.participant.equals(names.participantName(participantId)))) {
+                receivers.add(each.listener);
+            }
+        }
+        return !receivers.isEmpty();
+    }
+
+    private void stamp(ReportHeaderEncoder report) {
+        boolean isCause = sessionId == transaction.causeSessionId();
+        report.reportSeq(lastReportSeq(participantId))
+                .clientSeq(isCause ? transaction.causeClientSeq() : ReportHeaderEncoder.clientSeqNullValue())
+                .logPosition(transaction.logPosition())
+                .transactTime(transaction.engineTime())
+                .sessionId(sessionId);
+    }
+
+    private void tellExecution() {
+        stamp(execution.header());
+        for (int i = 0; i < receivers.size(); i++) {
+            receivers.get(i).onExecutionReport(participantId, execution.decoder());
+        }
+    }
+
+    private void tellCancelReject(OrderChangeRejectedDecoder event) {
+        stamp(cancelReject.wrapAndApplyHeader(buffer, 0, header).header());
+        cancelReject.accountId(event.accountId()).instrumentId(event.instrumentId());
+        cancelReject.orderId(event.orderId()).clOrdId(event.clOrdId()).origClOrdId(event.origClOrdId());
+        cancelReject.responseTo(event.kind()).reason(event.reason()).rejectField(event.rejectField());
+        int texts = OrderCancelRejectEncoder.origClOrdTextEncodingOffset();
+        event.getOrigClOrdText(buffer.byteArray(), BLOCK + texts);
+        event.getClOrdText(buffer.byteArray(), BLOCK + OrderCancelRejectEncoder.clOrdTextEncodingOffset());
+        int version = eventHeader.version();
+        int length = version == 0 ? texts : OrderCancelRejectEncoder.BLOCK_LENGTH;
+        header.version(version).blockLength(length);
+        for (int i = 0; i < receivers.size(); i++) {
+            receivers.get(i).onOrderCancelReject(participantId, cancelRejectCopy.wrap(buffer, BLOCK, length, version));
+        }
+    }
+
+    private void massCancel(int accountId, long id, int instrumentId, Side side) {
+        stamp(massCancel.wrapAndApplyHeader(buffer, 0, header).header());
+        massCancel
+                .accountId(accountId)
+                .massCancelId(id)
+                .instrumentId(instrumentId)
+                .side(side);
+    }
+
+    private void tellMassCancel(long affectedOrders, RejectReason reason) {
+        massCancel.totalAffectedOrders(affectedOrders).reason(reason);
+        massCancelCopy.wrap(buffer, BLOCK, massCancel.sbeBlockLength(), massCancel.sbeSchemaVersion());
+        for (int i = 0; i < receivers.size(); i++) {
+            receivers.get(i).onOrderMassCancelReport(participantId, massCancelCopy);
+        }
+    }
+}

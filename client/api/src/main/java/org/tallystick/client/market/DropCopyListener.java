@@ -1,0 +1,36 @@
+package org.tallystick.client.market;
+
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+
+/**
+ * Hears the reports on a participant's orders from all its sessions. They are the messages that the sessions got, and are
+ * valid during the call only. Their {@code header().reportSeq()} counts the participant's reports: from 1, without gaps,
+ * and alike in every feed of the exchange.
+ */
+public interface DropCopyListener {
+    /**
+     * An order was accepted, rejected, filled, changed, triggered or ended.
+     *
+     * @param participantId number of the participant
+     * @param report        as the session that entered the order got it
+     */
+    void onExecutionReport(int participantId, ExecutionReportDecoder report);
+
+    /**
+     * A cancel, replace, reduce or status request was refused.
+     *
+     * @param participantId number of the participant
+     * @param reject        as the session that asked got it
+     */
+    default void onOrderCancelReject(int participantId, OrderCancelRejectDecoder reject) {}
+
+    /**
+     * A mass cancel was completed or refused.
+     *
+     * @param participantId number of the participant
+     * @param report        as the session that asked got it
+     */
+    default void onOrderMassCancelReport(int participantId, OrderMassCancelReportDecoder report) {}
+}

@@ -1,0 +1,172 @@
+package org.tallystick.client.market;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportEncoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.ReportHeaderEncoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderCancelledDecoder;
+import org.tallystick.codecs.events.OrderExpiredDecoder;
+import org.tallystick.codecs.events.OrderReducedDecoder;
+import org.tallystick.codecs.events.OrderRejectedDecoder;
+import org.tallystick.codecs.events.OrderReplacedDecoder;
+import org.tallystick.codecs.events.OrderRestatedDecoder;
+import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.OrdStatus;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.OrderTermsEncoder;
+import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.SelfTradePrevention;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TrailUnit;
+
+/** Makes from an event the execution report that the exchange made beside it, but for the report's header. */
+final class ExecutionCopy {
+    private static final int BLOCK = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int TERMS = ExecutionReportEncoder.termsEncodingOffset();
+    private static final long ABSENT = Long.MIN_VALUE;
+
+    private final MessageHeaderDecoder eventHeader = new MessageHeaderDecoder();
+    private final OrderView view = new OrderView();
+    private final OrderReplacedDecoder replaced = new OrderReplacedDecoder();
+    private final OrderReducedDecoder reduced = new OrderReducedDecoder();
+    private final OrderRestatedDecoder restated = new OrderRestatedDecoder();
+    private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
+    private final OrderExpiredDecoder expired = new OrderExpiredDecoder();
+
+    private final byte[] bytes = new byte[BLOCK + ExecutionReportEncoder.BLOCK_LENGTH];
+    private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final ExecutionReportEncoder report = new ExecutionReportEncoder().wrapAndApplyHeader(buffer, 0, header);
+    private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
+    private final byte[] text = new byte[ExecutionReportEncoder.origClOrdTextLength()];
+
+    /** A report of version 0 with everything absent that only some reports have. */
+    private final byte[] blank;
+
+    private boolean isExtended;
+
+    ExecutionCopy() {
+        header.version(0).blockLength(TERMS);
+        report.orderId(ABSENT)
+                .origClOrdId(ABSENT)
+                .tradeId(ABSENT)
+                .lastPx(ABSENT)
+                .lastQty(ABSENT);
+        report.aggressor(AggressorSide.NONE).cancelReason(CancelReason.NULL_VAL).rejectReason(RejectReason.NONE);
+        report.restateReason(RestateReason.NULL_VAL).rejectField(OrderField.NULL_VAL);
+        OrderTermsEncoder terms = report.terms();
+        terms.stopPx(ABSENT).displayQty(ABSENT).displayedQty(ABSENT).expireTime(ABSENT);
+        terms.minQty(ABSENT).trailOffset(ABSENT).pegOffset(ABSENT).pegLimit(ABSENT);
+        terms.ocoOrderId(ABSENT).bracketOrderId(ABSENT).selfTradeGroup(OrderTermsEncoder.selfTradeGroupNullValue());
+        terms.trailUnit(TrailUnit.NULL_VAL).pegType(PegType.NULL_VAL);
+        terms.selfTradePrevention(SelfTradePrevention.NULL_VAL).standing(Standing.ACTIVE);
+        blank = bytes.clone();
+    }
+
+    ReportHeaderEncoder header() {
+        return report.header();
+    }
+
+    ExecutionReportDecoder decoder() {
+        return isExtended
+                ? decoder.wrap(
+                        buffer, BLOCK, ExecutionReportEncoder.BLOCK_LENGTH, ExecutionReportEncoder.SCHEMA_VERSION)
+                : decoder.wrap(buffer, BLOCK, TERMS, 0);
+    }
+
+    /** Of an event that begins with the state of an order. */
+    void ofOrder(int templateId, DirectBuffer event, int offset) {
+        OrderStateDecoder order = view.of(templateId, event, offset);
+        begin(
+                view.terms(templateId, event, offset),
+                order.leavesQty(),
+                order.cumQty(),
+                order.flags().getRaw());
+        report.orderId(order.orderId()).clOrdId(order.clOrdId()).price(order.price());
+        report.accountId(order.accountId()).instrumentId(order.instrumentId());
+        report.side(order.side()).ordType(order.ordType()).timeInForce(order.timeInForce());
+        switch (templateId) {
+            case OrderReplacedDecoder.TEMPLATE_ID -> {
+                long previous =
+                        replaced.wrapAndApplyHeader(event, offset, eventHeader).previousClOrdId();
+                report.execType(ExecType.REPLACED).origClOrdId(previous == order.clOrdId() ? ABSENT : previous);
+                if (replaced.getPreviousClOrdText(text, 0) > 0) {
+                    report.putOrigClOrdText(text, 0);
+                }
+            }
+            case OrderReducedDecoder.TEMPLATE_ID ->
+                report.execType(ExecType.RESTATED)
+                        .lastQty(reduced.wrapAndApplyHeader(event, offset, eventHeader)
+                                .reducedQty());
+            case OrderRestatedDecoder.TEMPLATE_ID -> {
+                RestateReason reason =
+                        restated.wrapAndApplyHeader(event, offset, eventHeader).reason();
+                report.execType(reason == RestateReason.TRIGGERED ? ExecType.TRIGGERED : ExecType.RESTATED)
+                        .restateReason(reason);
+            }
+            case OrderCancelledDecoder.TEMPLATE_ID -> {
+                cancelled.wrapAndApplyHeader(event, offset, eventHeader);
+                report.execType(ExecType.CANCELED).ordStatus(OrdStatus.CANCELED);
+                report.orderQty(order.cumQty() + cancelled.cancelledQty()).cancelReason(cancelled.reason());
+            }
+            case OrderExpiredDecoder.TEMPLATE_ID -> {
+                expired.wrapAndApplyHeader(event, offset, eventHeader);
+                report.execType(ExecType.EXPIRED).ordStatus(OrdStatus.EXPIRED);
+                report.orderQty(order.cumQty() + expired.expiredQty());
+            }
+            default -> report.execType(ExecType.NEW);
+        }
+    }
+
+    /** Of one side of a trade, whose order stands as the trade left it. */
+    void ofFill(TradeDecoder trade, ReplicaOrder order) {
+        begin(order.terms(), order.leavesQty, order.cumQty, order.flags);
+        report.orderId(order.orderId).clOrdId(order.clOrdId).price(order.price);
+        report.accountId(order.accountId).instrumentId(trade.instrumentId());
+        report.side(order.side).ordType(order.ordType).timeInForce(order.timeInForce);
+        report.execType(ExecType.TRADE).tradeId(trade.tradeId()).aggressor(trade.aggressor());
+        report.lastPx(trade.price()).lastQty(trade.quantity());
+        if (trade.selfTrade() == 1) {
+            extend();
+            report.selfTrade((short) 1);
+        }
+    }
+
+    void ofReject(OrderRejectedDecoder event) {
+        begin(event.terms(), 0, 0, event.flags().getRaw());
+        report.clOrdId(event.clOrdId()).price(event.price()).orderQty(event.orderQty());
+        report.accountId(event.accountId()).instrumentId(event.instrumentId());
+        report.side(event.side()).ordType(event.ordType()).timeInForce(event.timeInForce());
+        report.execType(ExecType.REJECTED).ordStatus(OrdStatus.REJECTED);
+        report.rejectReason(event.reason()).rejectField(event.rejectField());
+        report.terms().stopPx(event.stopPx()).displayQty(event.displayQty());
+    }
+
+    private void begin(OrderTermsDecoder terms, long leavesQty, long cumQty, int flags) {
+        buffer.putBytes(0, blank);
+        isExtended = false;
+        if (terms != null) {
+            extend();
+            buffer.putBytes(BLOCK + TERMS, terms.buffer(), terms.offset(), OrderTermsDecoder.ENCODED_LENGTH);
+        }
+        buffer.putByte(report.flags().offset(), (byte) flags);
+        report.orderQty(leavesQty + cumQty).leavesQty(leavesQty).cumQty(cumQty);
+        report.ordStatus(leavesQty == 0 ? OrdStatus.FILLED : cumQty == 0 ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED);
+    }
+
+    private void extend() {
+        isExtended = true;
+        header.version(ExecutionReportEncoder.SCHEMA_VERSION).blockLength(ExecutionReportEncoder.BLOCK_LENGTH);
+    }
+}

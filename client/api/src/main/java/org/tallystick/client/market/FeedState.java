@@ -1,0 +1,192 @@
+package org.tallystick.client.market;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.EventStreamException;
+import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
+import org.tallystick.codecs.events.AuctionUncrossedDecoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.Names;
+
+/** What a feed knows, and how a transaction changes it. Events wait for their commit, so nobody sees half of one. */
+final class FeedState implements EventHandler {
+    /** Length and topic, before each waiting event. */
+    private static final int PREFIX = 2 * Integer.BYTES;
+
+    private final UnsafeBuffer firstFrame = new UnsafeBuffer(new byte[FrameHeaderDecoder.BLOCK_LENGTH]);
+    private final FrameHeaderDecoder transaction = new FrameHeaderDecoder()
+            .wrap(firstFrame, 0, FrameHeaderDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION);
+    private final ExpandableArrayBuffer waiting = new ExpandableArrayBuffer();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final InstrumentDefinedDecoder instrument = new InstrumentDefinedDecoder();
+    private final PhaseChangedDecoder phase = new PhaseChangedDecoder();
+    private final AuctionIndicativeChangedDecoder indicative = new AuctionIndicativeChangedDecoder();
+    private final AuctionUncrossedDecoder uncross = new AuctionUncrossedDecoder();
+    private final TradeDecoder trade = new TradeDecoder();
+    private int waitingBytes;
+    private int waitingEvents;
+
+    final BookChanges changes = new BookChanges();
+    final MarketReplica market = new MarketReplica(true, changes);
+    final Map<String, ReplicaBook> bySymbol = new HashMap<>();
+    final Names names = new Names();
+    final Positions positions = new Positions();
+    final DropCopy dropCopy = new DropCopy(names, transaction);
+    final MarketSubscribers subscribers = new MarketSubscribers();
+    final List<EventHandler> taps = new ArrayList<>();
+
+    /** The events that defined names and instruments, which a saved state repeats. */
+    final List<byte[]> definitions = new ArrayList<>();
+
+    long seq;
+    long runningHash;
+    long timeNs;
+    long logPosition;
+
+    /** Archive position at or before the next event. A reader searches on from an earlier one. */
+    long position;
+
+    /** Stays true where a listener threw. */
+    boolean isApplying;
+
+    @Override
+    public void onBegin(FrameHeaderDecoder frame) {
+        checkBetweenTransactions();
+        firstFrame.putBytes(0, frame.buffer(), frame.offset(), firstFrame.capacity());
+        waitingBytes = 0;
+        waitingEvents = 0;
+    }
+
+    void checkBetweenTransactions() {
+        if (isApplying) {
+            throw new IllegalStateException("the feed is inside the transaction of event " + seq
+                    + ": wait for onCommit, or load a saved state if a listener has thrown");
+        }
+    }
+
+    @Override
+    public void onEvent(long eventSeq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (eventSeq <= seq) {
+            return;
+        }
+        long expected = seq + waitingEvents + 1;
+        if (eventSeq != expected) {
+            throw new EventStreamException("the feed got event " + eventSeq + " instead of " + expected
+                    + "; it needs all events of all topics");
+        }
+        waiting.putInt(waitingBytes, length);
+        waiting.putInt(waitingBytes + Integer.BYTES, topic);
+        waiting.putBytes(waitingBytes + PREFIX, buffer, offset, length);
+        waitingBytes += PREFIX + length;
+        waitingEvents++;
+    }
+
+    @Override
+    public void onCommit(FrameHeaderDecoder frame) {
+        if (waitingEvents == 0) {
+            if (frame.firstSeq() + frame.count() - 1 == seq && frame.runningHash() != runningHash) {
+                throw new EventStreamException("the events up to " + seq + " are not those of the feed's saved state");
+            }
+            return;
+        }
+        isApplying = true;
+        timeNs = frame.engineTime();
+        logPosition = frame.logPosition();
+        runningHash = frame.runningHash();
+        for (int i = 0; i < taps.size(); i++) {
+            taps.get(i).onBegin(transaction);
+        }
+        for (int at = 0; at < waitingBytes; at += PREFIX + waiting.getInt(at)) {
+            seq++;
+            int length = waiting.getInt(at);
+            int templateId = apply(waiting, at + PREFIX, length);
+            for (int i = 0; i < taps.size(); i++) {
+                taps.get(i).onEvent(seq, waiting.getInt(at + Integer.BYTES), templateId, waiting, at + PREFIX, length);
+            }
+        }
+        market.onCommit();
+        changes.publish(subscribers);
+        isApplying = false;
+        for (int i = 0; i < taps.size(); i++) {
+            taps.get(i).onCommit(frame);
+        }
+        subscribers.onCommit(seq, timeNs);
+    }
+
+    @Override
+    public void onCheckpoint(Checkpoint checkpoint) {
+        onCheckpointAt(checkpoint.position(), checkpoint.nextSeq(), checkpoint.runningHash());
+    }
+
+    @Override
+    public void onCheckpointAt(long at, long nextSeq, long hash) {
+        if (nextSeq == seq + 1) {
+            position = at;
+            for (int i = 0; i < taps.size(); i++) {
+                taps.get(i).onCheckpointAt(at, nextSeq, hash);
+            }
+        }
+    }
+
+    /** Applies one event, and returns its template. */
+    int apply(DirectBuffer buffer, int offset, int length) {
+        int templateId = header.wrap(buffer, offset).templateId();
+        if (templateId == TradeDecoder.TEMPLATE_ID) {
+            applyTrade(buffer, offset);
+            return templateId;
+        }
+        if (Names.isDefinition(templateId)) {
+            byte[] bytes = new byte[length];
+            buffer.getBytes(offset, bytes);
+            definitions.add(bytes);
+            names.learn(templateId, buffer, offset);
+        }
+        market.onEvent(templateId, buffer, offset);
+        switch (templateId) {
+            case InstrumentDefinedDecoder.TEMPLATE_ID -> {
+                instrument.wrapAndApplyHeader(buffer, offset, header);
+                ReplicaBook book = market.book(instrument.instrumentId());
+                bySymbol.put(book.symbol, book);
+                subscribers.onInstrument(book);
+            }
+            case PhaseChangedDecoder.TEMPLATE_ID -> {
+                phase.wrapAndApplyHeader(buffer, offset, header);
+                subscribers.onPhase(market.book(phase.instrumentId()), phase.previousPhase());
+            }
+            case AuctionIndicativeChangedDecoder.TEMPLATE_ID -> {
+                indicative.wrapAndApplyHeader(buffer, offset, header);
+                subscribers.onIndicative(market.book(indicative.instrumentId()));
+            }
+            case AuctionUncrossedDecoder.TEMPLATE_ID -> {
+                uncross.wrapAndApplyHeader(buffer, offset, header);
+                subscribers.onUncross(market.book(uncross.instrumentId()), uncross.price(), uncross.volume());
+            }
+            default -> dropCopy.onEvent(templateId, buffer, offset);
+        }
+        return templateId;
+    }
+
+    private void applyTrade(DirectBuffer buffer, int offset) {
+        trade.wrapAndApplyHeader(buffer, offset, header);
+        // An order that the trade ends keeps its fields until the next order is accepted.
+        ReplicaOrder buy = market.order(trade.buy().orderId());
+        ReplicaOrder sell = market.order(trade.sell().orderId());
+        market.onEvent(TradeDecoder.TEMPLATE_ID, buffer, offset);
+        positions.open(buy.accountId, buy.book).fill(trade.price(), trade.quantity());
+        dropCopy.onFill(trade, buy);
+        positions.open(sell.accountId, sell.book).fill(trade.price(), -trade.quantity());
+        dropCopy.onFill(trade, sell);
+        subscribers.onTrade(buy.book, trade.tradeId(), trade.price(), trade.quantity(), trade.aggressor());
+    }
+}

@@ -1,0 +1,101 @@
+package org.tallystick.client.market;
+
+import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TradingPhase;
+
+/**
+ * Hears the public side of the market from a {@link MarketFeed}. Prices and quantities are in units of the instrument's
+ * decimals.
+ *
+ * <p>A transaction tells its instruments, phases, trades and auctions as they happen, while the books still change. Then
+ * the books are consistent, and it tells its net effect: {@link #onOrder}, {@link #onLevel}, {@link #onBook}, and last
+ * {@link #onCommit}.
+ */
+public interface MarketListener {
+    /**
+     * An instrument was defined.
+     *
+     * @param book of the instrument, empty and closed
+     */
+    default void onInstrument(ReplicaBook book) {}
+
+    /**
+     * An instrument entered a phase. Outside a call it has no indicative price any more.
+     *
+     * @param book     of the instrument, with its new {@link ReplicaBook#phase}
+     * @param previous the phase before
+     */
+    default void onPhase(ReplicaBook book, TradingPhase previous) {}
+
+    /**
+     * Two orders traded.
+     *
+     * @param book      of the instrument
+     * @param tradeId   number of the trade
+     * @param price     of the trade
+     * @param quantity  of the trade
+     * @param aggressor the side that took liquidity, {@code NONE} in an auction
+     */
+    default void onTrade(ReplicaBook book, long tradeId, long price, long quantity, AggressorSide aggressor) {}
+
+    /**
+     * The indicative result of an auction changed.
+     *
+     * @param book of the instrument, with its new {@link ReplicaBook#indicativePrice}, volume and surplus
+     */
+    default void onIndicative(ReplicaBook book) {}
+
+    /**
+     * An auction was uncrossed. Its trades went before.
+     *
+     * @param book   of the instrument
+     * @param price  of the auction, {@link Long#MIN_VALUE} where nothing traded
+     * @param volume the quantity traded
+     */
+    default void onUncross(ReplicaBook book, long price, long volume) {}
+
+    /**
+     * An order of a book changed.
+     *
+     * @param book         of the instrument
+     * @param change       what happened to its place
+     * @param orderId      order id of the exchange
+     * @param side         of the order
+     * @param price        of its level
+     * @param displayedQty what it shows now, 0 where it was removed
+     */
+    default void onOrder(ReplicaBook book, BookChange change, long orderId, Side side, long price, long displayedQty) {}
+
+    /**
+     * A level changed. Told at most once for each level and transaction.
+     *
+     * @param book     of the instrument
+     * @param side     of the level
+     * @param price    of the level
+     * @param quantity all that it shows now, 0 where it is gone; see {@link ReplicaLevel#cappedQuantity}
+     * @param orders   the number of its orders
+     */
+    default void onLevel(ReplicaBook book, Side side, long price, long quantity, int orders) {}
+
+    /**
+     * The transaction changed what a book shows, and all changes have been told.
+     *
+     * @param book of the instrument
+     */
+    default void onBook(ReplicaBook book) {}
+
+    /**
+     * A transaction has ended, whatever it was about. The feed may be saved here.
+     *
+     * @param seq    number of its last event, the same on every node
+     * @param timeNs its engine time
+     */
+    default void onCommit(long seq, long timeNs) {}
+
+    /** The feed has {@linkplain MarketFeed#isCaughtUp caught up}: after connecting, and again after a lost node. */
+    default void onCaughtUp() {}
+
+    /** The feed had caught up, and has lost its node. The books may be old until {@link #onCaughtUp}. */
+    default void onStale() {}
+}
