@@ -611,7 +611,7 @@ public abstract class ExchangeCommands {
             return refusal();
         }
         buffer().putBytes(at, message, offset, length);
-        begin(new CommandHeaderEncoder().wrap(buffer(), at + MessageHeaderEncoder.ENCODED_LENGTH));
+        begin(command.wrap(buffer(), at + MessageHeaderEncoder.ENCODED_LENGTH));
         return send(at, length);
     }
 }

@@ -194,6 +194,11 @@ public final class ExchangeConnection implements AutoCloseable {
         return link.isConnected();
     }
 
+    /** {@return why the last attempt to connect has failed, or null} */
+    public RuntimeException lastFailure() {
+        return link.lastFailure();
+    }
+
     /** {@return the number that the exchange's log gives this connection; another one after each reconnection} */
     public long connectionId() {
         return link.connectionId();

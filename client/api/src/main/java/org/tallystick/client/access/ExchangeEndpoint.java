@@ -35,6 +35,16 @@ public interface ExchangeEndpoint {
     }
 
     /**
+     * {@return a connection that is made while it is polled}
+     *
+     * @param principal name of the participant
+     * @param listener  hears what concerns no session
+     */
+    default ExchangeConnection open(String principal, ConnectionListener listener) {
+        return ExchangeConnection.open(connectionConfig(principal), listener);
+    }
+
+    /**
      * {@return a reader of the event stream from its beginning}
      *
      * @param handler takes the events

@@ -329,7 +329,7 @@ public final class OrderBuilder {
     /**
      * Sends the order. After a negative result nothing was sent, and the call can be repeated.
      *
-     * @return clientSeq or a negative result
+     * @return clientSeq, with a {@code Trader} the id of the dialog; or a negative result
      * @throws IllegalStateException where an order has no side or no type, or a bracket no stop
      */
     public long send() {
@@ -345,7 +345,7 @@ public final class OrderBuilder {
             return result;
         }
         header.wrap(message.buffer(), message.offset());
-        long firstId = (long) header.sessionId() << SESSION_SHIFT | header.clientSeq() << 2 & (1L << SESSION_SHIFT) - 1;
+        long firstId = givenId(header.sessionId(), header.clientSeq());
         for (int i = count - 1; i >= 0; i--) {
             long stated = view.wrap(orders, i * LENGTH).clOrdId();
             sentIds[i] = stated == ABSENT ? firstId + i : stated;
@@ -356,6 +356,11 @@ public final class OrderBuilder {
             writeEntries(message);
         }
         return sender.send(message);
+    }
+
+    /** {@return the client order id that a builder gives the first order of this message} */
+    public static long givenId(int sessionId, long clientSeq) {
+        return (long) sessionId << SESSION_SHIFT | clientSeq << 2 & (1L << SESSION_SHIFT) - 1;
     }
 
     /** {@return the client order id of the order that was sent last} */

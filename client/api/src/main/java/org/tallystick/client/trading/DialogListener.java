@@ -17,7 +17,7 @@ public interface DialogListener {
     /** The order was replaced or reduced, or the exchange has restated it. */
     default void onChanged(Dialog order) {}
 
-    /** The price condition of a stop, a dark order or an alert holds. */
+    /** The price condition of a stop or a dark order holds. */
     default void onTriggered(Dialog order) {}
 
     /** A request about the order was refused; the order is as it was. */

@@ -1,0 +1,278 @@
+package org.tallystick.client.trading;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
+
+/** The dialogs of one session. All calls about an order come from here, which is what enforces their grammar. */
+final class Dialogs {
+    private final Catalogue catalogue;
+    private final Callbacks callbacks;
+    private final int maxEnded;
+    private final Long2ObjectHashMap<OrderDialog> byId = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<OrderDialog> byOrderId = new Long2ObjectHashMap<>();
+    private final ArrayDeque<OrderDialog> ended = new ArrayDeque<>();
+    private final ArrayDeque<OrderDialog> pool = new ArrayDeque<>();
+
+    /** From a random place above all client order ids that a builder gives: an id from elsewhere finds nothing. */
+    private long nextId = 1L << 62 | ThreadLocalRandom.current().nextLong(1L << 61);
+
+    private int round;
+
+    /** Sent and unanswered when this round began: their first reports may be lost. */
+    private List<OrderDialog> unanswered = List.of();
+
+    Dialogs(Catalogue catalogue, Callbacks callbacks, int maxEnded) {
+        this.catalogue = catalogue;
+        this.callbacks = callbacks;
+        this.maxEnded = maxEnded;
+    }
+
+    long newId() {
+        return nextId++;
+    }
+
+    OrderDialog open(int accountId, long clOrdId, int instrumentId, Side side, long price, long quantity) {
+        OrderDialog order = pool.isEmpty() ? new OrderDialog(catalogue) : pool.pop();
+        order.reset(newId());
+        order.accountId = accountId;
+        order.clOrdId = clOrdId;
+        order.instrumentId = instrumentId;
+        order.side = side;
+        order.price = price;
+        order.quantity = quantity;
+        byId.put(order.id, order);
+        return order;
+    }
+
+    OrderDialog get(long id) {
+        return byId.get(id);
+    }
+
+    OrderDialog placedAs(long orderId) {
+        return byOrderId.get(orderId);
+    }
+
+    /** Those that have not ended and match, the oldest first. They are kept, so listeners may run during a walk. */
+    List<OrderDialog> live(Predicate<OrderDialog> filter) {
+        List<OrderDialog> live = new ArrayList<>();
+        for (OrderDialog order : byId.values()) {
+            if (!order.isOver && filter.test(order)) {
+                order.keep();
+                live.add(order);
+            }
+        }
+        live.sort(Comparator.comparingLong(OrderDialog::id));
+        return live;
+    }
+
+    /** A comparison begins: what is known so far may be out of date. */
+    void beginRound() {
+        round++;
+        unanswered = live(order -> order.isSent && !order.isPlaced());
+    }
+
+    /** The exchange has listed all live orders, so those without a report in this round are gone. */
+    void endRound() {
+        unanswered = List.of();
+        live(order -> order.isSent && order.round != round).forEach(this::gone);
+    }
+
+    /** Announces the orders that were found, and how they differ from the beliefs. Null is a program without any opinion. */
+    void reveal(List<Belief> beliefs) {
+        record Key(int accountId, long clOrdId) {}
+        Map<Key, Belief> unmatched = new LinkedHashMap<>();
+        if (beliefs != null) {
+            beliefs.forEach(belief -> unmatched.put(new Key(belief.accountId(), belief.clOrdId()), belief));
+        }
+        for (OrderDialog order : live(each -> each.isHidden)) {
+            order.isHidden = false;
+            Belief believed = unmatched.remove(new Key(order.accountId, order.clOrdId));
+            if (beliefs != null && !Belief.of(order).equals(believed)) {
+                differ(order, believed, Belief.of(order));
+            }
+            callbacks.tell(Callbacks.PLACED, order);
+        }
+        unmatched.values().forEach(belief -> differ(null, belief, null));
+    }
+
+    /** The dialog for a report with an unknown order id: one whose acknowledgement is lost, or a new, hidden one. */
+    OrderDialog recover(ExecutionReportDecoder report) {
+        OrderDialog found = null;
+        for (OrderDialog order : unanswered) {
+            if (!order.isOver
+                    && !order.isPlaced()
+                    && order.clOrdId == report.clOrdId()
+                    && order.accountId == report.accountId()
+                    && order.instrumentId == report.instrumentId()
+                    && order.side == report.side()) {
+                // A program may have used an id of its own more than once.
+                if (order.price == report.price() && order.quantity == report.orderQty()) {
+                    return order;
+                }
+                found = found == null ? order : found;
+            }
+        }
+        if (found == null) {
+            found = open(report.accountId(), report.clOrdId(), report.instrumentId(), report.side(), 0, 0);
+            found.isSent = true;
+            found.isRecovered = true;
+            found.isHidden = true;
+        }
+        return found;
+    }
+
+    void apply(OrderDialog order, ExecutionReportDecoder report) {
+        ExecType type = report.execType();
+        if (type == ExecType.ORDER_STATUS
+                || type != ExecType.NEW
+                        && type != ExecType.REJECTED
+                        && (order.round != round || order.filled != filledBefore(report))) {
+            catchUp(order, report);
+        }
+        order.round = round;
+        order.take(report);
+        switch (type) {
+            case NEW -> place(order, report.orderId());
+            case TRADE -> {
+                fill(order, report.lastPx(), report.lastQty());
+                if (order.isOver) {
+                    end(order, Ending.FILLED);
+                }
+            }
+            case REPLACED, RESTATED -> callbacks.tell(Callbacks.CHANGED, order);
+            case TRIGGERED -> callbacks.tell(Callbacks.TRIGGERED, order);
+            case CANCELED -> {
+                order.cancelReason = report.cancelReason();
+                end(order, Ending.CANCELLED);
+            }
+            case EXPIRED -> end(order, Ending.EXPIRED);
+            case REJECTED -> reject(order, report.rejectReason());
+            default -> {
+                // A status has no news beyond what was caught up with.
+            }
+        }
+    }
+
+    /** Makes the calls of the reports that are missing before this one, as far as it shows them. */
+    private void catchUp(OrderDialog order, ExecutionReportDecoder report) {
+        long missed = filledBefore(report) - order.filled;
+        boolean wasPlaced = order.isPlaced();
+        boolean showsState =
+                wasPlaced && (report.execType() == ExecType.ORDER_STATUS || report.execType() == ExecType.TRADE);
+        boolean isTriggered = showsState && isSleeping(order.report()) && !isSleeping(report);
+        boolean isChanged = showsState
+                && (order.price != report.price()
+                        || order.quantity != report.orderQty()
+                        || order.clOrdId != report.clOrdId()
+                        || stopPrice(order.report()) != stopPrice(report));
+        if (!wasPlaced || missed > 0 || isChanged || isTriggered) {
+            differ(
+                    order,
+                    wasPlaced ? Belief.of(order) : null,
+                    new Belief(
+                            order.accountId,
+                            report.clOrdId(),
+                            report.price(),
+                            report.orderQty(),
+                            filledBefore(report)));
+        }
+        order.take(report);
+        if (!wasPlaced) {
+            place(order, report.orderId());
+        }
+        if (isTriggered) {
+            callbacks.tell(Callbacks.TRIGGERED, order);
+        }
+        if (isChanged) {
+            callbacks.tell(Callbacks.CHANGED, order);
+        }
+        if (missed > 0) {
+            fill(order, Dialog.ABSENT, missed);
+        }
+    }
+
+    private static long filledBefore(ExecutionReportDecoder report) {
+        return report.cumQty() - (report.execType() == ExecType.TRADE ? report.lastQty() : 0);
+    }
+
+    private static boolean isSleeping(ExecutionReportDecoder report) {
+        return report.terms() != null && report.terms().standing() == Standing.SLEEPING;
+    }
+
+    private static long stopPrice(ExecutionReportDecoder report) {
+        return report.terms() == null ? Dialog.ABSENT : report.terms().stopPx();
+    }
+
+    private void place(OrderDialog order, long orderId) {
+        order.orderId = orderId;
+        byOrderId.put(orderId, order);
+        callbacks.tell(Callbacks.PLACED, order);
+        order.settle();
+    }
+
+    private void fill(OrderDialog order, long price, long quantity) {
+        order.fill(price, quantity);
+        callbacks.tell(Callbacks.FILL, order, price, quantity);
+    }
+
+    void refuseChange(OrderDialog order, ChangeKind kind, RejectReason reason) {
+        if (order.isOver) {
+            return;
+        }
+        if (reason == RejectReason.UNKNOWN_ORDER) {
+            gone(order);
+        } else if (order.isPlaced()) {
+            callbacks.tell(Callbacks.REFUSED, order, kind.value(), reason.value());
+        }
+    }
+
+    void reject(OrderDialog order, RejectReason reason) {
+        order.rejectReason = reason;
+        end(order, Ending.REJECTED);
+    }
+
+    private void gone(OrderDialog order) {
+        order.isOver = true;
+        differ(order, Belief.of(order), null);
+        end(order, Ending.GONE);
+    }
+
+    /** The order is null for a belief without a dialog. */
+    private void differ(OrderDialog order, Belief believed, Belief actual) {
+        if (order == null || !order.isHidden) {
+            Discrepancy discrepancy = new Discrepancy(catalogue.venue, order == null ? 0 : order.id, believed, actual);
+            callbacks.tell(listener -> listener.onDiscrepancy(discrepancy));
+        }
+    }
+
+    void end(OrderDialog order, Ending ending) {
+        order.ending = ending;
+        order.isOver = true;
+        order.isCancelPending = false;
+        byOrderId.remove(order.orderId);
+        callbacks.tell(Callbacks.ENDED, order);
+        order.listener = null;
+        order.settle();
+        if (ended.size() == maxEnded) {
+            OrderDialog oldest = ended.removeFirst();
+            byId.remove(oldest.id);
+            if (!oldest.isKept) {
+                pool.push(oldest);
+            }
+        }
+        ended.addLast(order);
+    }
+}

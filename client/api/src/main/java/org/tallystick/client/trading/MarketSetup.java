@@ -1,0 +1,287 @@
+package org.tallystick.client.trading;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.AdminReportDecoder;
+import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
+import org.tallystick.codecs.entry.GenesisAckDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
+
+/**
+ * Sets up a market for a test or a demonstration, as the exchange's operator. Each call waits for its answer; a refusal
+ * is a {@link TradingException}. What exists under the name already stays as it is, so a set-up can be repeated.
+ *
+ * <pre>{@code
+ * try (MarketSetup market = MarketSetup.on(exchange).instrument("ABC")) {
+ *     Trader alice = market.trader("ALICE");
+ * }
+ * }</pre>
+ */
+public final class MarketSetup implements AutoCloseable {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_QUANTITY = 1_000_000_000_000_000L;
+    private static final int TRADER_ROLE = 1;
+
+    private final ExchangeEndpoint exchange;
+    private final IdleStrategy idle;
+    private final Answers answers = new Answers();
+    private final ExchangeConnection connection;
+    private final List<Trader> traders = new ArrayList<>();
+
+    /** The ids of the list that was read last, by name. */
+    private final Map<String, Integer> ids = new HashMap<>();
+
+    private ExchangeSession session;
+    private Listing listing;
+    private RejectReason answer;
+
+    private MarketSetup(ExchangeEndpoint exchange, String operator) {
+        this.exchange = exchange;
+        idle = exchange.idleStrategy();
+        connection = exchange.connect(operator, answers);
+    }
+
+    /** An empty exchange gets a genesis with the default bounds and the operator that {@code tally} uses. */
+    public static MarketSetup on(ExchangeEndpoint exchange) {
+        return on(
+                exchange,
+                GenesisParameters.of(
+                        ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, "OPERATOR"));
+    }
+
+    /** With a genesis of your own, whose operator it acts as. It uses his session "setup": one set-up at a time. */
+    public static MarketSetup on(ExchangeEndpoint exchange, GenesisParameters genesis) {
+        MarketSetup setup = new MarketSetup(exchange, genesis.operator());
+        try {
+            setup.begin(genesis);
+            return setup;
+        } catch (Throwable e) {
+            setup.close();
+            throw e;
+        }
+    }
+
+    private void begin(GenesisParameters genesis) {
+        long[] askedNs = {System.nanoTime() - ASK_AGAIN_NS};
+        await("the genesis", () -> {
+            if (System.nanoTime() - askedNs[0] >= ASK_AGAIN_NS && connection.sendGenesis(genesis) > 0) {
+                askedNs[0] = System.nanoTime();
+            }
+        });
+        session = connection.openSession(SessionConfig.of(genesis.operator(), "setup"), answers);
+        // Ignored with the clock of the log; it leaves the clock of a flow where it is.
+        session.transactTimeNs(0);
+        listing = session.listing();
+        await("the session of " + genesis.operator(), () -> {});
+    }
+
+    /** An instrument in continuous trading, with prices in cents and whole quantities. */
+    public MarketSetup instrument(String symbol) {
+        return instrument(symbol, 2, 1, 0, 1);
+    }
+
+    /** An instrument in continuous trading. Tick and lot are in the smallest unit of their decimals. */
+    public MarketSetup instrument(String symbol, int priceDecimals, long tick, int qtyDecimals, long lot) {
+        if (!read(ListKind.INSTRUMENTS).containsKey(checked(symbol))) {
+            int id = freeId();
+            long maxQty = MAX_QUANTITY - MAX_QUANTITY % Math.max(1, lot);
+            ask(
+                    "the instrument " + symbol,
+                    () -> session.defineInstrument(
+                            id, symbol, "", InstrumentKind.SPOT, priceDecimals, tick, qtyDecimals, lot, lot, maxQty));
+            ask("the opening of " + symbol, () -> session.tradingPhase(id, TradingPhase.CONTINUOUS));
+        }
+        return this;
+    }
+
+    /** Sets the phase of an instrument. */
+    public MarketSetup phase(String symbol, TradingPhase phase) {
+        int id = instrumentId(symbol);
+        return ask(phase + " for " + symbol, () -> session.tradingPhase(id, phase));
+    }
+
+    /** Runs the auction of an instrument. */
+    public MarketSetup uncross(String symbol) {
+        int id = instrumentId(symbol);
+        return ask("the uncross of " + symbol, () -> session.uncross(id, Dialog.ABSENT));
+    }
+
+    /** A participant that may trade, with these accounts. Without any, a new participant gets the account "main". */
+    public MarketSetup participant(String name, String... accounts) {
+        boolean isNew = !read(ListKind.PARTICIPANTS).containsKey(checked(name));
+        int id = isNew ? freeId() : ids.get(name);
+        if (isNew) {
+            ask("the participant " + name, () -> session.defineParticipant(id, name, TRADER_ROLE));
+        }
+        for (String account : isNew && accounts.length == 0 ? new String[] {"main"} : accounts) {
+            if (!read(ListKind.ACCOUNTS).containsKey(id + "/" + checked(account))) {
+                ask("the account " + account, () -> session.defineAccount(freeId(), id, account));
+            }
+        }
+        return this;
+    }
+
+    /** A connected trader of this participant, which is defined if need be. It is closed with the set-up. */
+    public Trader trader(String participant) {
+        return trader(participant, new TraderListener() {});
+    }
+
+    /** The same with a listener. */
+    public Trader trader(String participant, TraderListener listener) {
+        participant(participant);
+        Trader trader =
+                Trader.connect(exchange, TraderConfig.of(participant, "trader-" + (traders.size() + 1)), listener);
+        traders.add(trader);
+        return trader;
+    }
+
+    @Override
+    public void close() {
+        try (connection) {
+            CloseHelper.closeAll(traders);
+        }
+    }
+
+    private static String checked(String name) {
+        if (name.length() > MessageLimits.MAX_NAME_LENGTH || !name.matches("[!-~]*")) {
+            throw new IllegalArgumentException("'" + name + "' must have at most " + MessageLimits.MAX_NAME_LENGTH
+                    + " printable ASCII characters, without blanks");
+        }
+        return name;
+    }
+
+    private int instrumentId(String symbol) {
+        if (!read(ListKind.INSTRUMENTS).containsKey(symbol)) {
+            throw new IllegalArgumentException("unknown symbol '" + symbol + "': call instrument(symbol) first");
+        }
+        return ids.get(symbol);
+    }
+
+    private int freeId() {
+        BitSet taken = new BitSet();
+        ids.values().forEach(taken::set);
+        return taken.nextClearBit(1);
+    }
+
+    private Map<String, Integer> read(ListKind kind) {
+        ids.clear();
+        listing.begin(kind);
+        while (!listing.isComplete()) {
+            ask("the list of " + kind, listing::requestPage);
+        }
+        return ids;
+    }
+
+    private MarketSetup ask(String what, LongSupplier request) {
+        long clientSeq = session.nextClientSeq();
+        await(what, () -> {
+            if (session.nextClientSeq() == clientSeq) {
+                request.getAsLong();
+            }
+        });
+        return this;
+    }
+
+    private void await(String what, Runnable sending) {
+        long startNs = System.nanoTime();
+        answer = null;
+        while (answer == null) {
+            if (session != null && session.isEnded()) {
+                throw new TradingException(
+                        "no answer about " + what + ": the session has ended; does another set-up run?");
+            }
+            if (System.nanoTime() - startNs > TIMEOUT_NS) {
+                throw new TradingException("no answer about " + what + ": is the exchange running?");
+            }
+            sending.run();
+            idle.idle(connection.poll());
+        }
+        if (answer != RejectReason.NONE && answer != RejectReason.GENESIS_EXISTS) {
+            throw new TradingException("the exchange refused " + what, answer);
+        }
+    }
+
+    private final class Answers implements ConnectionListener, SessionListener {
+        @Override
+        public void onGenesisAck(GenesisAckDecoder ack) {
+            answer = RejectReason.NONE;
+        }
+
+        @Override
+        public void onConnectionMessageReject(MessageRejectDecoder reject) {
+            answer = session == null ? reject.reason() : answer;
+        }
+
+        @Override
+        public void onEstablished(ExchangeSession established) {
+            answer = RejectReason.NONE;
+        }
+
+        @Override
+        public void onRefused(RejectReason reason) {
+            answer = reason;
+        }
+
+        @Override
+        public void onMessageReject(MessageRejectDecoder reject) {
+            answer = reject.reason();
+        }
+
+        @Override
+        public void onBusinessMessageReject(BusinessMessageRejectDecoder reject) {
+            answer = reject.reason();
+        }
+
+        @Override
+        public void onAdminReport(AdminReportDecoder report) {
+            answer = report.reason();
+        }
+
+        @Override
+        public void onListedInstrument(ListedInstrumentDecoder report) {
+            ids.put(report.symbol(), report.instrumentId());
+        }
+
+        @Override
+        public void onListedParticipant(ListedParticipantDecoder report) {
+            ids.put(report.name(), report.participantId());
+        }
+
+        @Override
+        public void onListedAccount(ListedAccountDecoder report) {
+            ids.put(report.participantId() + "/" + report.name(), report.accountId());
+        }
+
+        @Override
+        public void onListEnd(ListEndDecoder end) {
+            answer = listing.advance(end) ? RejectReason.NONE : answer;
+        }
+    }
+}

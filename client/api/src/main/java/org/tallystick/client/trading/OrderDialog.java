@@ -1,0 +1,254 @@
+package org.tallystick.client.trading;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+
+/** The pooled state of one order. */
+final class OrderDialog implements Dialog {
+    private final Catalogue catalogue;
+    private final UnsafeBuffer reportBytes = new UnsafeBuffer(new byte[ExecutionReportDecoder.BLOCK_LENGTH]);
+    private final ExecutionReportDecoder report = new ExecutionReportDecoder();
+    private double pricedValue;
+    private long pricedQuantity;
+    private boolean hasReport;
+
+    long id;
+    long clOrdId;
+    long orderId;
+    int accountId;
+    int instrumentId;
+    Side side;
+    long price;
+    long quantity;
+    long filled;
+    Ending ending;
+    RejectReason rejectReason;
+    CancelReason cancelReason;
+    boolean isRecovered;
+    boolean isCancelPending;
+    boolean isKept;
+    boolean isSent;
+
+    /** The library gave the client order id, so no other order can have it. */
+    boolean hasUniqueName;
+
+    /** Found by a comparison that is not finished: the user has not heard of it. */
+    boolean isHidden;
+
+    /** Its last report has come; calls before {@code onEnded} may still be under way. */
+    boolean isOver;
+
+    /** The comparison in or after which its last report came. */
+    int round;
+
+    DialogListener listener;
+
+    /** Its newest change while that is unanswered. */
+    PendingRequest lastChange;
+
+    /** Why its newest change was refused; null if it was not. */
+    RejectReason lastRefusal;
+
+    // A dialog with a future is kept, so these are never reset.
+    private CompletableFuture<Dialog> whenPlaced;
+    private CompletableFuture<Dialog> whenEnded;
+
+    OrderDialog(Catalogue catalogue) {
+        this.catalogue = catalogue;
+    }
+
+    void reset(long newId) {
+        id = newId;
+        orderId = ABSENT;
+        filled = 0;
+        pricedValue = 0;
+        pricedQuantity = 0;
+        hasReport = false;
+        ending = null;
+        rejectReason = null;
+        cancelReason = null;
+        isRecovered = false;
+        isCancelPending = false;
+        isSent = false;
+        hasUniqueName = false;
+        isHidden = false;
+        isOver = false;
+        round = 0;
+        listener = null;
+        lastChange = null;
+        lastRefusal = null;
+    }
+
+    /** Takes all but the filled quantity and the order id. */
+    void take(ExecutionReportDecoder news) {
+        clOrdId = news.clOrdId();
+        price = news.price();
+        quantity = news.orderQty();
+        isOver = news.leavesQty() == 0;
+        int length = Math.min(news.encodedLength(), reportBytes.capacity());
+        reportBytes.putBytes(0, news.buffer(), news.offset(), length);
+        report.wrap(reportBytes, 0, length, news.actingVersion());
+        hasReport = true;
+    }
+
+    void fill(long fillPrice, long fillQuantity) {
+        filled += fillQuantity;
+        if (fillPrice != ABSENT) {
+            pricedValue += (double) fillPrice * fillQuantity;
+            pricedQuantity += fillQuantity;
+        }
+    }
+
+    /** Each caller gets a copy, which he may cancel or let time out. */
+    CompletableFuture<Dialog> answered(Trader trader) {
+        keep();
+        CompletableFuture<Dialog> fresh = trader.newFuture();
+        if (lastChange != null) {
+            lastChange.awaitedOrder = this;
+            lastChange.whenAnswered = Objects.requireNonNullElse(lastChange.whenAnswered, fresh);
+            return lastChange.whenAnswered.copy();
+        }
+        if (lastRefusal != null) {
+            fresh.completeExceptionally(new TradingException("a change was refused for " + this, lastRefusal));
+            return fresh;
+        }
+        whenPlaced = Objects.requireNonNullElse(whenPlaced, fresh);
+        settle();
+        return whenPlaced.copy();
+    }
+
+    CompletableFuture<Dialog> ended(Trader trader) {
+        keep();
+        whenEnded = Objects.requireNonNullElse(whenEnded, trader.newFuture());
+        settle();
+        return whenEnded.copy();
+    }
+
+    /** Completes the futures whose time has come. */
+    void settle() {
+        if (whenPlaced != null && isPlaced()) {
+            whenPlaced.complete(this);
+        } else if (whenPlaced != null && isEnded()) {
+            whenPlaced.completeExceptionally(new TradingException(describe(), rejectReason));
+        }
+        if (whenEnded != null && ending == Ending.SESSION_ENDED) {
+            whenEnded.completeExceptionally(new TradingException(describe()));
+        } else if (whenEnded != null && isEnded()) {
+            whenEnded.complete(this);
+        }
+    }
+
+    @Override
+    public long id() {
+        return id;
+    }
+
+    @Override
+    public long clOrdId() {
+        return clOrdId;
+    }
+
+    @Override
+    public long orderId() {
+        return orderId;
+    }
+
+    @Override
+    public int accountId() {
+        return accountId;
+    }
+
+    @Override
+    public String symbol() {
+        return catalogue.symbol(instrumentId);
+    }
+
+    @Override
+    public Side side() {
+        return side;
+    }
+
+    @Override
+    public long price() {
+        return price;
+    }
+
+    @Override
+    public long quantity() {
+        return quantity;
+    }
+
+    @Override
+    public long filled() {
+        return filled;
+    }
+
+    @Override
+    public double averagePrice() {
+        return pricedValue / pricedQuantity;
+    }
+
+    @Override
+    public boolean isPlaced() {
+        return orderId != ABSENT;
+    }
+
+    @Override
+    public boolean isRecovered() {
+        return isRecovered;
+    }
+
+    @Override
+    public boolean isCancelPending() {
+        return isCancelPending;
+    }
+
+    @Override
+    public Ending ending() {
+        return ending;
+    }
+
+    @Override
+    public RejectReason rejectReason() {
+        return rejectReason;
+    }
+
+    @Override
+    public CancelReason cancelReason() {
+        return cancelReason;
+    }
+
+    @Override
+    public ExecutionReportDecoder report() {
+        return hasReport ? report : null;
+    }
+
+    @Override
+    public Dialog keep() {
+        isKept = true;
+        return this;
+    }
+
+    private String describe() {
+        Tradable instrument = catalogue.instrument(instrumentId);
+        String terms = instrument == null
+                ? symbol()
+                : instrument.quantityText(quantity) + " " + symbol()
+                        + (price == ABSENT ? "" : " at " + instrument.priceText(price)) + ", "
+                        + instrument.quantityText(filled) + " filled";
+        String state =
+                isEnded() ? ending.name() : isCancelPending ? "being cancelled" : isPlaced() ? "live" : "pending";
+        return "order " + clOrdId + ", " + side + " " + terms + ": " + state;
+    }
+
+    @Override
+    public String toString() {
+        Object reason = rejectReason == null ? cancelReason : rejectReason;
+        return describe() + (reason == null ? "" : " (" + reason + ")");
+    }
+}

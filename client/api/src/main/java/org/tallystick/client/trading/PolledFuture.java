@@ -1,0 +1,53 @@
+package org.tallystick.client.trading;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A future that polls its trader where the trader's own thread waits for it. So do the stages that are made from it. */
+final class PolledFuture<T> extends CompletableFuture<T> {
+    private final Trader trader;
+
+    PolledFuture(Trader trader) {
+        this.trader = trader;
+    }
+
+    @Override
+    public <U> CompletableFuture<U> newIncompleteFuture() {
+        return new PolledFuture<>(trader);
+    }
+
+    /** Unlike that of other futures, it ends with an interrupt. */
+    @Override
+    public T join() {
+        if (mustPoll() && !trader.pollUntil(this::isDone, Long.MAX_VALUE)) {
+            throw new CompletionException(new InterruptedException());
+        }
+        return super.join();
+    }
+
+    @Override
+    public T get() throws InterruptedException, ExecutionException {
+        if (mustPoll()) {
+            trader.pollUntil(this::isDone, Long.MAX_VALUE);
+        }
+        return super.get();
+    }
+
+    @Override
+    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+        if (!mustPoll()) {
+            return super.get(timeout, unit);
+        }
+        if (!trader.pollUntil(this::isDone, unit.toNanos(timeout)) && Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return super.get(0, unit);
+    }
+
+    private boolean mustPoll() {
+        return !isDone() && trader.isOwnThread();
+    }
+}

@@ -1,0 +1,286 @@
+package org.tallystick.client.trading;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
+import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
+
+/** Requests in the order of their calls: held until the session takes them, then kept until they are answered. */
+final class RequestQueue {
+    private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
+
+    private final ExchangeSession session;
+    private final Dialogs dialogs;
+    private final WaitingAlerts alerts;
+    private final int maxHeld;
+    private final long maxAgeNs;
+    private final Listing filler;
+    private final ArrayDeque<PendingRequest> held = new ArrayDeque<>();
+    private final Long2ObjectHashMap<PendingRequest> sent = new Long2ObjectHashMap<>();
+    private final ArrayDeque<PendingRequest> pool = new ArrayDeque<>();
+
+    /** An OrderChangeRequest names its order in the same place. */
+    private final OrderCancelRequestEncoder naming = new OrderCancelRequestEncoder();
+
+    RequestQueue(ExchangeSession session, Dialogs dialogs, WaitingAlerts alerts, int maxHeld) {
+        this.session = session;
+        this.dialogs = dialogs;
+        this.alerts = alerts;
+        this.maxHeld = maxHeld;
+        maxAgeNs = session.config().maxAge().toNanos();
+        filler = session.listing().begin(ListKind.NOTHING);
+    }
+
+    PendingRequest spare() {
+        return pool.isEmpty() ? new PendingRequest() : pool.pop();
+    }
+
+    boolean isFull() {
+        return held.size() >= maxHeld;
+    }
+
+    int size() {
+        return held.size() + sent.size();
+    }
+
+    /** Calls no listener. */
+    void add(PendingRequest request, boolean maySend) {
+        request.clientSeq = 0;
+        if (!maySend || !held.isEmpty() || !offer(request)) {
+            request.heldSinceNs = System.nanoTime();
+            held.addLast(request);
+        }
+    }
+
+    /** Sends what is held, and drops what has lost its point. What listeners add meanwhile waits for the next call. */
+    int flush(boolean maySend) {
+        int count = held.size();
+        for (int i = 0; i < count; i++) {
+            PendingRequest request = held.getFirst();
+            if (request.orders > 0 && System.nanoTime() - request.heldSinceNs > maxAgeNs) {
+                endOrders(held.removeFirst(), null);
+            } else if (request.change != null && isOver(dialogs.get(request.id))) {
+                answerChange(held.removeFirst(), RejectReason.UNKNOWN_ORDER);
+            } else if (maySend && offer(request)) {
+                held.removeFirst();
+            } else {
+                return i;
+            }
+        }
+        return count;
+    }
+
+    private boolean offer(PendingRequest request) {
+        if (request.change != null && !nameOrder(request)) {
+            return false;
+        }
+        // After dropped orders the names are ahead of the session, and a restarted program would give them again.
+        while (request.orders > 0 && session.nextClientSeq() < request.namingSeq) {
+            if (filler.requestPage() < 0) {
+                return false;
+            }
+        }
+        long clientSeq = session.sendAgain(request.bytes, 0, request.length);
+        if (clientSeq < 0) {
+            return false;
+        }
+        request.clientSeq = clientSeq;
+        sent.put(clientSeq, request);
+        for (int i = 0; i < request.orders; i++) {
+            dialogs.get(request.id + i).isSent = true;
+        }
+        return true;
+    }
+
+    /** An id of the user's may belong to another order, so that change waits for the acknowledgement. */
+    private boolean nameOrder(PendingRequest request) {
+        OrderDialog order = dialogs.get(request.id);
+        naming.wrap(request.bytes, BODY)
+                .orderId(order.orderId)
+                .origClOrdId(order.isPlaced() ? Dialog.ABSENT : order.clOrdId);
+        return order.isPlaced() || order.hasUniqueName;
+    }
+
+    /** With {@code mayRecover}, a report of an unknown order gets a dialog. */
+    void onReport(ExecutionReportDecoder report, boolean mayRecover) {
+        PendingRequest request = sent.get(report.header().clientSeq());
+        ExecType type = report.execType();
+        OrderDialog order = dialogs.placedAs(report.orderId());
+        if (request != null && request.orders > 0 && (type == ExecType.NEW || type == ExecType.REJECTED)) {
+            order = acknowledge(request, report.clOrdId());
+            request = null;
+        }
+        if (order == null && mayRecover && type != ExecType.REJECTED) {
+            order = dialogs.recover(report);
+        }
+        if (order != null) {
+            boolean isAnswer =
+                    request != null && request.change != null && request.id == order.id && isAskedFor(report);
+            dialogs.apply(order, report);
+            if (isAnswer) {
+                answerChange(request, null);
+            }
+        }
+    }
+
+    private OrderDialog acknowledge(PendingRequest request, long clOrdId) {
+        OrderDialog found = null;
+        boolean isComplete = true;
+        for (int i = 0; i < request.orders; i++) {
+            OrderDialog order = dialogs.get(request.id + i);
+            if (isOver(order) || order.isPlaced()) {
+                continue;
+            }
+            if (found == null && order.clOrdId == clOrdId) {
+                found = order;
+            } else {
+                isComplete = false;
+            }
+        }
+        if (isComplete) {
+            release(request);
+        }
+        return found;
+    }
+
+    /** The exchange may also change an order by itself in the transaction of a request. */
+    private static boolean isAskedFor(ExecutionReportDecoder report) {
+        return switch (report.execType()) {
+            case REPLACED, ORDER_STATUS -> true;
+            case RESTATED -> report.restateReason() == RestateReason.NULL_VAL;
+            case CANCELED ->
+                report.cancelReason() == CancelReason.REQUESTED
+                        || report.cancelReason() == CancelReason.REDUCED_TO_ZERO
+                        || report.cancelReason() == CancelReason.REPLACED_BELOW_FILLED;
+            default -> false;
+        };
+    }
+
+    void onAlertReport(AlertReportDecoder report) {
+        boolean isAnswer = report.status() == AlertStatus.SET || report.status() == AlertStatus.CANCELLED;
+        PendingRequest request = isAnswer ? sent.get(report.header().clientSeq()) : null;
+        alerts.onReport(report, request == null ? 0 : request.id);
+        if (request != null) {
+            release(request);
+        }
+    }
+
+    void onGivenUp(long clientSeq) {
+        if (sent.containsKey(clientSeq)) {
+            endOrders(sent.get(clientSeq), null);
+        }
+    }
+
+    void onRefused(long clientSeq, RejectReason reason) {
+        PendingRequest request = sent.get(clientSeq);
+        if (request == null) {
+            return;
+        }
+        if (request.orders > 0) {
+            endOrders(request, reason);
+        } else if (request.change != null) {
+            answerChange(request, reason);
+        } else {
+            alerts.fail(request.id, new TradingException("the request for an alert was refused", reason));
+            release(request);
+        }
+    }
+
+    /** Without a reason they are given up. */
+    private void endOrders(PendingRequest request, RejectReason reason) {
+        for (int i = 0; i < request.orders; i++) {
+            // No listener of one leg shall cancel the next, which will never be placed either.
+            dialogs.get(request.id + i).isOver = true;
+        }
+        for (int i = 0; i < request.orders; i++) {
+            if (reason == null) {
+                dialogs.end(dialogs.get(request.id + i), Ending.GIVEN_UP);
+            } else {
+                dialogs.reject(dialogs.get(request.id + i), reason);
+            }
+        }
+        release(request);
+    }
+
+    private void answerChange(PendingRequest request, RejectReason refusal) {
+        boolean isDone =
+                refusal == null || request.change == ChangeKind.CANCEL && refusal == RejectReason.UNKNOWN_ORDER;
+        OrderDialog order = detach(request, isDone ? null : refusal);
+        if (order != null && refusal != null) {
+            dialogs.refuseChange(order, request.change, refusal);
+        }
+        if (request.whenAnswered != null && isDone) {
+            request.whenAnswered.complete(request.awaitedOrder);
+        } else if (request.whenAnswered != null) {
+            request.whenAnswered.completeExceptionally(
+                    new TradingException(request.change + " was refused for " + request.awaitedOrder, refusal));
+        }
+        release(request);
+    }
+
+    private OrderDialog detach(PendingRequest change, RejectReason refusal) {
+        OrderDialog order = dialogs.get(change.id);
+        if (order != null && order.lastChange == change) {
+            order.lastChange = null;
+            order.lastRefusal = refusal;
+            order.isCancelPending = false;
+        }
+        return order;
+    }
+
+    /** No answer will come to what was sent. The dialogs have been put right before. */
+    void abandonSent(String why) {
+        for (PendingRequest request : new ArrayList<>(sent.values())) {
+            abandon(request, why);
+        }
+    }
+
+    void abandonAll(String why) {
+        abandonSent(why);
+        while (!held.isEmpty()) {
+            abandon(held.removeFirst(), why);
+        }
+    }
+
+    private void abandon(PendingRequest request, String why) {
+        if (request.change != null) {
+            detach(request, null);
+        } else if (request.orders == 0) {
+            alerts.fail(request.id, new TradingException("no answer to the request for an alert: " + why));
+        }
+        Dialog order = request.awaitedOrder;
+        if (order != null
+                && request.change == ChangeKind.CANCEL
+                && order.isEnded()
+                && order.ending() != Ending.SESSION_ENDED) {
+            request.whenAnswered.complete(order);
+        } else if (order != null) {
+            request.whenAnswered.completeExceptionally(
+                    new TradingException("no answer to " + request.change + " of " + order + ": " + why));
+        }
+        release(request);
+    }
+
+    private void release(PendingRequest request) {
+        sent.remove(request.clientSeq);
+        request.whenAnswered = null;
+        request.awaitedOrder = null;
+        pool.push(request);
+    }
+
+    private static boolean isOver(OrderDialog order) {
+        return order == null || order.isOver;
+    }
+}

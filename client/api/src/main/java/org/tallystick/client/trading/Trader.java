@@ -1,0 +1,402 @@
+package org.tallystick.client.trading;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.market.MarketListener;
+import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.client.order.AlertBuilder;
+import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.client.order.OrderBuilder;
+
+/**
+ * The client for strategies and tests: instruments by symbol, and each order a {@link Dialog}.
+ *
+ * <pre>{@code
+ * long id = trader.order("ABC").buy(100).limit(10_05).send();                   // fire and forget
+ * trader.send(trader.order("ABC").buy(100).limit(10_05), listener);             // callbacks
+ * Dialog order = trader.execute(trader.order("ABC").buy(100).market()).join();  // futures
+ * }</pre>
+ *
+ * <p>It has no thread, and is for one thread at a time. Listeners are called and futures completed in {@link #poll}.
+ * That thread polls by itself while it waits for a future of the trader; other threads may wait, too. Requests never
+ * wait: what the session cannot take now is held, and goes in the order of the calls. Without futures, an order allocates nothing.
+ */
+public sealed class Trader implements AutoCloseable permits Router {
+    /** Result of a change that does nothing, because its order is unknown, has ended or is being cancelled. */
+    public static final long IGNORED = 0;
+
+    private static final long CLOSE_STEP_NS = TimeUnit.SECONDS.toNanos(2);
+
+    final Callbacks callbacks;
+    final Map<Long, CompletableFuture<PriceAlert>> alertFutures = new HashMap<>();
+    VenueSession[] venues = {};
+
+    /** For the orders that are being sent. */
+    DialogListener orderListener;
+
+    /** A refusal is then thrown, not told. */
+    boolean isConnecting;
+
+    private Duration timeout = Duration.ZERO;
+    private volatile Thread thread;
+    private boolean isPolling;
+    private boolean isCloseDue;
+    private boolean isClosed;
+
+    Trader(TraderListener listener) {
+        callbacks = new Callbacks(listener);
+    }
+
+    /** Connects without a listener. */
+    public static Trader connect(ExchangeEndpoint exchange, TraderConfig config) {
+        return connect(exchange, config, new TraderListener() {});
+    }
+
+    /** Connects, and waits until instruments and live orders are known. A refusal or a timeout is a {@link TradingException}. */
+    public static Trader connect(ExchangeEndpoint exchange, TraderConfig config, TraderListener listener) {
+        Trader trader = open(exchange, config, listener);
+        try {
+            trader.isConnecting = true;
+            trader.await(trader::isReady);
+            trader.isConnecting = false;
+            return trader;
+        } catch (Throwable e) {
+            trader.venues[0].close();
+            throw e;
+        }
+    }
+
+    /** Begins to connect, and goes on in {@link #poll}. For a listener that uses the trader from its first call on. */
+    public static Trader open(ExchangeEndpoint exchange, TraderConfig config, TraderListener listener) {
+        Trader trader = new Trader(listener);
+        trader.addVenue("", exchange, config);
+        return trader;
+    }
+
+    final void addVenue(String name, ExchangeEndpoint exchange, TraderConfig config) {
+        if (isClosed) {
+            throw new IllegalStateException("cannot add " + name + ": the router is closed");
+        }
+        VenueSession[] more = Arrays.copyOf(venues, venues.length + 1);
+        more[venues.length] = new VenueSession(this, name, exchange, config);
+        venues = more;
+        timeout = timeout.compareTo(config.timeout) > 0 ? timeout : config.timeout;
+    }
+
+    /** Whether every venue is connected and agrees with this client. */
+    public final boolean isReady() {
+        for (VenueSession venue : venues) {
+            if (!venue.isReady()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** As of the last connect or {@link #refresh}. */
+    public final List<Tradable> instruments() {
+        return Stream.of(venues)
+                .flatMap(venue -> venue.catalogue.instruments().stream())
+                .toList();
+    }
+
+    /** An unknown symbol is an {@link IllegalArgumentException}, also for an order or an alert. */
+    public final Tradable instrument(String symbol) {
+        return venueOf(symbol).catalogue.instrument(symbol);
+    }
+
+    /** The id of an account of the participant, for a builder. At a router, the name has its venue like a symbol. */
+    public final int accountId(String name) {
+        return venueOf(name).catalogue.accountId(name);
+    }
+
+    /** Reads instruments, accounts, alerts and live orders again. A router leaves out the venues that are down. */
+    public final CompletableFuture<Void> refresh() {
+        CompletableFuture<Void> all = newFuture();
+        all.complete(null);
+        for (VenueSession venue : venues) {
+            if (venues.length == 1 || venue.isReady()) {
+                all = all.runAfterBoth(venue.refresh(), () -> {});
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Begins an order of any type. Here {@code send()} returns the dialog's id; further orders of a pair or bracket have
+     * the next ids. After {@code BACK_PRESSURED}, {@code NOT_CONNECTED} or {@code CLOSED} of {@link ExchangeSession} there
+     * is no dialog. The builder is used again: finish one order before you begin the next.
+     */
+    public final OrderBuilder order(String symbol) {
+        VenueSession venue = venueOf(symbol);
+        return venue.writer.order(venue.instrumentId(symbol));
+    }
+
+    /** Sends an order, pair or bracket with a listener of its own, which is called after the trader's. */
+    public final long send(OrderBuilder order, DialogListener listener) {
+        orderListener = listener;
+        try {
+            return order.send();
+        } finally {
+            orderListener = null;
+        }
+    }
+
+    /** Sends an order. Completes when it is placed, and fails with a {@link TradingException} if it is not. */
+    public final CompletableFuture<Dialog> place(OrderBuilder order) {
+        return answered(order.send());
+    }
+
+    /** As {@link #place}, but completes when the order has ended. */
+    public final CompletableFuture<Dialog> execute(OrderBuilder order) {
+        return place(order).thenCompose(placed -> ended(placed.id()));
+    }
+
+    /**
+     * Cancels an order at any time, also before its acknowledgement or without a connection. Returns false for the
+     * {@linkplain TraderListener#onIgnored logged no-op} of an order that is unknown, has ended or is being cancelled.
+     */
+    public final boolean cancel(long id) {
+        return venueOf(id).writer.cancelDialog(id);
+    }
+
+    /** Begins a replace or reduce of this order. The builder returns the id, {@link #IGNORED}, or a result as for an order. */
+    public final ChangeBuilder change(long id) {
+        return venueOf(id).writer.changeDialog(id);
+    }
+
+    /** Cancels all {@link #liveOrders}. */
+    public final CancelGroup cancelAll() {
+        return cancelAll(any -> true);
+    }
+
+    /** Cancels the live orders that match. */
+    public final CancelGroup cancelAll(Predicate<Dialog> selection) {
+        return cancelEach(
+                liveOrders().stream().filter(selection).mapToLong(Dialog::id).toArray());
+    }
+
+    /** Cancels the orders with these ids. */
+    public final CancelGroup cancelEach(long... ids) {
+        return new CancelGroup(this, LongStream.of(ids).distinct().toArray());
+    }
+
+    /**
+     * Completes when the newest request about an order has taken effect, and fails with a {@link TradingException} if it
+     * has not: {@code answered(change(id).limit(10_06).replace())}. A cancel succeeds however its order ends.
+     */
+    public final CompletableFuture<Dialog> answered(long id) {
+        OrderDialog order = venueOf(id).dialogs.get(id);
+        return order == null ? failed(id) : order.answered(this);
+    }
+
+    /** Completes with the end of an order, a rejection included. Fails if the session ends first. */
+    public final CompletableFuture<Dialog> ended(long id) {
+        OrderDialog order = venueOf(id).dialogs.get(id);
+        return order == null ? failed(id) : order.ended(this);
+    }
+
+    /** The dialog with this id; null if it is unknown or forgotten. */
+    public final Dialog dialog(long id) {
+        return venueOf(id).dialogs.get(id);
+    }
+
+    /** The dialogs that have not ended, unacknowledged ones included; {@linkplain Dialog#keep kept}, like those of futures. */
+    public final List<Dialog> liveOrders() {
+        return Stream.of(venues)
+                .<Dialog>flatMap(venue -> venue.dialogs.live(order -> !order.isHidden).stream())
+                .toList();
+    }
+
+    /** How many requests are held or unanswered. */
+    public final int pendingRequests() {
+        int requests = 0;
+        for (VenueSession venue : venues) {
+            requests += venue.queue.size();
+        }
+        return requests;
+    }
+
+    /** Begins an alert. Here {@code send()} returns an id of the request, or a negative result as for an order. */
+    public final AlertBuilder alert(String symbol) {
+        VenueSession venue = venueOf(symbol);
+        return venue.writer.alert().on(venue.instrumentId(symbol));
+    }
+
+    /** Sends an alert, and completes when it is set. {@link TraderListener#onAlert} hears it trigger. */
+    public final CompletableFuture<PriceAlert> place(AlertBuilder alert) {
+        return alertAnswered(alert.send());
+    }
+
+    /** Cancels an alert. Fails if it does not wait any more. */
+    public final CompletableFuture<PriceAlert> cancel(PriceAlert alert) {
+        return alertAnswered(venueOf(alert.symbol()).writer.alert().cancel(alert.alertId()));
+    }
+
+    /** The alerts that wait. */
+    public final List<PriceAlert> alerts() {
+        return Stream.of(venues).flatMap(venue -> venue.alerts.all().stream()).toList();
+    }
+
+    /**
+     * Hears books and trades of these symbols, or of all, from the event stream. It begins with {@code onCaughtUp}, for
+     * each venue. A second call for a listener replaces its symbols. What the listener throws ends its venue's feed.
+     */
+    public final void watch(MarketListener listener, String... symbols) {
+        Map<VenueSession, List<String>> wanted = Stream.of(symbols).collect(Collectors.groupingBy(this::venueOf));
+        for (VenueSession venue : venues) {
+            venue.books.unwatch(listener);
+            if (symbols.length == 0 || wanted.containsKey(venue)) {
+                venue.books.watch(listener, wanted.getOrDefault(venue, List.of()));
+            }
+        }
+    }
+
+    /** The book from the event stream, whose reading begins with the first call. Null while that has not caught up. */
+    public final ReplicaBook book(String symbol) {
+        return venueOf(symbol).books.book(symbol);
+    }
+
+    /** Reads and sends what is due, and returns how much that was. Call it often: {@code trader.idle(trader.poll())}. */
+    public final int poll() {
+        if (isPolling) {
+            throw new IllegalStateException("a listener or a stage of a future must not poll or wait: use thenCompose");
+        }
+        if (!isOwnThread()) {
+            thread = Thread.currentThread();
+        }
+        int work = 0;
+        isPolling = true;
+        for (VenueSession venue : venues) {
+            try {
+                work += venue.poll();
+            } catch (Throwable e) {
+                callbacks.keep(e);
+            }
+        }
+        isPolling = false;
+        if (isCloseDue) {
+            close();
+        }
+        callbacks.rethrow();
+        return work;
+    }
+
+    /** Rests a moment if a poll had no work. It also drives an exchange or a media driver that has no thread. */
+    public final void idle(int work) {
+        for (VenueSession venue : venues) {
+            venue.idle(work);
+        }
+    }
+
+    /** Polls until the condition holds. The timeout, an interrupt and the end of all sessions are a {@link TradingException}. */
+    public final void await(BooleanSupplier condition) {
+        long startNs = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (venues.length > 0 && isStopped()) {
+                throw venues[0].failure();
+            }
+            boolean isInterrupted = Thread.currentThread().isInterrupted();
+            if (isInterrupted || System.nanoTime() - startNs > timeout.toNanos()) {
+                throw new TradingException(
+                        (isInterrupted ? "interrupted: " : "waited " + timeout.toMillis() + " ms in vain: ")
+                                + Stream.of(venues).map(VenueSession::state).collect(Collectors.joining("; ")));
+            }
+            idle(poll());
+        }
+    }
+
+    /** The same for any future, also one of {@code allOf}. Returns its value, or throws its cause. */
+    public final <T> T await(CompletableFuture<T> future) {
+        await(future::isDone);
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /**
+     * Waits up to 2 s for the answers to pending requests, and as long for the end of the session. Live orders stay at the
+     * exchange; their dialogs end as {@link Ending#SESSION_ENDED}. From a listener, it takes effect at the end of the poll.
+     */
+    @Override
+    public final void close() {
+        isCloseDue = isPolling;
+        if (isPolling || isClosed) {
+            return;
+        }
+        isClosed = true;
+        try {
+            pollUntil(() -> pendingRequests() == 0, CLOSE_STEP_NS);
+            Stream.of(venues).forEach(VenueSession::leave);
+            pollUntil(this::isStopped, CLOSE_STEP_NS);
+        } finally {
+            Stream.of(venues).forEach(VenueSession::close);
+        }
+        callbacks.rethrow();
+    }
+
+    /** Returns false after the time, or an interrupt. */
+    final boolean pollUntil(BooleanSupplier condition, long timeoutNs) {
+        long startNs = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            idle(poll());
+            if (System.nanoTime() - startNs >= timeoutNs
+                    || Thread.currentThread().isInterrupted()) {
+                return condition.getAsBoolean();
+            }
+        }
+        return true;
+    }
+
+    /** That is the one that last polled or asked for a future. */
+    final boolean isOwnThread() {
+        return thread == Thread.currentThread();
+    }
+
+    final <T> CompletableFuture<T> newFuture() {
+        thread = Thread.currentThread();
+        return new PolledFuture<>(this);
+    }
+
+    private boolean isStopped() {
+        for (VenueSession venue : venues) {
+            if (venue.failure() == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private CompletableFuture<PriceAlert> alertAnswered(long requestId) {
+        return requestId < 0 ? failed(requestId) : alertFutures.computeIfAbsent(requestId, id -> newFuture());
+    }
+
+    private <T> CompletableFuture<T> failed(long result) {
+        CompletableFuture<T> future = newFuture();
+        future.completeExceptionally(TradingException.ofResult(result));
+        return future;
+    }
+
+    VenueSession venueOf(String name) {
+        return venues[0];
+    }
+
+    /** Any venue ignores an unknown id. */
+    VenueSession venueOf(long id) {
+        return venues[0];
+    }
+}

@@ -1,0 +1,95 @@
+package org.tallystick.client.trading;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.tallystick.client.SessionConfig;
+
+/** How a {@link Trader} uses an exchange. Each call returns a changed copy. */
+public final class TraderConfig {
+    /** The default ring of 1,700 reports then has room for several fills of each order under way. */
+    private static final int WINDOW = 256;
+
+    SessionConfig session;
+    String account;
+    boolean isWholeParticipant;
+    List<Belief> beliefs;
+    int maxHeld = 16_384;
+    int maxEnded = 4_096;
+    Duration timeout = Duration.ofSeconds(30);
+
+    private TraderConfig(SessionConfig session) {
+        this.session = Objects.requireNonNull(session, "session");
+    }
+
+    /** A session of this participant. Two programs that run at once need different session names. */
+    public static TraderConfig of(String participant, String session) {
+        return of(SessionConfig.of(participant, session).maxUnacknowledged(WINDOW));
+    }
+
+    /** A session with settings of your own, such as cancel-on-disconnect. */
+    public static TraderConfig of(SessionConfig session) {
+        return new TraderConfig(session);
+    }
+
+    /** The account of orders that name none, in place of the participant's account with the lowest id. */
+    public TraderConfig account(String name) {
+        return with(copy -> copy.account = name);
+    }
+
+    /** Gives a new order up once it was held so long, or is lost so long after it was sent. By default, never. */
+    public TraderConfig maxAge(Duration age) {
+        return with(copy -> copy.session = session.maxAge(age));
+    }
+
+    /**
+     * Also finds the orders and alerts of the participant's other sessions. They can be changed and cancelled. Their
+     * fills go to their own sessions, so they show here only after {@link Trader#refresh}.
+     */
+    public TraderConfig wholeParticipant() {
+        return with(copy -> copy.isWholeParticipant = true);
+    }
+
+    /** All orders that a restarted program believes to be live. Each {@link Discrepancy} is reported on connecting. */
+    public TraderConfig believing(Collection<Belief> liveOrders) {
+        return with(copy -> copy.beliefs = List.copyOf(liveOrders));
+    }
+
+    /** Requests that may wait for their turn; by default 16,384. Cancels are held beyond that. */
+    public TraderConfig maxHeld(int requests) {
+        requirePositive("maxHeld", requests);
+        return with(copy -> copy.maxHeld = requests);
+    }
+
+    /** Ended dialogs that are remembered; by default 4,096. */
+    public TraderConfig maxEnded(int dialogs) {
+        requirePositive("maxEnded", dialogs);
+        return with(copy -> copy.maxEnded = dialogs);
+    }
+
+    /** How long {@code connect} and {@code await} wait; by default 30 s. */
+    public TraderConfig timeout(Duration limit) {
+        requirePositive("timeout in ms", limit.toMillis());
+        return with(copy -> copy.timeout = limit);
+    }
+
+    private TraderConfig with(Consumer<TraderConfig> change) {
+        TraderConfig copy = new TraderConfig(session);
+        copy.account = account;
+        copy.isWholeParticipant = isWholeParticipant;
+        copy.beliefs = beliefs;
+        copy.maxHeld = maxHeld;
+        copy.maxEnded = maxEnded;
+        copy.timeout = timeout;
+        change.accept(copy);
+        return copy;
+    }
+
+    private static void requirePositive(String name, long value) {
+        if (value < 1) {
+            throw new IllegalArgumentException(name + " must be 1 or more, not " + value);
+        }
+    }
+}

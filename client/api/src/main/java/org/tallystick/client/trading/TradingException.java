@@ -1,0 +1,43 @@
+package org.tallystick.client.trading;
+
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.types.RejectReason;
+
+/** A request was refused, was not sent, or got no answer. The message says which. */
+public final class TradingException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final RejectReason reason;
+
+    TradingException(String message) {
+        this(message, null);
+    }
+
+    TradingException(String message, RejectReason reason) {
+        super(reason == null ? message : message + " (" + reason + ")");
+        this.reason = reason;
+    }
+
+    /** For what a builder returned, where that names no dialog. */
+    static TradingException ofResult(long result) {
+        if (result >= 0) {
+            return new TradingException(
+                    result == Trader.IGNORED
+                            ? "not sent: the order is not live, or is being cancelled"
+                            : "the dialog " + result + " is unknown or forgotten",
+                    RejectReason.UNKNOWN_ORDER);
+        }
+        if (result == ExchangeSession.BACK_PRESSURED) {
+            return new TradingException("not sent: maxHeld requests are waiting; poll, and try again");
+        }
+        return new TradingException(
+                result == ExchangeSession.CLOSED
+                        ? "not sent: the session has ended"
+                        : "not sent: the exchange is not connected; try again when the trader is ready");
+    }
+
+    /** Why the exchange refused; null if it did not. */
+    public RejectReason reason() {
+        return reason;
+    }
+}

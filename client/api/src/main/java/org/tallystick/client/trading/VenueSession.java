@@ -1,0 +1,396 @@
+package org.tallystick.client.trading;
+
+import io.aeron.security.AuthenticationException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListRequestDecoder;
+import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TerminationReason;
+
+/**
+ * A trader's connection and session at one exchange. After connecting, reconnecting or a loss of reports it compares: it
+ * walks through the exchange's lists and holds all requests meanwhile. So everything that was sent has been applied
+ * before the first page, and an order without any report by the last page is gone.
+ */
+final class VenueSession implements SessionListener, ConnectionListener {
+    final Trader trader;
+    final TraderConfig config;
+    final Catalogue catalogue;
+    final Dialogs dialogs;
+    final WaitingAlerts alerts;
+    final RequestQueue queue;
+    final RequestWriter writer;
+    final VenueBooks books;
+
+    private IdleStrategy idle;
+    private final Callbacks callbacks;
+    private final ExchangeConnection connection;
+    private final ExchangeSession session;
+    private final Listing listing;
+    private final List<ListKind> lists;
+
+    /** The list that is being read; null outside a comparison. */
+    private ListKind list;
+
+    private boolean isPageDue;
+    private int participantId;
+    private int accountId;
+    private boolean isAttached;
+    private boolean isReady;
+    private boolean hasBeenReady;
+    private boolean isLeaving;
+    private TradingException failure;
+    private CompletableFuture<Void> wantedRefresh;
+    private CompletableFuture<Void> runningRefresh;
+
+    VenueSession(Trader trader, String name, ExchangeEndpoint endpoint, TraderConfig config) {
+        this.trader = trader;
+        this.config = config;
+        callbacks = trader.callbacks;
+        catalogue = new Catalogue(name);
+        dialogs = new Dialogs(catalogue, callbacks, config.maxEnded);
+        alerts = new WaitingAlerts(catalogue, callbacks, trader.alertFutures);
+        books = new VenueBooks(endpoint, catalogue.suffix);
+        lists = List.of(
+                ListKind.INSTRUMENTS,
+                ListKind.ACCOUNTS,
+                ListKind.ALERTS,
+                config.isWholeParticipant ? ListKind.PARTICIPANT_ORDERS : ListKind.SESSION_ORDERS);
+        idle = endpoint.idleStrategy();
+        connection = endpoint.open(config.session.participant(), this);
+        try {
+            session = connection.openSession(config.session, this);
+        } catch (RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+        listing = session.listing();
+        queue = new RequestQueue(session, dialogs, alerts, config.maxHeld);
+        writer = new RequestWriter(this, session, callbacks);
+    }
+
+    int poll() {
+        int work = connection.poll();
+        if (!hasBeenReady
+                && !connection.isConnected()
+                && connection.lastFailure() instanceof AuthenticationException refusal) {
+            stop("is refused: " + refusal.getMessage(), RejectReason.NOT_AUTHORIZED);
+        }
+        if (failure != null) {
+            close();
+            return work;
+        }
+        work += queue.flush(maySend());
+        if (wantedRefresh != null && maySend()) {
+            runningRefresh = wantedRefresh;
+            wantedRefresh = null;
+            compare();
+        }
+        if (isPageDue && listing.requestPage() > 0) {
+            isPageDue = false;
+            work++;
+        }
+        return work + books.poll();
+    }
+
+    void idle(int work) {
+        try {
+            idle.idle(work);
+        } catch (RuntimeException e) {
+            // An embedded exchange says so that it has failed.
+            stop("has lost its exchange: " + e.getMessage(), null);
+        }
+    }
+
+    boolean isReady() {
+        return isReady;
+    }
+
+    boolean takesRequests() {
+        return hasBeenReady && isAttached;
+    }
+
+    boolean maySend() {
+        return isReady && list == null;
+    }
+
+    TradingException failure() {
+        return failure;
+    }
+
+    /** What a user who has waited in vain should know. */
+    String state() {
+        if (failure != null) {
+            return failure.getMessage();
+        }
+        if (connection.isConnected()) {
+            return this + (isReady ? " has " + queue.size() + " unanswered requests" : " waits for the exchange");
+        }
+        RuntimeException cause = connection.lastFailure();
+        return this + " is not connected; is the exchange running?" + (cause == null ? "" : " " + cause.getMessage());
+    }
+
+    /** For a new order or alert. A venue that never answered has no symbols to check: its builders refuse to send. */
+    int instrumentId(String symbol) {
+        if (!hasBeenReady) {
+            return Integer.MAX_VALUE;
+        }
+        int instrumentId = catalogue.instrument(symbol).id();
+        if (accountId == 0) {
+            throw new TradingException(this + " has no account: define one, then call refresh().join()");
+        }
+        return instrumentId;
+    }
+
+    CompletableFuture<Void> refresh() {
+        if (failure != null) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        if (wantedRefresh == null) {
+            wantedRefresh = new CompletableFuture<>();
+        }
+        return wantedRefresh;
+    }
+
+    private void compare() {
+        dialogs.beginRound();
+        alerts.beginRound();
+        read(lists.get(0));
+    }
+
+    private void read(ListKind kind) {
+        list = kind;
+        listing.begin(kind);
+        isPageDue = true;
+    }
+
+    @Override
+    public void onListedInstrument(ListedInstrumentDecoder report) {
+        Tradable instrument = Tradable.of(report, catalogue.suffix);
+        if (catalogue.add(instrument)) {
+            callbacks.tell(listener -> listener.onInstrument(instrument));
+        }
+    }
+
+    @Override
+    public void onListedAccount(ListedAccountDecoder report) {
+        if (report.participantId() == participantId) {
+            catalogue.addAccount(report.name(), report.accountId());
+        }
+    }
+
+    @Override
+    public void onListEnd(ListEndDecoder end) {
+        if (list == null || !listing.advance(end)) {
+            return;
+        }
+        participantId = end.participantId();
+        if (end.clockMode() == ClockMode.FLOW) {
+            // Such an exchange wants a time, and this one leaves its clock where the flow has put it.
+            writer.transactTimeNs(0);
+        }
+        int next = lists.indexOf(list) + 1;
+        if (!listing.isComplete()) {
+            isPageDue = true;
+        } else if (next < lists.size()) {
+            read(lists.get(next));
+        } else if (!dialogs.live(order -> order.isHidden && catalogue.instrument(order.instrumentId) == null)
+                .isEmpty()) {
+            // Another session trades an instrument that was defined meanwhile.
+            compare();
+        } else {
+            conclude();
+        }
+    }
+
+    private void conclude() {
+        try {
+            accountId = config.account == null
+                    ? catalogue.firstAccountId()
+                    : catalogue.accountId(config.account + catalogue.suffix);
+        } catch (IllegalArgumentException e) {
+            stop("names an " + e.getMessage(), RejectReason.UNKNOWN_ACCOUNT);
+            return;
+        }
+        writer.defaultAccount(accountId);
+        List<Belief> beliefs = hasBeenReady ? List.of() : config.beliefs;
+        hasBeenReady = true;
+        dialogs.endRound();
+        queue.abandonSent("its report is lost");
+        alerts.endRound();
+        dialogs.reveal(beliefs);
+        list = null;
+        if (!isReady) {
+            isReady = true;
+            callbacks.tell(listener -> listener.onReady(catalogue.venue));
+        }
+        if (runningRefresh != null) {
+            runningRefresh.complete(null);
+            runningRefresh = null;
+        }
+    }
+
+    @Override
+    public void onEstablished(ExchangeSession established) {
+        isAttached = true;
+        compare();
+    }
+
+    @Override
+    public void onReattached(ExchangeSession established) {
+        onEstablished(established);
+    }
+
+    @Override
+    public void onReportsLost(long fromReportSeq, long nextReportSeq) {
+        isReady = false;
+        compare();
+    }
+
+    @Override
+    public void onExecutionReport(ExecutionReportDecoder report) {
+        queue.onReport(report, list != null);
+    }
+
+    @Override
+    public void onAlertReport(AlertReportDecoder report) {
+        boolean isWanted = report.status() != AlertStatus.LISTED
+                || config.isWholeParticipant
+                || report.alert().sessionId() == session.sessionId();
+        // What happens before the instruments are known counts as having happened before connecting.
+        if (isWanted && failure == null && (hasBeenReady || list != ListKind.INSTRUMENTS)) {
+            queue.onAlertReport(report);
+        }
+    }
+
+    @Override
+    public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
+        queue.onRefused(reject.header().clientSeq(), reject.reason());
+    }
+
+    @Override
+    public void onBusinessMessageReject(BusinessMessageRejectDecoder reject) {
+        if (reject.refTemplateId() == ListRequestDecoder.TEMPLATE_ID) {
+            stop("may not list " + list, reject.reason());
+        } else {
+            queue.onRefused(reject.header().clientSeq(), reject.reason());
+        }
+    }
+
+    @Override
+    public void onOrderGivenUp(long clientSeq, int orderAccountId, long clOrdId) {
+        queue.onGivenUp(clientSeq);
+    }
+
+    @Override
+    public void onMessageReject(MessageRejectDecoder reject) {
+        if (reject.reason() == RejectReason.UNSUPPORTED_RULES) {
+            stop(
+                    "needs version 2 of the rules, and the exchange has version 1: run 'tally cluster upgrade', or use ExchangeSession",
+                    reject.reason());
+        }
+    }
+
+    @Override
+    public void onConnectionMessageReject(MessageRejectDecoder reject) {
+        if (reject.reason() == RejectReason.NO_GENESIS || reject.reason() == RejectReason.UNKNOWN_CONNECTION) {
+            onRefused(reject.reason());
+        }
+    }
+
+    @Override
+    public void onRefused(RejectReason reason) {
+        stop(
+                "is refused"
+                        + switch (reason) {
+                            case NO_GENESIS -> ": the exchange is empty; add an instrument and a participant first";
+                            case UNKNOWN_PARTICIPANT, NOT_AUTHORIZED -> ": check the participant's name and key";
+                            default -> "";
+                        },
+                reason);
+    }
+
+    @Override
+    public void onTerminated(TerminationReason reason) {
+        stop(
+                isLeaving
+                        ? "is closed"
+                        : "has ended: " + reason
+                                + (reason == TerminationReason.SUPERSEDED ? "; another program uses its name" : ""),
+                null);
+    }
+
+    @Override
+    public void onNewLeader(int memberId) {
+        callbacks.tell(listener -> listener.onNewLeader(catalogue.venue, memberId));
+    }
+
+    @Override
+    public void onDisconnected(String detail) {
+        isAttached = false;
+        isReady = false;
+        if (failure == null) {
+            callbacks.tell(listener -> listener.onDisconnected(catalogue.venue, detail));
+        }
+    }
+
+    /** Asks the exchange to end the attachment. */
+    void leave() {
+        isLeaving = true;
+        session.terminate();
+    }
+
+    void close() {
+        isLeaving = true;
+        stop("is closed", null);
+        connection.close();
+        books.close();
+    }
+
+    private void stop(String what, RejectReason reason) {
+        if (failure != null) {
+            return;
+        }
+        failure = new TradingException(this + " " + what, reason);
+        isReady = false;
+        list = null;
+        idle = new BackoffIdleStrategy(0, 0, 1_000, 100_000);
+        for (OrderDialog order : dialogs.live(any -> true)) {
+            dialogs.end(order, order.isSent ? Ending.SESSION_ENDED : Ending.GIVEN_UP);
+        }
+        queue.abandonAll(failure.getMessage());
+        Stream.of(wantedRefresh, runningRefresh)
+                .filter(Objects::nonNull)
+                .forEach(refresh -> refresh.completeExceptionally(failure));
+        if (!isLeaving && !trader.isConnecting) {
+            callbacks.tell(listener -> listener.onStopped(catalogue.venue, failure));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the session " + config.session.participant() + "/" + config.session.session()
+                + (catalogue.venue.isEmpty() ? "" : " at " + catalogue.venue);
+    }
+}
