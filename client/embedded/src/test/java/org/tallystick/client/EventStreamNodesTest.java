@@ -1,5 +1,6 @@
 package org.tallystick.client;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.MarketListener;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -53,6 +56,54 @@ class EventStreamNodesTest {
                 assertEquals(List.of(nodes.channel(0), nodes.channel(1), nodes.channel(2)), seen.nodes);
             }
             seen.assertAll(1, source);
+        }
+    }
+
+    @Test
+    void shouldCarryAFeedOverALostNodeAndIntoANewProcess() {
+        try (RecordedNodes nodes = new RecordedNodes(folder, 2);
+                Source source = new Source(nodes::publish);
+                MarketFeed feed = new MarketFeed().connect(nodes.config())) {
+            List<String> told = new ArrayList<>();
+            List<byte[]> states = new ArrayList<>();
+            feed.subscribe(new MarketListener() {
+                @Override
+                public void onCaughtUp() {
+                    told.add("caught up");
+                }
+
+                @Override
+                public void onStale() {
+                    told.add("stale");
+                }
+
+                @Override
+                public void onCommit(long seq, long timeNs) {
+                    if (seq == source.lastSeq() && states.isEmpty()) {
+                        states.add(feed.save());
+                    }
+                }
+            });
+            source.orders(500);
+            nodes.awaitRecorded(0, nodes.position());
+            assertTrue(feed.awaitCaughtUp(TIMEOUT));
+            assertEquals(source.lastSeq(), feed.seq());
+            states.add(feed.save());
+            long savedPosition = nodes.position();
+            nodes.stop(0);
+            source.orders(200);
+            assertTrue(feed.pollUntil(() -> feed.seq() == source.lastSeq(), TIMEOUT));
+            assertEquals(List.of("caught up", "stale", "caught up"), told);
+
+            for (byte[] state : states) {
+                Seen seen = new Seen();
+                try (MarketFeed later =
+                        MarketFeed.restore(state).connect(nodes.config().archives(List.of(nodes.channel(1))), seen)) {
+                    assertTrue(later.awaitCaughtUp(TIMEOUT));
+                    assertArrayEquals(feed.save(), later.save());
+                    assertEquals(List.of(savedPosition), seen.positions);
+                }
+            }
         }
     }
 

@@ -6,12 +6,17 @@ import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.AlertReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectEncoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportEncoder;
 import org.tallystick.codecs.entry.ReportHeaderEncoder;
+import org.tallystick.codecs.events.AlertCancelledDecoder;
+import org.tallystick.codecs.events.AlertSetDecoder;
+import org.tallystick.codecs.events.AlertTriggeredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MassCancelCompletedDecoder;
 import org.tallystick.codecs.events.MassCancelRejectedDecoder;
@@ -21,6 +26,8 @@ import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.types.AlertStateDecoder;
+import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
@@ -46,12 +53,16 @@ public final class DropCopy {
     private final MassCancelCompletedDecoder massCompleted = new MassCancelCompletedDecoder();
     private final MassCancelRejectedDecoder massRejected = new MassCancelRejectedDecoder();
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BLOCK + OrderCancelRejectEncoder.BLOCK_LENGTH]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(
+            new byte[BLOCK + Math.max(OrderCancelRejectEncoder.BLOCK_LENGTH, AlertReportEncoder.BLOCK_LENGTH)]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderCancelRejectEncoder cancelReject = new OrderCancelRejectEncoder();
     private final OrderCancelRejectDecoder cancelRejectCopy = new OrderCancelRejectDecoder();
     private final OrderMassCancelReportEncoder massCancel = new OrderMassCancelReportEncoder();
     private final OrderMassCancelReportDecoder massCancelCopy = new OrderMassCancelReportDecoder();
+    private final AlertStateDecoder alertState = new AlertStateDecoder();
+    private final AlertReportEncoder alert = new AlertReportEncoder();
+    private final AlertReportDecoder alertCopy = new AlertReportDecoder();
 
     private final List<Subscriber> subscribers = new ArrayList<>();
 
@@ -152,12 +163,26 @@ public final class DropCopy {
                     tellMassCancel(0, refused.reason());
                 }
             }
+            case AlertSetDecoder.TEMPLATE_ID -> onAlert(AlertStatus.SET, event, offset);
+            case AlertCancelledDecoder.TEMPLATE_ID -> onAlert(AlertStatus.CANCELLED, event, offset);
+            case AlertTriggeredDecoder.TEMPLATE_ID -> onAlert(AlertStatus.TRIGGERED, event, offset);
             default -> {
                 if (OrderView.isIn(templateId)
                         && begin(view.of(templateId, event, offset).sessionId())) {
                     execution.ofOrder(templateId, event, offset);
                     tellExecution();
                 }
+            }
+        }
+    }
+
+    private void onAlert(AlertStatus status, DirectBuffer event, int offset) {
+        if (begin(alertState.wrap(event, offset + BLOCK).sessionId())) {
+            stamp(alert.wrapAndApplyHeader(buffer, 0, header).status(status).header());
+            buffer.putBytes(alert.alert().offset(), event, offset + BLOCK, AlertStateDecoder.ENCODED_LENGTH);
+            alertCopy.wrap(buffer, BLOCK, alert.sbeBlockLength(), alert.sbeSchemaVersion());
+            for (int i = 0; i < receivers.size(); i++) {
+                receivers.get(i).onAlertReport(participantId, alertCopy);
             }
         }
     }

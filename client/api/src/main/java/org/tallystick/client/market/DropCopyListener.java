@@ -1,5 +1,6 @@
 package org.tallystick.client.market;
 
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
@@ -33,4 +34,12 @@ public interface DropCopyListener {
      * @param report        as the session that asked got it
      */
     default void onOrderMassCancelReport(int participantId, OrderMassCancelReportDecoder report) {}
+
+    /**
+     * An alert was set, triggered or cancelled.
+     *
+     * @param participantId number of the participant
+     * @param report        as the session that set it got it
+     */
+    default void onAlertReport(int participantId, AlertReportDecoder report) {}
 }

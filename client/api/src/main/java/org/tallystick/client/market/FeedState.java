@@ -57,6 +57,9 @@ final class FeedState implements EventHandler {
     /** Archive position at or before the next event. A reader searches on from an earlier one. */
     long position;
 
+    /** A reader tells the position after the commit. Subscribers, who may save the state, hear of the commit then. */
+    boolean hasReader;
+
     /** Stays true where a listener threw. */
     boolean isApplying;
 
@@ -94,10 +97,13 @@ final class FeedState implements EventHandler {
 
     @Override
     public void onCommit(FrameHeaderDecoder frame) {
+        boolean isOfOtherStream = waitingEvents == 0
+                ? frame.firstSeq() + frame.count() - 1 == seq && frame.runningHash() != runningHash
+                : transaction.firstSeq() != seq + 1;
+        if (isOfOtherStream) {
+            throw new EventStreamException("the events up to " + seq + " are not those of the feed's saved state");
+        }
         if (waitingEvents == 0) {
-            if (frame.firstSeq() + frame.count() - 1 == seq && frame.runningHash() != runningHash) {
-                throw new EventStreamException("the events up to " + seq + " are not those of the feed's saved state");
-            }
             return;
         }
         isApplying = true;
@@ -121,7 +127,9 @@ final class FeedState implements EventHandler {
         for (int i = 0; i < taps.size(); i++) {
             taps.get(i).onCommit(frame);
         }
-        subscribers.onCommit(seq, timeNs);
+        if (!hasReader) {
+            subscribers.onCommit(seq, timeNs);
+        }
     }
 
     @Override
@@ -135,6 +143,9 @@ final class FeedState implements EventHandler {
             position = at;
             for (int i = 0; i < taps.size(); i++) {
                 taps.get(i).onCheckpointAt(at, nextSeq, hash);
+            }
+            if (hasReader) {
+                subscribers.onCommit(seq, timeNs);
             }
         }
     }

@@ -103,6 +103,7 @@ public final class MarketFeed implements AutoCloseable {
         reader = new EventStreamReader(
                 config.checkpoint(checkpoint()).fromSeq(1).topics(FrameReader.ALL_TOPICS), state, nodes);
         idle = config.idle();
+        state.hasReader = true;
         return this;
     }
 
@@ -297,6 +298,7 @@ public final class MarketFeed implements AutoCloseable {
             reader.close();
         }
         reader = null;
+        state.hasReader = false;
         isCaughtUp = false;
     }
 }

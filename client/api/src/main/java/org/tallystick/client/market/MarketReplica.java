@@ -189,6 +189,7 @@ public final class MarketReplica {
     private ReplicaOrder fill(TradeSideDecoder side, long quantity, boolean isAtRest) {
         ReplicaOrder order = live(side.orderId());
         ReplicaBook book = order.book;
+        order.dropEndedLinks(this);
         order.cumQty += quantity;
         if (order.leavesQty == quantity) {
             end(order);

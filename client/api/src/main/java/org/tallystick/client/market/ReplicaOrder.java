@@ -53,6 +53,16 @@ public final class ReplicaOrder {
         }
     }
 
+    /** A link ends with the other order, without an event about this one. */
+    void dropEndedLinks(MarketReplica market) {
+        if (hasTerms && market.order(terms.ocoOrderId()) == null) {
+            ownTerms.ocoOrderId(OrderTermsEncoder.ocoOrderIdNullValue());
+        }
+        if (hasTerms && market.order(terms.bracketOrderId()) == null) {
+            ownTerms.bracketOrderId(OrderTermsEncoder.bracketOrderIdNullValue());
+        }
+    }
+
     boolean isIceberg() {
         return hasTerms && terms.displayQty() != OrderTermsDecoder.displayQtyNullValue();
     }

@@ -8,8 +8,8 @@ import org.tallystick.codecs.types.ClockMode;
  * The genesis of an exchange that runs a flow: clock mode {@code FLOW}, and all bounds of the market at their
  * greatest.
  */
-final class FlowGenesis {
-    static final String OPERATOR = "FLOW";
+public final class FlowGenesis {
+    public static final String OPERATOR = "FLOW";
 
     private static final long CLUSTER_ID = 1;
     /** Holds the reports of all messages that the runner has under way, and of a sweep through thousands of orders. */
@@ -23,7 +23,7 @@ final class FlowGenesis {
     private FlowGenesis() {}
 
     /** The genesis for a flow whose first row has this time. */
-    static GenesisParameters parameters(long startNs) {
+    public static GenesisParameters parameters(long startNs) {
         return new GenesisParameters(
                 CLUSTER_ID,
                 0,

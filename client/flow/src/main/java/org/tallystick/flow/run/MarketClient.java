@@ -100,7 +100,7 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
     /** Gives the genesis of a market whose exchange keeps so many bytes of reports for each session. */
     public void sendGenesis(long ringBytes) throws IOException {
         GenesisParameters usual = GenesisParameters.of(1, ClockMode.LOG, PARTICIPANT);
-        RejectReason answer = sendGenesis(new GenesisParameters(
+        begin(new GenesisParameters(
                 usual.clusterId(),
                 usual.shard(),
                 usual.rulesVersion(),
@@ -118,6 +118,11 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
                 usual.maxAccounts(),
                 usual.maxSessions(),
                 usual.maxConnections()));
+    }
+
+    /** Gives a new exchange its genesis; fails if it has one. */
+    public void begin(GenesisParameters parameters) throws IOException {
+        RejectReason answer = sendGenesis(parameters);
         // The second one is refused if the first was taken and its answer lost.
         if (answer != RejectReason.NONE && (answer != RejectReason.GENESIS_EXISTS || timesGenesisSent == 1)) {
             throw new IOException("the exchange refused the genesis: " + answer);
@@ -158,7 +163,7 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
     }
 
     /** Attaches a session and waits until it is established. */
-    ExchangeSession attach(SessionConfig config, SessionListener listener) throws IOException {
+    public ExchangeSession attach(SessionConfig config, SessionListener listener) throws IOException {
         session = connection.openSession(config, listener);
         if (!connection.awaitEstablished(session)) {
             throw new IOException(

@@ -104,7 +104,7 @@ public class RowSender {
 
     /** Sends a row that can be sent, under the time that the session was given. */
     public final long sendTimed(FlowRow row) {
-        int account = numbers.accountsBefore() + row.account + 1;
+        int account = accountId(row.account);
         int instrument = numbers.instrumentId(row.instrument);
         return switch (row.action) {
             case NEW ->
@@ -152,6 +152,11 @@ public class RowSender {
             case PHASE -> session.tradingPhase(instrument, row.phase);
             case UNCROSS -> session.uncross(instrument, row.price);
         };
+    }
+
+    /** The number that an account of the flow has in the exchange. */
+    protected int accountId(int index) {
+        return numbers.accountsBefore() + index + 1;
     }
 
     /** Builds the order of a row, behind those that it is linked with. */

@@ -1,0 +1,249 @@
+package org.tallystick.flow.paper;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.collections.IntArrayList;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.AdminReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.session.Participant;
+import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.run.FlowGenesis;
+import org.tallystick.flow.run.MarketClient;
+import org.tallystick.flow.run.RowSender;
+
+/**
+ * Sets up a new exchange for a flow, and plays the flow into it while others trade there. The participant {@code FLOW} is
+ * the operator and owns the flow's orders. One thread at a time.
+ */
+public final class FlowPlayer implements AutoCloseable {
+    private static final int OPERATOR_ID = 1;
+    private static final int ROWS_A_POLL = 256;
+
+    private final PaperFlow flow;
+    private final ClockMode clock;
+    private final FlowPace pace = new FlowPace();
+    private final Answers answers = new Answers();
+    private final IntArrayList flowAccounts = new IntArrayList();
+    private final Map<String, Integer> paperAccounts = new HashMap<>();
+    private final FlowRow next = new FlowRow();
+    private final MarketClient client;
+    private ExchangeSession session;
+    private RowSender sender;
+    private boolean hasNext;
+    private int lastAccount;
+    private int lastParticipant = OPERATOR_ID;
+    private long rowsPlayed;
+
+    private FlowPlayer(ExchangeEndpoint exchange, PaperFlow flow, ClockMode clock) {
+        this.flow = flow;
+        this.clock = clock;
+        client = new MarketClient(exchange.connectionConfig(FlowGenesis.OPERATOR));
+    }
+
+    /**
+     * Gives a new exchange its genesis and the flow's instruments. The player begins paused, and closes the flow.
+     *
+     * @param clock {@code FLOW} for the times of the rows, {@code LOG} for the time of day
+     */
+    public static FlowPlayer open(ExchangeEndpoint exchange, PaperFlow flow, ClockMode clock) throws IOException {
+        FlowPlayer player = null;
+        try {
+            player = new FlowPlayer(exchange, flow, clock);
+            player.begin();
+            return player;
+        } catch (IOException | RuntimeException e) {
+            CloseHelper.quietClose(player == null ? flow : player);
+            throw e;
+        }
+    }
+
+    private void begin() throws IOException {
+        hasNext = flow.rows.read(next);
+        long startNs = hasNext ? next.timeNs : 0;
+        client.begin(
+                clock == ClockMode.FLOW
+                        ? FlowGenesis.parameters(startNs)
+                        : GenesisParameters.of(
+                                new SecureRandom().nextLong(1, Long.MAX_VALUE), clock, FlowGenesis.OPERATOR));
+        session = client.attach(SessionConfig.of(FlowGenesis.OPERATOR, "flow"), answers);
+        session.transactTimeNs(startNs);
+        sender = new RowSender(session) {
+            @Override
+            protected int accountId(int index) {
+                return flowAccounts.getInt(index);
+            }
+        };
+        for (int i = 0; i < flow.instruments.count(); i++) {
+            int index = i;
+            require(
+                    "instrument " + flow.instruments.get(i).symbol(),
+                    ask(() -> sender.define(flow.instruments, index)));
+        }
+    }
+
+    /** Defines a trader with one account, both of this name, unless it did so before. Returns the account's number. */
+    public int account(String name) throws IOException {
+        if (!paperAccounts.containsKey(checkName(name))) {
+            lastParticipant = define(
+                    "participant " + name,
+                    lastParticipant,
+                    id -> session.defineParticipant(id, name, Participant.TRADER));
+            paperAccounts.put(name, defineAccount(lastParticipant, name));
+        }
+        return paperAccounts.get(name);
+    }
+
+    /** Returns the name of a paper account, or throws an {@link IllegalArgumentException} if none can have it. */
+    public static String checkName(String name) {
+        if (!name.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}") || name.equals(FlowGenesis.OPERATOR)) {
+            throw new IllegalArgumentException(
+                    "'" + name + "' cannot name a paper account: expected 1 to " + MessageLimits.MAX_NAME_LENGTH
+                            + " ASCII characters without blanks, and not " + FlowGenesis.OPERATOR);
+        }
+        return name;
+    }
+
+    private int defineAccount(int participantId, String name) throws IOException {
+        lastAccount = define("account " + name, lastAccount, id -> session.defineAccount(id, participantId, name));
+        return lastAccount;
+    }
+
+    /** Defines something under the next free number; an operator may have taken some meanwhile. */
+    private int define(String what, int lastId, IntToLongFunction definition) throws IOException {
+        for (int tried = lastId + 1; ; tried++) {
+            int id = tried;
+            RejectReason reason = ask(() -> definition.applyAsLong(id));
+            if (reason != RejectReason.DUPLICATE_ID) {
+                require(what, reason);
+                return id;
+            }
+        }
+    }
+
+    private RejectReason ask(LongSupplier request) throws IOException {
+        client.awaitAnswers();
+        answers.reason = RejectReason.NONE;
+        client.send(request);
+        client.awaitAnswers();
+        return answers.reason;
+    }
+
+    private static void require(String what, RejectReason reason) throws IOException {
+        if (reason != RejectReason.NONE) {
+            throw new IOException("the exchange refused the " + what + ": " + reason);
+        }
+    }
+
+    /** Sets how fast {@link #poll} plays: 1 as recorded, 0 not at all, infinity as fast as possible. */
+    public FlowPlayer speed(double factor) {
+        pace.speed(factor);
+        return this;
+    }
+
+    /** Sends the rows that are due, and keeps the connection alive. Returns 0 where the caller may idle. */
+    public int poll() throws IOException {
+        int rows = 0;
+        for (long nowNs = System.nanoTime(); rows < ROWS_A_POLL && hasNext && pace.isDue(next.timeNs, nowNs); rows++) {
+            sendNext();
+        }
+        return rows + client.pollOnly();
+    }
+
+    /** Sends the next row now, whatever the speed. Returns false if the flow had ended. */
+    public boolean step() throws IOException {
+        if (!hasNext) {
+            return false;
+        }
+        pace.restart();
+        sendNext();
+        return true;
+    }
+
+    private void sendNext() throws IOException {
+        session.transactTimeNs(next.timeNs);
+        while (flowAccounts.size() <= next.account) {
+            flowAccounts.addInt(defineAccount(OPERATOR_ID, flow.accounts.name(flowAccounts.size())));
+        }
+        if (RowSender.isSent(next)) {
+            moveExpiries();
+            if (next.action != FlowAction.PHASE) {
+                client.send(() -> sender.sendTimed(next));
+            } else if (ask(() -> sender.sendTimed(next)) == RejectReason.BOOK_CROSSED) {
+                // The recorded auction price need not clear the paper orders, and the market would never open.
+                client.send(() -> session.uncross(next.instrument + 1, ExchangeCommands.ABSENT));
+                client.send(() -> sender.sendTimed(next));
+            }
+        }
+        rowsPlayed++;
+        // A row that cannot be read ends the flow.
+        hasNext = false;
+        hasNext = flow.rows.read(next);
+    }
+
+    /** Under the time of day, an order gets its recorded lifetime at the present speed. */
+    private void moveExpiries() {
+        for (FlowRow row = next; clock == ClockMode.LOG && row != null; row = row.linked) {
+            if (row.expireNs != FlowRow.ABSENT) {
+                double speed = pace.speed() > 0 && Double.isFinite(pace.speed()) ? pace.speed() : 1;
+                row.expireNs = (long) (System.currentTimeMillis() * 1e6 + (row.expireNs - row.timeNs) / speed);
+            }
+        }
+    }
+
+    /** Waits until the exchange has applied all rows sent, and returns the number of its last event. */
+    public long sync() throws IOException {
+        client.send(session.listing().begin(ListKind.NOTHING)::requestPage);
+        client.awaitAnswers();
+        return answers.eventSeq;
+    }
+
+    /** Whether all rows have been sent. */
+    public boolean isEnded() {
+        return !hasNext;
+    }
+
+    /** Time of the next row; {@link Long#MAX_VALUE} after the last. */
+    public long nextTimeNs() {
+        return hasNext ? next.timeNs : Long.MAX_VALUE;
+    }
+
+    public long rowsPlayed() {
+        return rowsPlayed;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(client, flow);
+    }
+
+    private static final class Answers implements SessionListener {
+        private RejectReason reason;
+        private long eventSeq;
+
+        @Override
+        public void onAdminReport(AdminReportDecoder report) {
+            reason = report.reason();
+        }
+
+        @Override
+        public void onListEnd(ListEndDecoder end) {
+            eventSeq = end.eventSeq();
+        }
+    }
+}

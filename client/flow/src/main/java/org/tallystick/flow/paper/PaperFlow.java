@@ -1,0 +1,78 @@
+package org.tallystick.flow.paper;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.tallystick.flow.FlowReader;
+import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.Instruments;
+import org.tallystick.flow.InstrumentsFile;
+import org.tallystick.flow.NameTable;
+import org.tallystick.flow.generate.FlowGenerator;
+import org.tallystick.flow.imports.FlowImport;
+import org.tallystick.flow.imports.Importer;
+
+/** The rows that make the other side of a paper market: of a file, an importer or a generator. It is played once. */
+public final class PaperFlow implements Closeable {
+    interface Rows {
+        boolean read(FlowRow row) throws IOException;
+    }
+
+    final Instruments instruments;
+    final NameTable accounts;
+    final Rows rows;
+    private final Closeable source;
+
+    private PaperFlow(Instruments instruments, NameTable accounts, Rows rows, Closeable source) {
+        this.instruments = instruments;
+        this.accounts = accounts;
+        this.rows = rows;
+        this.source = source;
+    }
+
+    /** A flow file, with the instruments file beside it. */
+    public static PaperFlow of(Path flow) throws IOException {
+        return of(flow, InstrumentsFile.find(flow));
+    }
+
+    public static PaperFlow of(Path flow, Path instrumentsFile) throws IOException {
+        Instruments instruments = InstrumentsFile.read(instrumentsFile);
+        FlowReader reader = FlowReader.open(flow, instruments);
+        return new PaperFlow(instruments, reader.accounts(), reader::read, reader::close);
+    }
+
+    /** Rows that are generated as they are played. */
+    public static PaperFlow of(FlowGenerator generator) {
+        return new PaperFlow(generator.instruments(), generator.accounts(), generator::next, () -> {});
+    }
+
+    /** Recorded market data. The importer reads its file, {@code source}, into a temporary flow first. */
+    public static PaperFlow of(Importer importer, Path source) throws IOException {
+        Path folder = Files.createTempDirectory("tally-paper");
+        try {
+            Path file = folder.resolve("flow.csv.gz");
+            new FlowImport(importer, source, file, (stage, done, total) -> {}).run();
+            PaperFlow flow = of(file);
+            return new PaperFlow(flow.instruments, flow.accounts, flow.rows, () -> {
+                CloseHelper.quietClose(flow);
+                IoUtil.delete(folder.toFile(), true);
+            });
+        } catch (IOException | RuntimeException e) {
+            IoUtil.delete(folder.toFile(), true);
+            throw e;
+        }
+    }
+
+    /** The instruments; the exchange numbers them from 1, in this order. */
+    public Instruments instruments() {
+        return instruments;
+    }
+
+    @Override
+    public void close() throws IOException {
+        source.close();
+    }
+}
