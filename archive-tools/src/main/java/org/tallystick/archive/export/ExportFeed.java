@@ -47,7 +47,8 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
         this(options, names, from, sink, BATCH_EVENTS);
     }
 
-    ExportFeed(ExportOptions options, Names names, ExportCheckpoint from, RowSink sink, int batchEvents) {
+    /** The same with batches of about so many events. */
+public ExportFeed(ExportOptions options, Names names, ExportCheckpoint from, RowSink sink, int batchEvents) {
         this.sink = sink;
         this.from = from;
         this.batchEvents = batchEvents;

@@ -99,7 +99,11 @@ final class RowMaker implements EventHandler {
         batch.commit(new ExportCheckpoint(names.clusterId(), place, logPosition, engineTimeNs));
     }
 
-    boolean isWanted(ExportTable table) {
+    ExportTable tableOf(int templateId) {
+ return tables[templateId];
+}
+
+boolean isWanted(ExportTable table) {
         return batch.rows(table) != null && (engineTimeNs >= fromNs || ExportTable.REFERENCE.contains(table));
     }
 

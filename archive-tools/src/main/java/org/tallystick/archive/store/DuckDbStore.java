@@ -32,14 +32,15 @@ final class DuckDbStore extends RowStore {
     private static final Path MAPS = Path.of("/proc/self/maps");
 
     private final Path file;
+private final boolean isCache;
     private DuckDBConnection connection;
     private Scales scales;
     private boolean areViewsDue;
     private boolean hasNewInstruments;
 
-    DuckDbStore(Path file) {
+    DuckDbStore(Path file, boolean isCache) {
         super("duckdb:" + file, Dialect.DUCKDB);
-        this.file = file;
+        this.file = file; this.isCache = isCache;
     }
 
     @Override
@@ -73,7 +74,7 @@ final class DuckDbStore extends RowStore {
 
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
-        run("SET checkpoint_threshold = '" + CHECKPOINT_THRESHOLD + "'");
+        run("SET checkpoint_threshold = '" + (isCache ? "16MB" : CHECKPOINT_THRESHOLD) + "'");
         areViewsDue = true;
         if (at.lastSeq() > 0) {
             makeViews();
@@ -82,7 +83,7 @@ final class DuckDbStore extends RowStore {
 
     /** Fits the types of the views to the present rows; in a transaction without rows, for the reason of {@link #create}. */
     private void makeViews() throws SQLException {
-        if (!areViewsDue) {
+        if (!areViewsDue || isCache) {
             return;
         }
         areViewsDue = false;
@@ -106,8 +107,8 @@ final class DuckDbStore extends RowStore {
 
     private void connect(Path to, String access) throws SQLException {
         Properties properties = new Properties();
-        properties.setProperty("memory_limit", "1GB");
-        properties.setProperty("threads", "2");
+        properties.setProperty("memory_limit", isCache ? "256MB" : "1GB");
+        properties.setProperty("threads", isCache ? "1" : "2");
         properties.setProperty("access_mode", access);
         try {
             connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:" + to, properties);

@@ -53,12 +53,15 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             return new PostgresStore(PostgresAddress.parse(address));
         }
         if (address.startsWith(DUCKDB) && address.length() > DUCKDB.length()) {
-            return new DuckDbStore(Path.of(address.substring(DUCKDB.length())));
+            return new DuckDbStore(Path.of(address.substring(DUCKDB.length())), false);
         }
         throw new ExportException("no store is named so: expected duckdb:FILE or postgres://USER@HOST:PORT/DATABASE");
     }
 
-    private static boolean isPostgres(String address) {
+    /** A DuckDB file for a process that has other work: little memory, no thread of its own, and no views. Not yet open. */
+public static RowStore cache(Path file) { return new DuckDbStore(file, true); }
+
+private static boolean isPostgres(String address) {
         return address.startsWith("postgres:") || address.startsWith("postgresql:");
     }
 

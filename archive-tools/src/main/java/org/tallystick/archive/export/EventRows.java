@@ -1,0 +1,27 @@
+package org.tallystick.archive.export;
+
+import org.agrona.DirectBuffer;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportOptions;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.archive.table.RowBatch;
+/** Makes the row that an export would store for an event, one at a time. It takes every event from the first one on. */
+public final class EventRows {
+    private final RowMaker rows = new RowMaker(ExportOptions.ALL, new Names());
+
+    public EventRows() {
+        rows.batch = new RowBatch(ExportTable.OF_EVENTS);
+    }
+
+    public void onBegin(FrameHeaderDecoder frame) {
+        rows.onBegin(frame);
+    }
+
+    /** The row of the event whose SBE header is at the offset. */
+    public EventRow of(long seq, int templateId, DirectBuffer buffer, int offset, int length) {
+        rows.onEvent(seq, 0, templateId, buffer, offset, length);
+        return new EventRow(rows.batch.rows(rows.tableOf(templateId)));
+    }
+}

@@ -1,0 +1,93 @@
+package org.tallystick.archive.table;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import static org.tallystick.archive.table.TableRows.ABSENT;
+/** One row of a table, by the names that its columns have in files. The same whether an event or a store gave it. */
+public final class EventRow {
+    private static final Map<ExportTable, Map<String, Integer>> PLACES = new EnumMap<>(ExportTable.class);
+
+    static {
+        for (ExportTable table : ExportTable.values()) {
+            Map<String, Integer> places = new HashMap<>();
+            table.columns().forEach(column -> places.put(column.name(), places.size()));
+            if (places.size() > Long.SIZE) {
+                throw new IllegalStateException(table.tableName() + " has more columns than a row has bits");
+            }
+            PLACES.put(table, places);
+        }
+    }
+
+    private final ExportTable table;
+    // Most columns are NULL and many rows are kept, so only the others take room. A bit stands for a column.
+    private final long hasNumber;
+    private final long hasText;
+    private final long[] numbers;
+    private final String[] texts;
+
+    /** Takes the only row out of the rows. */
+    public EventRow(TableRows rows) {
+        table = rows.table();
+        List<Column> columns = table.columns();
+        long numberBits = 0;
+        long textBits = 0;
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).kind() == ColumnKind.TEXT) {
+                textBits |= rows.text(0, i) == null ? 0 : 1L << i;
+            } else {
+                numberBits |= rows.number(0, i) == ABSENT ? 0 : 1L << i;
+            }
+        }
+        hasNumber = numberBits;
+        hasText = textBits;
+        numbers = new long[Long.bitCount(numberBits)];
+        texts = textBits == 0 ? null : new String[Long.bitCount(textBits)];
+        for (int i = 0; numberBits != 0; numberBits &= numberBits - 1) {
+            numbers[i++] = rows.number(0, Long.numberOfTrailingZeros(numberBits));
+        }
+        for (int i = 0; textBits != 0; textBits &= textBits - 1) {
+            texts[i++] = rows.text(0, Long.numberOfTrailingZeros(textBits));
+        }
+        rows.truncate(0);
+    }
+
+    public ExportTable table() {
+        return table;
+    }
+
+    public long seq() {
+        return numbers[0];
+    }
+
+    public long timeNs() {
+        return numbers[2];
+    }
+
+    /** A number; {@link TableRows#ABSENT} if it is NULL or the table has no such column. */
+    public long number(String column) {
+        int at = rank(hasNumber, PLACES.get(table).get(column));
+        return at < 0 ? ABSENT : numbers[at];
+    }
+
+    /** An id of 32 bits; 0 if there is none. */
+    public int id(String column) {
+        return (int) number(column);
+    }
+
+    /** A text or a word; null if it is NULL or the table has no such column. */
+    public String text(String column) {
+        Integer place = PLACES.get(table).get(column);
+        int word = rank(hasNumber, place);
+        if (word >= 0) {
+            return table.columns().get(place).words().get((int) numbers[word]);
+        }
+        int at = rank(hasText, place);
+        return at < 0 ? null : texts[at];
+    }
+
+    private static int rank(long bits, Integer place) {
+        return place == null || (bits >>> place & 1) == 0 ? -1 : Long.bitCount(bits & (1L << place) - 1);
+    }
+}
