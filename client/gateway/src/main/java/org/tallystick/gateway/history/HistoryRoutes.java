@@ -1,0 +1,163 @@
+package org.tallystick.gateway.history;
+
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.archive.store.Candle;
+import org.tallystick.gateway.market.ChannelKind;
+import java.util.Comparator;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.gateway.market.MarketRoutes;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.OrderInfo;
+import org.tallystick.gateway.market.OwnFill;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Sparse;
+import org.tallystick.archive.store.StoreQueries;
+import java.util.stream.Stream;
+import org.tallystick.archive.store.Timescale;
+import java.util.TreeMap;
+import static org.tallystick.archive.table.TableRows.ABSENT;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** The routes that the store answers, up to the last event of the market. */
+public final class HistoryRoutes {
+    private final MarketState market;
+    private final HistoryStore store;
+    private final History history;
+
+    private HistoryRoutes(MarketState market, HistoryStore store) {
+        this.market = market;
+        this.store = store;
+        this.history = new History(market, store);
+    }
+
+    public static void add(Routes routes, MarketState market, HistoryStore store) {
+        HistoryRoutes past = new HistoryRoutes(market, store);
+        for (String method : List.of("GET", "POST")) {
+            routes.add(method, "/assets/{assetID}/data/priceHistory", Access.PUBLIC, past::candles);
+            routes.add(method, "/assets/{assetID}/data/LOBHistory", Access.PUBLIC, past::books);
+        }
+        routes.get("/assets/{assetID}/data/trades", Access.PUBLIC, past::trades);
+        routes.get("/fills", Access.VIEW, past::fills);
+        routes.get("/orders/ended", Access.VIEW, past::ended);
+        routes.get("/orders/{orderID}/why", Access.VIEW, past::why);
+    }
+
+    private ObjectNode candles(Call call) {
+        Asset asset = MarketRoutes.asset(market, call.path("assetID"));
+        Timescale scale = timescale(call);
+        HistoryPage page = HistoryPage.ofIntervals(call, lastSeq(ChannelKind.TRADES, asset, 0));
+        List<Candle> candles = ask(page, queries -> queries.candles(asset.id(), scale, page.range()));
+        return page.put(asset.named().put("timescale", scale.text()), "candles", "time", candles, candle -> Stream.of(asset.candle(candle)));
+    }
+
+    /** The store has a sample once its minute is over, so the present book stands for the interval of its last change. */
+    private ObjectNode books(Call call) {
+        Asset asset = MarketRoutes.asset(market, call.path("assetID"));
+        Timescale scale = timescale(call);
+        int depth = (int) call.number("depth", 1, HistoryStore.BOOK_DEPTH, HistoryStore.BOOK_DEPTH);
+        TreeMap<Long, ObjectNode> books = new TreeMap<>(Comparator.reverseOrder());
+        ObjectNode present = Sparse.object();
+        record Changed(long seq, long timeNs) {}
+        Changed last = market.read(() -> new Changed(lastSeq(ChannelKind.BOOK, asset, 0), market.putLevels(asset, present, depth)));
+        HistoryPage page = HistoryPage.ofIntervals(call, last.seq);
+        for (EventRow level : ask(page, queries -> queries.bookLevels(asset.id(), scale, depth, page.range()))) {
+            ObjectNode book = books.computeIfAbsent(scale.startNs(level.number("sample_time_ns") - 1), HistoryRoutes::emptyBook);
+            if (level.number("price") != ABSENT) {
+                book.withArrayProperty(level.text("side").equals("BUY") ? "bids" : "asks").add(Sparse.object()
+                        .put("price", asset.price(level.number("price"))).put("orders", level.id("orders")).put("volume", asset.quantity(level.number("qty"))));
+            }
+        }
+        if (last.timeNs != ABSENT && page.range().hasTime(scale.startNs(last.timeNs))) {
+            books.computeIfAbsent(scale.startNs(last.timeNs), HistoryRoutes::emptyBook).setAll(present);
+        }
+        return page.put(asset.named().put("timescale", scale.text()), "books", "time", List.copyOf(books.values()), Stream::of);
+    }
+
+    private static ObjectNode emptyBook(long startNs) {
+        ObjectNode book = Sparse.object().put("time", EngineTime.text(startNs));
+        book.putArray("bids");
+        book.putArray("asks");
+        return book;
+    }
+
+    private ObjectNode trades(Call call) {
+        Asset asset = MarketRoutes.asset(market, call.path("assetID"));
+        HistoryPage page = HistoryPage.ofEvents(call, lastSeq(ChannelKind.TRADES, asset, 0));
+        List<EventRow> trades = ask(page, queries -> queries.trades(asset.id(), page.range()));
+        return page.put(asset.named(), "trades", "seq", trades, trade -> Stream.of(asset.trade(trade)));
+    }
+
+    private ObjectNode fills(Call call) {
+        int owner = call.caller().participantId();
+        int assetId = assetOrAny(call);
+        long orderId = call.number("orderID", 1, Long.MAX_VALUE, 0);
+        HistoryPage page = HistoryPage.ofEvents(call, lastSeq(ChannelKind.FILLS, null, owner));
+        List<EventRow> trades = ask(page, queries -> queries.tradesOf(owner, assetId, orderId, page.range()));
+        return page.put(Sparse.object(), "fills", "seq", trades,
+                trade -> sides(owner, trade).filter(fill -> orderId == 0 || fill.orderId() == orderId).map(OwnFill::json));
+    }
+
+    private ObjectNode ended(Call call) {
+        int owner = call.caller().participantId();
+        int assetId = assetOrAny(call);
+        HistoryPage page = HistoryPage.ofEvents(call, lastSeq(ChannelKind.REPORTS, null, owner));
+        Map<Long, OrderInfo> orders = new HashMap<>();
+        List<EventRow> ends = ask(page, queries -> {
+            List<EventRow> rows = queries.ends(owner, assetId, page.range());
+            orders.putAll(history.orders(queries, rows.stream().flatMap(row -> endedBy(owner, row)).toList(), page.range().lastSeq()));
+            return rows;
+        });
+        return page.put(Sparse.object(), "orders", "seq", ends, row -> OrderInfo.isRejection(row)
+                ? Stream.of(OrderInfo.entered(market.assetOf(row), row).json())
+                : endedBy(owner, row).map(id -> orders.get(id).json()));
+    }
+
+    private Stream<Long> endedBy(int owner, EventRow row) {
+        return row.table() == ExportTable.TRADES
+                ? sides(owner, row).filter(fill -> fill.openQty() == 0).map(OwnFill::orderId)
+                : Stream.of(row.number("order_id")).filter(id -> id != ABSENT);
+    }
+
+    private Stream<OwnFill> sides(int owner, EventRow trade) {
+        return OwnFill.of(market.assetOf(trade), trade).stream().filter(fill -> fill.participantId() == owner);
+    }
+
+    private ObjectNode why(Call call) {
+        long orderId = Call.wholeNumber("orderID", call.path("orderID"), 1, Long.MAX_VALUE);
+        OrderInfo order = history.order(call.caller().participantId(), orderId);
+        if (order == null) {
+            throw new ApiException(404, RejectReason.UNKNOWN_ORDER.name(), "you have no order " + orderId, "orderID");
+        }
+        HistoryPage page = HistoryPage.ofEvents(call, order.last().seq());
+        List<EventRow> steps = ask(page, queries -> queries.steps(orderId, page.range().after(order.entry().seq() - 1)));
+        return page.put(Sparse.object().set("order", order.json()), "steps", "seq", steps, step -> Stream.of(new Why(order, step, market.genesis()).json()));
+    }
+
+    /** Later events have nothing for the answer, so the store need not have them. */
+    private long lastSeq(ChannelKind kind, Asset asset, int participantId) {
+        return market.read(() -> kind.of(market, asset, null, participantId).seq());
+    }
+
+    private <T> List<T> ask(HistoryPage page, Function<StoreQueries, List<T>> question) {
+        return page.range().lastSeq() == 0 ? List.of() : store.ask(page.range().lastSeq(), question);
+    }
+
+    private int assetOrAny(Call call) {
+        return call.param("asset") == null ? 0 : MarketRoutes.asset(market, call.param("asset"), "asset").id();
+    }
+
+    private static Timescale timescale(Call call) {
+        String field = call.param("interval") == null ? "timescale" : "interval";
+        return call.param(field) == null ? Timescale.DAILY : MarketRoutes.timescale(field, call.param(field));
+    }
+}

@@ -1,0 +1,216 @@
+package org.tallystick.gateway.history;
+
+import org.tallystick.gateway.http.ApiException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.CloseHelper;
+import java.util.function.Consumer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.archive.table.ExportCheckpoint;
+import org.tallystick.archive.table.ExportException;
+import org.tallystick.archive.export.ExportFeed;
+import org.tallystick.archive.table.ExportOptions;
+import org.tallystick.archive.table.ExportTable;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.util.function.Function;
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+import org.tallystick.codecs.schema.Names;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.util.concurrent.locks.ReentrantLock;
+import org.tallystick.archive.table.RowSink;
+import org.tallystick.archive.store.RowStore;
+import java.util.concurrent.Semaphore;
+import java.nio.file.StandardOpenOption;
+import org.tallystick.archive.store.StoreQueries;
+import java.util.concurrent.TimeUnit;
+import java.io.UncheckedIOException;
+import org.tallystick.gateway.market.Worker;
+/**
+ * A gateway's own DuckDB file, fed by a reader and a thread of its own. Nothing of it is believed before the stream has
+ * shown the same running hash at its end; whatever goes wrong with it, it is deleted and made anew.
+ */
+public final class HistoryStore implements AutoCloseable {
+    static final int BOOK_DEPTH = 10;
+
+    private static final ExportOptions OPTIONS = new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), BOOK_DEPTH);
+    private static final int BATCH_EVENTS = 20_000;
+    private static final int MAX_QUERIES = 32;
+    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long FLUSH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_DELAY_NS = TimeUnit.MINUTES.toNanos(5);
+
+    private final Function<EventHandler, EventSource> sources;
+    private final Consumer<String> log;
+    private final Worker worker;
+    private final Semaphore admitted = new Semaphore(MAX_QUERIES);
+    private final AtomicLong wantedSeq = new AtomicLong();
+    /** One query or write at a time, so that history never takes more than one core. */
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private final java.util.concurrent.locks.Condition grown = turn.newCondition();
+    private Path file;
+    private FileChannel claim;
+    private StoreQueries queries;
+    private volatile long storedSeq = -1;
+    private volatile ExportException damage;
+
+    /** Starts to feed the first store in the folder that no other gateway uses. */
+    public HistoryStore(Path folder, Function<EventHandler, EventSource> sources, Consumer<String> log) {
+        this.sources = sources;
+        this.log = log;
+        try {
+            claim(Files.createDirectories(folder).toRealPath());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot keep the history in " + folder + ": " + e, e);
+        }
+        worker = new Worker("gateway-history", this::run, failure -> log.accept("there is no history: " + failure.getMessage()));
+        worker.start();
+    }
+
+    private void claim(Path folder) throws IOException {
+        for (int number = 0; claim == null; number++) {
+            file = folder.resolve("history-" + number + ".duckdb");
+            FileChannel channel = FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            try {
+                claim = channel.tryLock() == null ? null : channel;
+            } catch (OverlappingFileLockException e) {
+                // Another gateway of this process has it, and closing the channel would free its lock.
+                overlapping.add(channel);
+                continue;
+            }
+            if (claim == null) {
+                channel.close();
+            }
+        }
+    }
+
+    private Path beside(String suffix) {
+        return file.resolveSibling(file.getFileName() + suffix);
+    }
+
+    /** Asks the store once it has an event; an {@link ApiException} where it cannot answer in time. */
+    <T> T ask(long seq, Function<StoreQueries, T> question) {
+        if (!admitted.tryAcquire()) {
+            throw unavailable(MAX_QUERIES + " queries are waiting for the history");
+        }
+        try {
+            wantedSeq.accumulateAndGet(seq, Math::max);
+            worker.wake();
+            long deadlineNs = System.nanoTime() + WAIT_NS;
+            boolean isInTime = turn.tryLock(WAIT_NS, TimeUnit.NANOSECONDS);
+            while (isInTime && storedSeq < seq) {
+                isInTime = !worker.isClosed() && grown.awaitNanos(deadlineNs - System.nanoTime()) > 0;
+            }
+            if (!isInTime) {
+                throw unavailable("the history is busy, and has " + Math.max(0, storedSeq) + " of " + seq + " events");
+            }
+            return question.apply(queries);
+        } catch (ExportException e) {
+            log.accept("a query failed: " + e.getMessage());
+            damage = StoreQueries.isDamage(e) ? e : damage;
+            throw unavailable("the history could not answer; a shorter span of time may help");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unavailable("the gateway stops");
+        } finally {
+            if (turn.isHeldByCurrentThread()) {
+                turn.unlock();
+            }
+            admitted.release();
+        }
+    }
+
+    private static ApiException unavailable(String why) {
+        return new ApiException(503, "HISTORY_UNAVAILABLE", why + ". Try again, here or at another gateway");
+    }
+
+    private void run() {
+        for (long delayNs = PARK_NS; !worker.isClosed(); delayNs = Math.min(MAX_DELAY_NS, 8 * delayNs)) {
+            try (RowStore store = RowStore.cache(file)) {
+                feed(store);
+            } catch (RuntimeException e) {
+                boolean isOfStore = e instanceof ExportException;
+                log.accept("the history in " + file + (isOfStore ? " is rebuilt: " : " is opened again: ") + e.getMessage());
+                if (isOfStore) {
+                    IoUtil.delete(beside(".wal").toFile(), true);
+                    IoUtil.delete(file.toFile(), true);
+                }
+            }
+            for (long untilNs = System.nanoTime() + delayNs; untilNs - System.nanoTime() > 0 && !worker.isClosed(); ) {
+                LockSupport.parkNanos(untilNs - System.nanoTime());
+            }
+        }
+    }
+
+    private void feed(RowStore store) {
+        ExportCheckpoint from = store.open(OPTIONS);
+        queries = new StoreQueries(store);
+        damage = null;
+        RowSink sink = batch -> publish(batch.checkpoint().lastSeq(), () -> store.write(batch));
+        try (ExportFeed feed = new ExportFeed(OPTIONS, new Names(), from, sink, BATCH_EVENTS);
+                EventSource source = sources.apply(feed)) {
+            verify(feed, source, from);
+            long flushedNs = System.nanoTime();
+            while (!worker.isClosed()) {
+                if (damage != null) {
+                    throw damage;
+                }
+                int work = source.poll().getAsInt();
+                boolean isWanted = wantedSeq.get() > storedSeq;
+                if (work == 0) {
+                    if (isWanted || System.nanoTime() - flushedNs > FLUSH_INTERVAL_NS) {
+                        feed.flush();
+                        flushedNs = System.nanoTime();
+                    }
+                    LockSupport.parkNanos(isWanted ? PARK_NS / 10 : PARK_NS);
+                }
+            }
+        } finally {
+            publish(-1, () -> {});
+        }
+    }
+
+    /** Reads up to the end of the store, where the feed compares cluster and running hash. */
+    private void verify(ExportFeed feed, EventSource source, ExportCheckpoint end) {
+        long workedNs = System.nanoTime();
+        while (feed.isRebuilding()) {
+            if (worker.isClosed()) {
+                return;
+            }
+            if (source.poll().getAsInt() > 0) {
+                workedNs = System.nanoTime();
+                end.checkCluster(feed.reached().clusterId());
+            } else if (wantedSeq.get() > 0 && feed.reached().lastSeq() >= wantedSeq.get() && System.nanoTime() - workedNs > QUIET_NS) {
+                throw new ExportException("it has " + end.lastSeq() + " events, more than the stream");
+            } else {
+                LockSupport.parkNanos(PARK_NS / 10);
+            }
+        }
+        publish(end.lastSeq(), () -> {});
+    }
+
+    private void publish(long seq, Runnable writing) {
+        turn.lock();
+        try {
+            writing.run();
+            storedSeq = seq;
+            grown.signalAll();
+        } catch (ExportException e) {
+            damage = e;
+            storedSeq = -1;
+            throw e;
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        CloseHelper.quietClose(claim);
+        CloseHelper.quietCloseAll(overlapping);
+    }
+}

@@ -1,0 +1,2 @@
+/** The past, from a store that the exporter feeds. */
+package org.tallystick.gateway.history;

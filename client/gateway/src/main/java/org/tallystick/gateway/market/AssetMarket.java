@@ -1,0 +1,110 @@
+package org.tallystick.gateway.market;
+
+import java.math.BigInteger;
+import org.tallystick.archive.store.Candle;
+import java.util.EnumMap;
+import org.tallystick.archive.table.EventRow;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.archive.store.Timescale;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** The public data of one asset. */
+final class AssetMarket {
+    private static final int CANDLES_KEPT = 60;
+    private static final Set<String> CALL_PHASES = Set.of("PRE_OPEN", "OPENING_AUCTION", "CLOSING_AUCTION");
+
+    /** A line of the watch list; the candles are those of the last two days with trades, or null. */
+    record Ticker(Asset asset, String phase, long bid, long ask, Candle day, Candle dayBefore) {
+        ObjectNode json() {
+            ObjectNode json = asset.named().put("phase", phase).put("bid", asset.price(bid)).put("ask", asset.price(ask));
+            return day == null ? json : json.put("last", asset.price(day.close())).put("open", asset.price(day.open()))
+                    .put("high", asset.price(day.high())).put("low", asset.price(day.low())).put("volume", asset.quantity(day.volume()))
+                    .put("previousClose", dayBefore == null ? null : asset.price(dayBefore.close()));
+        }
+    }
+
+    final Asset asset;
+    final PublicBook book;
+    final ItemChannel<EventRow> trades;
+    final ItemChannel<EventRow> phases;
+    final Map<Timescale, ValueChannel<Candle>> candles = new EnumMap<>(Timescale.class);
+    final Channel auction = new Auction();
+    private String phase = "CLOSED";
+    private EventRow indicative;
+    private EventRow uncross;
+    private long auctionSeq;
+
+    AssetMarket(Asset asset, PublicBook book, Recent.Room room) {
+        this.asset = asset;
+        this.book = book;
+        trades = new ItemChannel<>("trades", new Recent<>(room, ItemChannel.IN_SNAPSHOT, EventRow::seq), asset::trade);
+        phases = new ItemChannel<>("phases", new Recent<>(room, 1, EventRow::seq), row -> Sparse.at(row).put("phase", phaseOf(row)));
+        for (Timescale scale : Timescale.values()) {
+            candles.put(scale, new ValueChannel<>("candles", CANDLES_KEPT, asset::candle));
+        }
+    }
+
+    private static String phaseOf(EventRow changeOrDefinition) {
+        return Objects.requireNonNullElse(changeOrDefinition.text("phase"), "CLOSED");
+    }
+
+    void onTrade(EventRow trade) {
+        trades.items.add(trade);
+        long price = trade.number("price");
+        BigInteger quantity = BigInteger.valueOf(trade.number("qty"));
+        candles.forEach((scale, channel) -> {
+            long startNs = scale.startNs(trade.timeNs());
+            Candle open = channel.get(startNs);
+            channel.put(startNs, trade.seq(), open == null ? Candle.first(startNs, price, quantity, trade.seq()) : open.with(price, quantity, trade.seq()));
+        });
+    }
+
+    void onPhase(EventRow row) {
+        phases.items.add(row);
+        phase = phaseOf(row);
+        indicative = null;
+        auctionSeq = row.seq();
+    }
+
+    void onAuction(EventRow row) {
+        if (row.text("kind").equals("INDICATIVE")) {
+            indicative = row;
+        } else {
+            uncross = row;
+        }
+        auctionSeq = row.seq();
+    }
+
+    Ticker ticker() {
+        ValueChannel<Candle> days = candles.get(Timescale.DAILY);
+        Candle day = days.before(Long.MAX_VALUE);
+        return new Ticker(asset, phase, book.bestPrice(Side.BUY), book.bestPrice(Side.SELL), day, day == null ? null : days.before(day.startNs()));
+    }
+
+    private final class Auction implements Channel {
+        @Override
+        public long seq() {
+            return auctionSeq;
+        }
+
+        @Override
+        public long update(ObjectNode message, long afterSeq) {
+            if (indicative != null) {
+                message.set("indicative", result(Sparse.object(), indicative).put("surplus", asset.quantity(indicative.number("surplus"))));
+            } else if (CALL_PHASES.contains(phase)) {
+                message.putObject("indicative").put("volume", asset.quantity(0)).put("surplus", asset.quantity(0));
+            }
+            if (uncross != null) {
+                message.set("uncross", result(Sparse.at(uncross), uncross).put("trades", uncross.number("trade_count")));
+            }
+            return auctionSeq;
+        }
+
+        private ObjectNode result(ObjectNode json, EventRow row) {
+            return json.put("price", asset.price(row.number("price"))).put("volume", asset.quantity(row.number("volume")));
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package org.tallystick.gateway.market;
+
+import java.util.Locale;
+import org.tallystick.archive.store.Timescale;
+/** The channels that there are. */
+public enum ChannelKind {
+    BOOK, ORDERS, TRADES, CANDLES, PHASES, AUCTION, TICKER, REPORTS, FILLS, POSITIONS;
+
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean isOfAsset() {
+        return compareTo(TICKER) < 0;
+    }
+
+    public boolean isPrivate() {
+        return compareTo(TICKER) > 0;
+    }
+
+    /** {@return the channel of this kind, for which it takes what it needs; only within {@link MarketState#read}} */
+    public Channel of(MarketState market, Asset asset, Timescale interval, int participantId) {
+        MarketModel model = market.model();
+        AssetMarket data = isOfAsset() ? model.assets.get(asset.id()) : null;
+        Portfolio own = model.portfolios.get(participantId);
+        return switch (this) {
+            case BOOK -> data.book.byLevel;
+            case ORDERS -> data.book.byOrder;
+            case TRADES -> data.trades;
+            case CANDLES -> data.candles.get(interval);
+            case PHASES -> data.phases;
+            case AUCTION -> data.auction;
+            case TICKER -> model.tickers;
+            case REPORTS -> own.reports;
+            case FILLS -> own.fills;
+            case POSITIONS -> own.positions;
+        };
+    }
+}

@@ -1,0 +1,54 @@
+package org.tallystick.gateway.market;
+
+import java.util.function.Function;
+import java.util.List;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** A channel that delivers every item, such as trades. */
+class ItemChannel<T> implements Channel {
+    static final int IN_SNAPSHOT = 50;
+    private static final int IN_UPDATE = 1_000;
+
+    final Recent<T> items;
+    private final String field;
+    private final Function<T, ObjectNode> json;
+
+    ItemChannel(String field, Recent<T> items, Function<T, ObjectNode> json) {
+        this.field = field;
+        this.items = items;
+        this.json = json;
+    }
+
+    @Override
+    public long seq() {
+        return items.lastSeq();
+    }
+
+    @Override
+    public void snapshot(ObjectNode message) {
+        put(message, items.newest());
+    }
+
+    @Override
+    public long update(ObjectNode message, long afterSeq) {
+        List<T> next = items.after(afterSeq, IN_UPDATE);
+        put(message, next);
+        return next.isEmpty() ? afterSeq : items.seqOf(next.get(next.size() - 1));
+    }
+
+    private void put(ObjectNode message, List<T> some) {
+        ArrayNode array = message.putArray(field);
+        some.forEach(item -> array.add(json.apply(item)));
+    }
+
+    @Override
+    public boolean canContinue(long afterSeq) {
+        return items.hasAllAfter(afterSeq);
+    }
+
+    @Override
+    public boolean isLossless() {
+        return true;
+    }
+}

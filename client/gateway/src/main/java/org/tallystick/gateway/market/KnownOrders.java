@@ -1,0 +1,85 @@
+package org.tallystick.gateway.market;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
+import java.util.HashMap;
+import java.util.List;
+import org.agrona.collections.Long2ObjectHashMap;
+import java.util.Map;
+/** The live orders and a window of ended ones, by the exchange's ids and the clients'. */
+final class KnownOrders {
+    /** An order with more fills has them in the store only. */
+    private static final int FILLS_KEPT = 64;
+
+    static final class Known {
+        OrderInfo order;
+        PublicBook.Entry displayed;
+        final List<OwnFill> fills = new ArrayList<>(0);
+        private final List<ClientName> names = new ArrayList<>(2);
+    }
+
+    /** A text id or a client order id. */
+    private record ClientName(int accountId, Object name) implements Comparable<ClientName> {
+        /** Keeps look-ups fast where a client's ids have one hash. */
+        @Override
+        public int compareTo(ClientName other) {
+            return accountId == other.accountId ? name.toString().compareTo(other.name.toString()) : Integer.compare(accountId, other.accountId);
+        }
+    }
+
+    private final Long2ObjectHashMap<Known> byId = new Long2ObjectHashMap<>();
+    private final Map<ClientName, Known> byName = new HashMap<>();
+    private final ArrayDeque<Known> ended = new ArrayDeque<>();
+    private final int endedKept;
+
+    KnownOrders(int endedKept) {
+        this.endedKept = endedKept;
+    }
+
+    Known get(long orderId) {
+        return byId.get(orderId);
+    }
+
+    OrderInfo named(int accountId, Object name) {
+        Known known = byName.get(new ClientName(accountId, name));
+        return known == null ? null : known.order;
+    }
+
+    Known onAccepted(OrderInfo order) {
+        Known known = new Known();
+        known.order = order;
+        byId.put(order.orderId(), known);
+        name(known);
+        return known;
+    }
+
+    Known onEvent(long orderId, EventRow event) {
+        Known known = byId.get(orderId);
+        known.order = known.order.after(event);
+        if ("REPLACED".equals(event.text("kind"))) {
+            name(known);
+        } else if (event.table() == ExportTable.TRADES && known.fills.size() < FILLS_KEPT) {
+            known.fills.add(known.order.fill());
+        }
+        if (!known.order.isLive()) {
+            ended.add(known);
+            if (ended.size() > endedKept) {
+                Known oldest = ended.remove();
+                byId.remove(oldest.order.orderId());
+                oldest.names.forEach(name -> byName.remove(name, oldest));
+            }
+        }
+        return known;
+    }
+
+    private void name(Known known) {
+        for (Object id : new Object[] {known.order.clOrdId(), known.order.clientId()}) {
+            ClientName name = new ClientName(known.order.accountId(), id);
+            if (id != null && byName.put(name, known) != known) {
+                known.names.add(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package org.tallystick.gateway.market;
+
+import org.tallystick.codecs.events.AccountDefinedDecoder;
+import java.util.ArrayList;
+import org.agrona.DirectBuffer;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.events.GenesisAppliedDecoder;
+import java.util.HashMap;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.client.market.MarketReplica;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.events.ParticipantDefinedDecoder;
+import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.codecs.types.Standing;
+import java.util.TreeMap;
+/** All that follows from the events up to one. It is the same at every gateway, its windows included. */
+final class MarketModel {
+    /** An event of a recent transaction, with an order as it left it, or null. */
+    record Step(EventRow event, OrderInfo order, long firstSeq) {}
+
+    final TreeMap<Integer, AssetMarket> assets = new TreeMap<>();
+    final Map<String, AssetMarket> byTicker = new HashMap<>();
+    final TreeMap<Integer, Portfolio> portfolios = new TreeMap<>();
+    final Map<String, Portfolio> byName = new HashMap<>();
+    final ValueChannel<AssetMarket.Ticker> tickers = new ValueChannel<>("tickers", Integer.MAX_VALUE, AssetMarket.Ticker::json);
+    final KnownOrders orders;
+    EventRow genesis;
+    long seq;
+    long logPosition;
+    long timeNs;
+
+    private final MarketReplica replica = new MarketReplica(true);
+    private final Recent.Room bookRoom;
+    private final Recent.Room tradeRoom;
+    private final Recent.Room reportRoom;
+    private final Recent.Room fillRoom;
+    private final Recent<Step> steps;
+    private final List<KnownOrders.Known> touchedOrders = new ArrayList<>();
+    private final List<AssetMarket> touchedAssets = new ArrayList<>();
+    private long definedSeq;
+
+    MarketModel(int window) {
+        bookRoom = new Recent.Room(2 * window);
+        tradeRoom = new Recent.Room(window);
+        reportRoom = new Recent.Room(window);
+        fillRoom = new Recent.Room(window);
+        steps = new Recent<>(new Recent.Room(window), 0, step -> step.event.seq());
+        orders = new KnownOrders(window / 2);
+    }
+
+    /** Learns what an event defines, unless it has: a recorded day tells all definitions in advance. */
+    void define(EventRow row, int templateId, DirectBuffer buffer, int offset) {
+        if (row.seq() <= definedSeq) {
+            return;
+        }
+        definedSeq = row.seq();
+        replica.onEvent(templateId, buffer, offset);
+        switch (templateId) {
+            case InstrumentDefinedDecoder.TEMPLATE_ID -> {
+                Asset asset = Asset.of(row);
+                PublicBook book = new PublicBook(asset, replica.book(asset.id()), bookRoom, id -> orders.get(id).order);
+                AssetMarket market = new AssetMarket(asset, book, tradeRoom);
+                assets.put(asset.id(), market);
+                byTicker.put(asset.ticker(), market);
+            }
+            case ParticipantDefinedDecoder.TEMPLATE_ID -> {
+                Portfolio portfolio = new Portfolio(row, reportRoom, fillRoom);
+                portfolios.put(row.id("participant_id"), portfolio);
+                byName.put(row.text("name"), portfolio);
+            }
+            case AccountDefinedDecoder.TEMPLATE_ID -> portfolios.get(row.id("participant_id")).onAccount(row);
+            case GenesisAppliedDecoder.TEMPLATE_ID -> genesis = row;
+            default -> {
+                // Sessions have no part in the market.
+            }
+        }
+    }
+
+    void onEvent(EventRow row, int templateId, DirectBuffer buffer, int offset) {
+        if (Names.isDefinition(templateId)) {
+            define(row, templateId, buffer, offset);
+        } else {
+            replica.onEvent(templateId, buffer, offset);
+        }
+        switch (row.table()) {
+            case ORDERS -> onOrder(orders.onAccepted(OrderInfo.entered(assetOf(row), row)));
+            case ORDER_EVENTS -> onOrder(orders.onEvent(row.number("order_id"), row));
+            case TRADES -> {
+                touch(row).onTrade(row);
+                onOrder(orders.onEvent(row.number("buy_order_id"), row));
+                onOrder(orders.onEvent(row.number("sell_order_id"), row));
+            }
+            case INSTRUMENTS, PHASES -> touch(row).onPhase(row);
+            case AUCTIONS -> touch(row).onAuction(row);
+            default -> {
+                if (OrderInfo.isRejection(row)) {
+                    portfolios.get(row.id("participant_id")).onOrder(OrderInfo.entered(assetOf(row), row));
+                }
+            }
+        }
+        if (steps.lastSeq() < row.seq()) {
+            steps.add(new Step(row, null, seq + 1));
+        }
+    }
+
+    private void onOrder(KnownOrders.Known known) {
+        touchedOrders.add(known);
+        portfolios.get(known.order.participantId()).onOrder(known.order);
+        steps.add(new Step(known.order.last(), known.order, seq + 1));
+    }
+
+    private AssetMarket touch(EventRow row) {
+        AssetMarket market = assets.get(row.id("instrument_id"));
+        if (touchedAssets.isEmpty() || touchedAssets.get(touchedAssets.size() - 1) != market) {
+            touchedAssets.add(market);
+        }
+        return market;
+    }
+
+    /** Books are published between transactions only, when no aggressor is on its way. */
+    void onCommit(EventRow last) {
+        replica.onCommit();
+        seq = last.seq();
+        logPosition = last.number("log_position");
+        timeNs = last.timeNs();
+        for (KnownOrders.Known known : touchedOrders) {
+            ReplicaOrder live = replica.order(known.order.orderId());
+            PublicBook.Entry displayed = live == null || live.standing() != Standing.ACTIVE ? null
+                    : new PublicBook.Entry(seq, known.order.placedSeq(), live.side(), live.price(), live.displayedQty());
+            touch(known.order.entry()).book.change(known.displayed, displayed, seq, timeNs);
+            known.displayed = displayed;
+        }
+        for (AssetMarket market : touchedAssets) {
+            AssetMarket.Ticker ticker = market.ticker();
+            if (!ticker.equals(tickers.get(market.asset.id()))) {
+                tickers.put(market.asset.id(), seq, ticker);
+            }
+        }
+        touchedOrders.clear();
+        touchedAssets.clear();
+    }
+
+    Asset assetOf(EventRow row) {
+        AssetMarket market = assets.get(row.id("instrument_id"));
+        return market == null ? Asset.unknown(row.id("instrument_id")) : market.asset;
+    }
+
+    /** The steps of the transaction with an event; null where they are not all kept. */
+    List<Step> transaction(long eventSeq) {
+        List<Step> at = steps.after(eventSeq - 1, 1);
+        if (at.isEmpty() || !steps.hasAllAfter(Math.min(eventSeq, at.get(0).firstSeq) - 1)) {
+            return null;
+        }
+        long firstSeq = at.get(0).firstSeq;
+        return steps.after(firstSeq - 1, Integer.MAX_VALUE).stream().takeWhile(step -> step.firstSeq == firstSeq).toList();
+    }
+}

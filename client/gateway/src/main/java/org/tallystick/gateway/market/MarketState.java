@@ -1,0 +1,246 @@
+package org.tallystick.gateway.market;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import java.util.HashMap;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** The market for any thread. It changes a transaction at a time, and what it hands out never changes. */
+public final class MarketState {
+    /** Trades and reports that are kept for readers who resume; of changes of books, twice as many. */
+    public static final int WINDOW = 100_000;
+
+    private static final long LIVE_FOR_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final int WAITERS_BEFORE_SWEEP = 1024;
+
+    private record Waiter(long place, CompletableFuture<Void> future) {}
+
+    private final Queue<Waiter> forSeq = new PriorityQueue<>(Comparator.comparingLong(Waiter::place));
+    private final Queue<Waiter> forPosition = new PriorityQueue<>(Comparator.comparingLong(Waiter::place));
+    private final int window;
+    private MarketModel model;
+    private long jumps;
+    private long appliedNs;
+
+    public MarketState() {
+        this(WINDOW);
+    }
+
+    public MarketState(int window) {
+        this.window = window;
+        this.model = newModel();
+    }
+
+    MarketModel newModel() {
+        return new MarketModel(window);
+    }
+
+    /** {@return what takes all events from the first on; the tap sees each before the market does} */
+    public EventHandler input(EventHandler tap) {
+        PendingEvents pending = new PendingEvents();
+        return new EventHandler() {
+            @Override
+            public void onBegin(FrameHeaderDecoder header) {
+                tap.onBegin(header);
+                pending.onBegin(header);
+            }
+
+            @Override
+            public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+                tap.onEvent(seq, topic, templateId, buffer, offset, length);
+                pending.onEvent(seq, topic, templateId, buffer, offset, length);
+            }
+
+            @Override
+            public void onCommit(FrameHeaderDecoder header) {
+                tap.onCommit(header);
+                apply(pending);
+            }
+        };
+    }
+
+    void apply(PendingEvents transaction) {
+        List<Waiter> due = new ArrayList<>();
+        synchronized (this) {
+            transaction.moveTo(model);
+            appliedNs = System.nanoTime();
+            takeDue(forSeq, model.seq, due);
+            takeDue(forPosition, model.logPosition, due);
+        }
+        due.forEach(waiter -> waiter.future.complete(null));
+    }
+
+    private static void takeDue(Queue<Waiter> waiters, long place, List<Waiter> due) {
+        while (!waiters.isEmpty() && waiters.peek().place <= place) {
+            due.add(waiters.remove());
+        }
+    }
+
+    /** Shows another moment of a recorded day. */
+    synchronized void jumpTo(MarketModel other) {
+        model = other;
+        jumps++;
+    }
+
+    /** {@return a number that changes when channels must be looked up anew} */
+    public synchronized long jumps() {
+        return jumps;
+    }
+
+    /** Reads several things of one moment. The market waits meanwhile. */
+    public synchronized <T> T read(Supplier<T> reading) {
+        return reading.get();
+    }
+
+    /** Only within {@link #read}. */
+    MarketModel model() {
+        return model;
+    }
+
+    /** {@return what completes, on the thread of the market, once it has an event} */
+    public synchronized CompletableFuture<Void> reached(long seq) {
+        return await(forSeq, seq, model.seq);
+    }
+
+    /** {@return the same for the events of a command, or later ones} */
+    public synchronized CompletableFuture<Void> reachedPosition(long logPosition) {
+        return await(forPosition, logPosition, model.logPosition);
+    }
+
+    private static CompletableFuture<Void> await(Queue<Waiter> waiters, long wanted, long present) {
+        if (wanted <= present) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Waiter waiter = new Waiter(wanted, new CompletableFuture<>());
+        waiters.add(waiter);
+        if (waiters.size() % WAITERS_BEFORE_SWEEP == 0) {
+            waiters.removeIf(each -> each.future.isDone());
+        }
+        return waiter.future;
+    }
+
+    public synchronized long seq() {
+        return model.seq;
+    }
+
+    public synchronized long timeNs() {
+        return model.timeNs;
+    }
+
+    /** {@return whether events come; a running exchange has one each second} */
+    public synchronized boolean isLive() {
+        return model.seq > 0 && System.nanoTime() - appliedNs < LIVE_FOR_NS;
+    }
+
+    /** {@return the row of the genesis; null before it} */
+    public synchronized EventRow genesis() {
+        return model.genesis;
+    }
+
+    /** {@return the id of the cluster; 0 before its genesis} */
+    public synchronized long clusterId() {
+        return model.genesis == null ? 0 : Long.parseUnsignedLong(model.genesis.text("cluster_id"), 16);
+    }
+
+    /** {@return an asset; null where there is none. A ticker wins, since some are numbers} */
+    public synchronized Asset asset(String tickerOrId) {
+        AssetMarket market = model.byTicker.get(tickerOrId);
+        return market != null ? market.asset : tickerOrId.matches("[1-9]\\d{0,8}") ? asset(Integer.parseInt(tickerOrId)) : null;
+    }
+
+    public synchronized Asset asset(int id) {
+        AssetMarket market = model.assets.get(id);
+        return market == null ? null : market.asset;
+    }
+
+    /** {@return the asset that an event names, or a stand-in without ticker} */
+    public synchronized Asset assetOf(EventRow event) {
+        return model.assetOf(event);
+    }
+
+    public synchronized List<Asset> assets() {
+        return model.assets.values().stream().map(market -> market.asset).toList();
+    }
+
+    /** Adds the best levels of a book; returns the engine time of its last change, {@link Long#MIN_VALUE} for none. */
+    public synchronized long putLevels(Asset asset, ObjectNode json, int depth) {
+        PublicBook book = model.assets.get(asset.id()).book;
+        book.putLevels(json, depth);
+        return book.changedNs();
+    }
+
+    /** {@return a participant; null where there is none} */
+    public synchronized Party participant(String name) {
+        return model.byName.containsKey(name) ? model.byName.get(name).party() : null;
+    }
+
+    public synchronized Party participant(int id) {
+        return model.portfolios.containsKey(id) ? model.portfolios.get(id).party() : null;
+    }
+
+    public synchronized List<Party> participants() {
+        return model.portfolios.values().stream().map(Portfolio::party).toList();
+    }
+
+    /** {@return live orders of a participant, by id} */
+    public synchronized List<OrderInfo> openOrders(int participantId, long afterOrderId, int limit, Predicate<OrderInfo> filter) {
+        List<OrderInfo> found = new ArrayList<>();
+        for (OrderInfo order : model.portfolios.get(participantId).open.tailMap(afterOrderId, false).values()) {
+            if (filter.test(order) && found.add(order) && found.size() == limit) {
+                break;
+            }
+        }
+        return found;
+    }
+
+    public synchronized List<AlertInfo> alerts(int participantId) {
+        return List.copyOf(model.portfolios.get(participantId).alerts.values());
+    }
+
+    /** {@return a live or recently ended order, whoever owns it; else null} */
+    public synchronized OrderInfo order(long orderId) {
+        KnownOrders.Known known = model.orders.get(orderId);
+        return known == null ? null : known.order;
+    }
+
+    /** {@return the live or else the newest recent order with a text id or a {@code Long} id; account 0 is any} */
+    public synchronized OrderInfo orderNamed(int participantId, int accountId, Object name) {
+        IntStream accounts = accountId == 0 ? participant(participantId).accounts().stream().mapToInt(Party.Holding::id) : IntStream.of(accountId);
+        return accounts.mapToObj(account -> model.orders.named(account, name))
+                .filter(order -> order != null && order.participantId() == participantId)
+                .max(Comparator.comparing(OrderInfo::isLive).thenComparingLong(OrderInfo::orderId))
+                .orElse(null);
+    }
+
+    /** {@return the fills that an order had; null where only the store has them all} */
+    public synchronized List<OwnFill> fills(OrderInfo order) {
+        KnownOrders.Known known = model.orders.get(order.orderId());
+        List<OwnFill> kept = known == null ? List.of() : known.fills;
+        return kept.size() < order.trades() ? null : List.copyOf(kept.subList(0, (int) order.trades()));
+    }
+
+    /** {@return what the transaction with an event did; null where only the store knows} */
+    public OwnTransaction transaction(int participantId, long eventSeq) {
+        List<MarketModel.Step> steps = read(() -> model.transaction(eventSeq));
+        if (steps == null) {
+            return null;
+        }
+        Map<Long, OrderInfo> states = new HashMap<>();
+        steps.stream().map(MarketModel.Step::order).filter(Objects::nonNull).forEach(order -> states.put(order.orderId(), order));
+        return OwnTransaction.of(participantId, steps.stream().map(MarketModel.Step::event).distinct().toList(), this, ids -> states);
+    }
+}

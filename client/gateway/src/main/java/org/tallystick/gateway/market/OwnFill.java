@@ -1,0 +1,45 @@
+package org.tallystick.gateway.market;
+
+import org.tallystick.archive.table.EventRow;
+import java.util.List;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** One side of a trade, as its owner sees it. */
+public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
+    /** {@return the buy and the sell of a trade} */
+    public static List<OwnFill> of(Asset asset, EventRow trade) {
+        return List.of(new OwnFill(asset, trade, true), new OwnFill(asset, trade, false));
+    }
+
+    public long orderId() {
+        return trade.number(isBuy ? "buy_order_id" : "sell_order_id");
+    }
+
+    public int participantId() {
+        return trade.id(isBuy ? "buy_participant_id" : "sell_participant_id");
+    }
+
+    public int accountId() {
+        return trade.id(isBuy ? "buy_account_id" : "sell_account_id");
+    }
+
+    public long openQty() {
+        return trade.number(isBuy ? "buy_leaves_qty" : "sell_leaves_qty");
+    }
+
+    public long filledQty() {
+        return trade.number(isBuy ? "buy_cum_qty" : "sell_cum_qty");
+    }
+
+    public ObjectNode json() {
+        String side = isBuy ? "BUY" : "SELL";
+        String aggressor = trade.text("aggressor");
+        return asset.trade(trade).<ObjectNode>without("aggressor")
+                .put("orderID", Sparse.id(orderId()))
+                .put("clOrdId", Sparse.id(trade.number(isBuy ? "buy_cl_ord_id" : "sell_cl_ord_id")))
+                .put("clientOrderID", trade.text(isBuy ? "buy_cl_ord_text" : "sell_cl_ord_text"))
+                .put("assetID", asset.id()).put("ticker", asset.ticker()).put("accountID", accountId()).put("side", side)
+                .put("liquidity", aggressor.equals("NONE") ? "AUCTION" : aggressor.equals(side) ? "TAKER" : "MAKER")
+                .put("openQty", asset.quantity(openQty())).put("filledQty", asset.quantity(filledQty()));
+    }
+}

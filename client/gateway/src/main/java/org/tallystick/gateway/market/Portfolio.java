@@ -1,0 +1,110 @@
+package org.tallystick.gateway.market;
+
+import java.util.ArrayList;
+import org.tallystick.archive.table.EventRow;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** The private data of one participant. */
+final class Portfolio {
+    private static final int MAX_IN_SNAPSHOT = 50_000;
+
+    /** An event of an order or of an alert; the other is null. */
+    private record Report(long reportSeq, EventRow event, OrderInfo order, AlertInfo alert) {
+        ObjectNode json() {
+            ObjectNode json = Sparse.at(event).put("reportSeq", reportSeq);
+            if (order == null) {
+                return json.put("event", "ALERT_" + alert.status()).set("alert", alert.json());
+            }
+            json.put("event", OrderInfo.eventName(event)).set("order", order.json());
+            return order.fill() == null ? json : json.set("fill", order.fill().json());
+        }
+    }
+
+    private record Held(Asset asset, int accountId, Position position) {
+        ObjectNode json() {
+            return asset.named().put("accountID", accountId);
+        }
+    }
+
+    final TreeMap<Long, OrderInfo> open = new TreeMap<>();
+    final TreeMap<Long, AlertInfo> alerts = new TreeMap<>();
+    final ItemChannel<Report> reports;
+    final ItemChannel<OwnFill> fills;
+    final ValueChannel<Held> positions = new ValueChannel<>("positions", Integer.MAX_VALUE, Held::json);
+    private final EventRow definition;
+    private final List<Party.Holding> accounts = new ArrayList<>();
+    private Party party;
+    private long reportSeq;
+
+    Portfolio(EventRow definition, Recent.Room reportRoom, Recent.Room fillRoom) {
+        this.definition = definition;
+        reports = new Reports(reportRoom);
+        fills = new ItemChannel<>("fills", new Recent<>(fillRoom, ItemChannel.IN_SNAPSHOT, fill -> fill.trade().seq()), OwnFill::json);
+    }
+
+    Party party() {
+        if (party == null) {
+            party = new Party(definition.id("participant_id"), definition.text("name"), words("roles").toList(),
+                    words("represents").map(Integer::valueOf).toList(), List.copyOf(accounts));
+        }
+        return party;
+    }
+
+    private Stream<String> words(String column) {
+        return Stream.ofNullable(definition.text(column)).flatMap(text -> Stream.of(text.split(" ")));
+    }
+
+    void onAccount(EventRow row) {
+        accounts.add(new Party.Holding(row.id("account_id"), row.text("name")));
+        party = null;
+    }
+
+    void onOrder(OrderInfo order) {
+        if (order.isLive()) {
+            open.put(order.orderId(), order);
+        } else {
+            open.remove(order.orderId());
+        }
+        reports.items.add(new Report(++reportSeq, order.last(), order, null));
+        OwnFill fill = order.fill();
+        if (fill != null) {
+            fills.items.add(fill);
+            long key = (long) fill.accountId() << Integer.SIZE | fill.asset().id();
+            Held held = Objects.requireNonNullElseGet(positions.get(key), () -> new Held(fill.asset(), fill.accountId(), NEWPOS));
+            positions.put(key, fill.trade().seq(), held);
+        }
+    }
+
+    void onAlert(AlertInfo alert) {
+        if (alert.status().equals("SET")) {
+            alerts.put(alert.alertId(), alert);
+        } else {
+            alerts.remove(alert.alertId());
+        }
+        reports.items.add(new Report(++reportSeq, alert.event(), null, alert));
+    }
+
+    private final class Reports extends ItemChannel<Report> {
+        Reports(Recent.Room room) {
+            super("reports", new Recent<>(room, IN_SNAPSHOT, report -> report.event.seq()), Report::json);
+        }
+
+        @Override
+        public void snapshot(ObjectNode message) {
+            // Each order becomes JSON only while it is written: a tree of all would take ten times their text.
+            message.putPOJO("orders", List.copyOf(open.values()));
+            ArrayNode waiting = message.put("reportSeq", reportSeq).putArray("alerts");
+            alerts.values().forEach(alert -> waiting.add(alert.json()));
+        }
+
+        @Override
+        public boolean isTooLarge() {
+            return open.size() + alerts.size() > MAX_IN_SNAPSHOT;
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package org.tallystick.gateway.market;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+/** The recent items of one channel, by the numbers of their events. Many of these share one {@link Room}. */
+final class Recent<T> {
+    /** Room for so many items; the oldest item of all goes first. */
+    static final class Room {
+        private final ArrayDeque<Recent<?>> owners = new ArrayDeque<>();
+        private final int capacity;
+
+        Room(int capacity) {
+            this.capacity = capacity;
+        }
+    }
+
+    private final Room room;
+    private final int alwaysKept;
+    private final ToLongFunction<T> seqOf;
+    private List<T> items = new ArrayList<>();
+    private int first;
+    private int inRoom;
+    private long droppedSeq;
+    private long lastSeq;
+
+    Recent(Room room, int alwaysKept, ToLongFunction<T> seqOf) {
+        this.room = room;
+        this.alwaysKept = alwaysKept;
+        this.seqOf = seqOf;
+    }
+
+    void add(T item) {
+        items.add(item);
+        lastSeq = seqOf.applyAsLong(item);
+        inRoom++;
+        room.owners.add(this);
+        if (room.owners.size() > room.capacity) {
+            room.owners.remove().giveWay();
+        }
+    }
+
+    private void giveWay() {
+        inRoom--;
+        while (items.size() - first > Math.max(inRoom, alwaysKept)) {
+            droppedSeq = seqOf.applyAsLong(items.set(first++, null));
+        }
+        if (first > items.size() / 2) {
+            items = new ArrayList<>(items.subList(first, items.size()));
+            first = 0;
+        }
+    }
+
+    long lastSeq() {
+        return lastSeq;
+    }
+
+    long seqOf(T item) {
+        return seqOf.applyAsLong(item);
+    }
+
+    boolean hasAllAfter(long seq) {
+        return seq >= droppedSeq;
+    }
+
+    /** A view of the items that are kept however full the room is. */
+    List<T> newest() {
+        return items.subList(Math.max(first, items.size() - alwaysKept), items.size());
+    }
+
+    /** A view of about so many items after an event; items of one event stay together. */
+    List<T> after(long seq, int most) {
+        int from = indexAfter(seq);
+        return items.subList(from, items.size() - from <= most ? items.size() : indexAfter(seqOf(items.get(from + most - 1))));
+    }
+
+    private int indexAfter(long seq) {
+        int low = first;
+        int high = items.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (seqOf(items.get(middle)) <= seq) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+}

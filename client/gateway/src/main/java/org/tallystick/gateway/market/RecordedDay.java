@@ -1,0 +1,192 @@
+package org.tallystick.gateway.market;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.CloseHelper;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.client.EventHandler;
+import org.tallystick.archive.source.EventReader;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import java.util.concurrent.locks.LockSupport;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.node.storage.StorageException;
+import java.util.concurrent.TimeUnit;
+import static org.tallystick.archive.table.TableRows.ABSENT;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** Plays the event stream that a node recorded into a market, at the pace of engine time. */
+public final class RecordedDay implements AutoCloseable {
+    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Keeps the fastest play within what sockets deliver. */
+    private static final int EVENTS_A_STEP = 500;
+
+    private final MarketState market;
+    private final NodeSource node;
+    private final Worker worker;
+    private final PendingEvents definitions = new PendingEvents();
+    private long firstNs = ABSENT;
+    private long lastNs;
+    private long lastSeq;
+
+    private EventReader reader;
+    private PendingEvents next;
+
+    private final AtomicLong soughtNs = new AtomicLong(ABSENT);
+    private final AtomicLong changes = new AtomicLong();
+    private volatile boolean isPlaying;
+    private volatile double speed = 1;
+    private volatile long nowNs;
+
+    /** Reads through the day, which the tap sees whole, and stands at its first order. */
+    public RecordedDay(MarketState market, NodeSource node, EventHandler tap, Consumer<RuntimeException> onFailure) {
+        this.market = market;
+        this.node = node;
+        worker = new Worker("gateway-player", this::run, onFailure);
+        try (EventReader survey = new EventReader(node, new Survey(tap))) {
+            while (survey.next()) {
+                // The handler takes notes.
+            }
+            if (survey.damage() != null) {
+                throw new StorageException("the event stream of " + node.name() + " cannot be read: " + survey.damage() + ". tally log verify says what is wrong");
+            }
+        }
+        firstNs = firstNs == ABSENT ? lastNs : firstNs;
+        goTo(firstNs);
+        worker.start();
+    }
+
+    /** Changes what is not null. A time outside the day means its start or end. */
+    public void control(Boolean playing, Double newSpeed, Long seekNs) {
+        if (seekNs != null) {
+            soughtNs.set(Math.max(firstNs, Math.min(lastNs, seekNs)));
+        }
+        speed = newSpeed == null ? speed : newSpeed;
+        if (playing != null) {
+            isPlaying = playing;
+        }
+        changes.incrementAndGet();
+    }
+
+    public boolean isSeeking() {
+        return soughtNs.get() != ABSENT;
+    }
+
+    /** {@return a number that changes with all of its state but the time} */
+    public long changes() {
+        return changes.get();
+    }
+
+    public ObjectNode json() {
+        return Sparse.object().put("type", "replay").put("playing", isPlaying).put("seeking", isSeeking()).put("speed", speed)
+                .put("first", EngineTime.text(firstNs)).put("last", EngineTime.text(lastNs)).put("time", EngineTime.text(nowNs));
+    }
+
+    private void run() {
+        while (!worker.isClosed()) {
+            long beginNs = System.nanoTime();
+            for (boolean isPlayingOn = true; isPlayingOn; isPlayingOn = !isSeeking() && !worker.isClosed()) {
+                LockSupport.parkNanos(STEP_NS);
+                long elapsedNs = System.nanoTime() - beginNs;
+                beginNs += elapsedNs;
+                if (isPlaying && !isSeeking()) {
+                    play(elapsedNs);
+                }
+            }
+            long targetNs = soughtNs.get();
+            if (targetNs != ABSENT) {
+                goTo(targetNs);
+                soughtNs.compareAndSet(targetNs, ABSENT);
+                changes.incrementAndGet();
+            }
+        }
+    }
+
+    private void play(long elapsedNs) {
+        long untilNs = nowNs + Math.min(lastNs - nowNs, (long) (elapsedNs * speed));
+        if (hasNext(Long.MAX_VALUE) && next.last().timeNs() - untilNs > LONGEST_PAUSE_NS * speed) {
+            untilNs = next.last().timeNs();
+        }
+        long untilSeq = market.seq() + EVENTS_A_STEP;
+        while (hasNext(untilNs) && market.seq() < untilSeq) {
+            market.apply(next);
+        }
+        nowNs = hasNext(untilNs) ? market.timeNs() : untilNs;
+        // Requests come within a read of the market, so that none to seek and play on is undone here.
+        synchronized (market) {
+            if (market.seq() >= lastSeq && !isSeeking()) {
+                control(false, null, null);
+            }
+        }
+    }
+
+    /** An earlier market is built aside, so that nobody sees the morning rush by. */
+    private void goTo(long timeNs) {
+        boolean isAnew = reader == null || timeNs < market.timeNs();
+        MarketModel model = isAnew ? market.newModel() : market.read(market::model);
+        if (isAnew) {
+            CloseHelper.close(reader);
+            next = new PendingEvents();
+            reader = new EventReader(node, next);
+            definitions.forEach(model::define);
+        }
+        while (hasNext(timeNs) && !worker.isClosed()) {
+            if (isAnew) {
+                next.moveTo(model);
+            } else {
+                market.apply(next);
+            }
+        }
+        nowNs = timeNs;
+        market.jumpTo(model);
+    }
+
+    private boolean hasNext(long untilNs) {
+        while (!next.isWhole() && reader.nextSeq() <= lastSeq && reader.next()) {
+            // A transaction may have several frames.
+        }
+        return next.isWhole() && next.last().timeNs() <= untilNs;
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        reader.close();
+    }
+
+    private final class Survey implements EventHandler {
+        private final EventHandler tap;
+        private long timeNs;
+
+        Survey(EventHandler tap) {
+            this.tap = tap;
+        }
+
+        @Override
+        public void onBegin(FrameHeaderDecoder header) {
+            tap.onBegin(header);
+            definitions.onBegin(header);
+            timeNs = header.engineTime();
+        }
+
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+            tap.onEvent(seq, topic, templateId, buffer, offset, length);
+            if (Names.isDefinition(templateId)) {
+                definitions.onEvent(seq, topic, templateId, buffer, offset, length);
+            } else if (templateId == OrderAcceptedDecoder.TEMPLATE_ID && firstNs == ABSENT) {
+                firstNs = timeNs;
+            }
+        }
+
+        @Override
+        public void onCommit(FrameHeaderDecoder header) {
+            tap.onCommit(header);
+            lastNs = timeNs;
+            lastSeq = header.firstSeq() + header.count() - 1;
+        }
+    }
+}

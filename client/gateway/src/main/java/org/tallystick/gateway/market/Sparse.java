@@ -1,0 +1,39 @@
+package org.tallystick.gateway.market;
+
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.archive.table.EventRow;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
+import static org.tallystick.archive.table.TableRows.ABSENT;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** The fields of a JSON object that leaves out what has no value. */
+public final class Sparse extends LinkedHashMap<String, JsonNode> {
+    private static final long serialVersionUID = 1;
+
+    private Sparse() {}
+
+    public static ObjectNode object() {
+        return new ObjectNode(JsonNodeFactory.instance, new Sparse());
+    }
+
+    /** {@return an object with the number and the time of an event} */
+    public static ObjectNode at(EventRow event) {
+        return object().put("seq", event.seq()).put("time", EngineTime.text(event.timeNs()));
+    }
+
+    /** Ids of 64 bits are text, which JavaScript does not round. */
+    static String id(long id) {
+        return id == ABSENT ? null : Long.toString(id);
+    }
+
+    static Long number(long number) {
+        return number == ABSENT ? null : number;
+    }
+
+    @Override
+    public JsonNode put(String name, JsonNode value) {
+        return value.isNull() ? null : super.put(name, value);
+    }
+}

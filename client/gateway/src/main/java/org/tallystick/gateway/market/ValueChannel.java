@@ -1,0 +1,64 @@
+package org.tallystick.gateway.market;
+
+import java.util.function.Function;
+import java.util.TreeMap;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** A channel that delivers the newest value of each key, such as positions. The lowest keys go when it is full. */
+final class ValueChannel<T> implements Channel {
+    private record Changed<T>(long seq, T value) {}
+
+    private final TreeMap<Long, Changed<T>> values = new TreeMap<>();
+    private final String field;
+    private final int capacity;
+    private final Function<T, ObjectNode> json;
+    private long seq;
+    private long droppedSeq;
+
+    ValueChannel(String field, int capacity, Function<T, ObjectNode> json) {
+        this.field = field;
+        this.capacity = capacity;
+        this.json = json;
+    }
+
+    void put(long key, long eventSeq, T value) {
+        seq = eventSeq;
+        values.put(key, new Changed<>(eventSeq, value));
+        if (values.size() > capacity) {
+            droppedSeq = values.pollFirstEntry().getValue().seq;
+        }
+    }
+
+    T get(long key) {
+        Changed<T> found = values.get(key);
+        return found == null ? null : found.value;
+    }
+
+    /** The value of the greatest key below one; null where there is none. */
+    T before(long key) {
+        Long lower = values.lowerKey(key);
+        return lower == null ? null : get(lower);
+    }
+
+    @Override
+    public long seq() {
+        return seq;
+    }
+
+    @Override
+    public long update(ObjectNode message, long afterSeq) {
+        ArrayNode array = message.putArray(field);
+        for (Changed<T> each : values.values()) {
+            if (each.seq > afterSeq) {
+                array.add(json.apply(each.value));
+            }
+        }
+        return seq;
+    }
+
+    @Override
+    public boolean canContinue(long afterSeq) {
+        return afterSeq >= droppedSeq;
+    }
+}
