@@ -4,9 +4,10 @@ import org.agrona.DirectBuffer;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.archive.table.RowBatch;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.archive.table.RowBatch;
+
 /** Makes the row that an export would store for an event, one at a time. It takes every event from the first one on. */
 public final class EventRows {
     private final RowMaker rows = new RowMaker(ExportOptions.ALL, new Names());

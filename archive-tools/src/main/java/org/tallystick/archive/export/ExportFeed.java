@@ -48,7 +48,7 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     }
 
     /** The same with batches of about so many events. */
-public ExportFeed(ExportOptions options, Names names, ExportCheckpoint from, RowSink sink, int batchEvents) {
+    public ExportFeed(ExportOptions options, Names names, ExportCheckpoint from, RowSink sink, int batchEvents) {
         this.sink = sink;
         this.from = from;
         this.batchEvents = batchEvents;
@@ -73,6 +73,11 @@ public ExportFeed(ExportOptions options, Names names, ExportCheckpoint from, Row
     public ExportFeed from(long engineTimeNs) {
         rows.fromNs = engineTimeNs;
         return this;
+    }
+
+    /** The last place between transactions that was read; it may not be written yet. */
+    public ExportCheckpoint reached() {
+        return batch.checkpoint();
     }
 
     public boolean isOver() {

@@ -100,10 +100,10 @@ final class RowMaker implements EventHandler {
     }
 
     ExportTable tableOf(int templateId) {
- return tables[templateId];
-}
+        return tables[templateId];
+    }
 
-boolean isWanted(ExportTable table) {
+    boolean isWanted(ExportTable table) {
         return batch.rows(table) != null && (engineTimeNs >= fromNs || ExportTable.REFERENCE.contains(table));
     }
 

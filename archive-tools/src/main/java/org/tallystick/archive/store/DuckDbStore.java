@@ -32,7 +32,7 @@ final class DuckDbStore extends RowStore {
     private static final Path MAPS = Path.of("/proc/self/maps");
 
     private final Path file;
-private final boolean isCache;
+    private final boolean isCache;
     private DuckDBConnection connection;
     private Scales scales;
     private boolean areViewsDue;
@@ -40,7 +40,8 @@ private final boolean isCache;
 
     DuckDbStore(Path file, boolean isCache) {
         super("duckdb:" + file, Dialect.DUCKDB);
-        this.file = file; this.isCache = isCache;
+        this.file = file;
+        this.isCache = isCache;
     }
 
     @Override

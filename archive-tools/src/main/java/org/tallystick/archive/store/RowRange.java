@@ -7,12 +7,18 @@ public record RowRange(long afterSeq, long lastSeq, long fromNs, long untilNs, b
         return new RowRange(0, lastSeq, Long.MIN_VALUE, Long.MAX_VALUE, isForward, limit);
     }
 
+    /** The same without the rows up to an event. */
+    public RowRange after(long seq) {
+        return new RowRange(Math.max(seq, afterSeq), lastSeq, fromNs, untilNs, isForward, limit);
+    }
+
     public boolean hasTime(long timeNs) {
         return timeNs >= fromNs && timeNs < untilNs;
     }
 
     String condition(String time) {
-        return "seq > " + afterSeq + " AND seq <= " + lastSeq + " AND " + time + " >= " + fromNs + " AND " + time + " < " + untilNs;
+        return "seq > " + afterSeq + " AND seq <= " + lastSeq + " AND " + time + " >= " + fromNs + " AND " + time
+                + " < " + untilNs;
     }
 
     String orderedBy(String key) {

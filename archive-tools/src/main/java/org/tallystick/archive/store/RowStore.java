@@ -59,9 +59,11 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     }
 
     /** A DuckDB file for a process that has other work: little memory, no thread of its own, and no views. Not yet open. */
-public static RowStore cache(Path file) { return new DuckDbStore(file, true); }
+    public static RowStore cache(Path file) {
+        return new DuckDbStore(file, true);
+    }
 
-private static boolean isPostgres(String address) {
+    private static boolean isPostgres(String address) {
         return address.startsWith("postgres:") || address.startsWith("postgresql:");
     }
 

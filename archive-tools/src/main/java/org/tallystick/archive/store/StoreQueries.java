@@ -1,33 +1,34 @@
 package org.tallystick.archive.store;
 
-import java.util.ArrayList;
-import java.math.BigInteger;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import org.tallystick.archive.table.Column;
-import org.tallystick.archive.table.ColumnKind;
-import java.util.Comparator;
-import org.tallystick.archive.table.EventRow;
-import org.tallystick.archive.table.ExportException;
-import org.tallystick.archive.table.ExportTable;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import org.tallystick.archive.table.RowBatch;
-import java.sql.SQLException;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.tallystick.archive.table.TableRows;
-import java.util.function.UnaryOperator;
-import static org.tallystick.archive.table.TableRows.ABSENT;
 import static org.tallystick.archive.table.ExportTable.BOOK_LEVELS;
 import static org.tallystick.archive.table.ExportTable.ORDERS;
 import static org.tallystick.archive.table.ExportTable.ORDER_EVENTS;
 import static org.tallystick.archive.table.ExportTable.REJECTIONS;
 import static org.tallystick.archive.table.ExportTable.TRADES;
+import static org.tallystick.archive.table.TableRows.ABSENT;
+
+import java.math.BigInteger;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.archive.table.Column;
+import org.tallystick.archive.table.ColumnKind;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportException;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.archive.table.RowBatch;
+import org.tallystick.archive.table.TableRows;
 
 /**
  * Bounded questions to an open DuckDB store, between its writes. Rows come in the direction of their range. An id of 0
@@ -41,7 +42,8 @@ public final class StoreQueries {
     private final RowStore store;
 
     /** An order's acceptance, its last event that is no trade, its last event, the event that gave it its place, its trades. */
-    public record StoredOrder(EventRow entry, EventRow change, EventRow last, long placedSeq, BigInteger notional, long trades) {}
+    public record StoredOrder(
+            EventRow entry, EventRow change, EventRow last, long placedSeq, BigInteger notional, long trades) {}
 
     @FunctionalInterface
     private interface Reading<T> {
@@ -52,13 +54,20 @@ public final class StoreQueries {
         this.store = store;
     }
 
+    /** Whether a query failed because of the file, and not because it took too much time or memory. */
+    public static boolean isDamage(ExportException failure) {
+        return Stream.of("IO Error", "FATAL Error", "INTERNAL Error", "Serialization Error", "Catalog Error")
+                .anyMatch(failure.getMessage()::contains);
+    }
+
     public List<EventRow> trades(int instrumentId, RowRange range) {
         return rows(TRADES, is("instrument_id", instrumentId), range);
     }
 
     /** Trades in which a participant is on one side or both. */
     public List<EventRow> tradesOf(int participantId, int instrumentId, long orderId, RowRange range) {
-        String own = either(side -> side + "participant_id = " + participantId + " AND " + is(side + "order_id", orderId));
+        String own =
+                either(side -> side + "participant_id = " + participantId + " AND " + is(side + "order_id", orderId));
         return rows(TRADES, own + " AND " + is("instrument_id", instrumentId), range);
     }
 
@@ -66,16 +75,36 @@ public final class StoreQueries {
     public List<EventRow> ends(int participantId, int instrumentId, RowRange range) {
         String instrument = " AND " + is("instrument_id", instrumentId);
         String own = "participant_id = " + participantId;
-        return merged(range, Stream.of(
-                rows(TRADES, either(side -> side + own + " AND " + side + "leaves_qty_units = 0") + instrument, range),
-                rows(ORDER_EVENTS, own + " AND kind IN ('CANCELLED', 'EXPIRED')" + instrument, range),
-                rows(REJECTIONS, own + " AND kind = 'NEW_ORDER'" + instrument, range)));
+        return merged(
+                range,
+                Stream.of(
+                        rows(
+                                TRADES,
+                                either(side -> side + own + " AND " + side + "leaves_qty_units = 0") + instrument,
+                                range),
+                        rows(ORDER_EVENTS, own + " AND kind IN ('CANCELLED', 'EXPIRED')" + instrument, range),
+                        rows(REJECTIONS, own + " AND kind = 'NEW_ORDER'" + instrument, range)));
+    }
+
+    /** The first events of the transaction with an event. */
+    public List<EventRow> transaction(long seq, int limit) {
+        String position = ExportTable.OF_EVENTS.stream()
+                .map(table -> "SELECT log_position FROM " + table.tableName() + " WHERE seq = " + seq)
+                .collect(Collectors.joining(" UNION ALL "));
+        String its = in("log_position", select(position, row -> row.getLong(1)));
+        RowRange all = RowRange.upTo(Long.MAX_VALUE, true, limit);
+        return merged(all, ExportTable.OF_EVENTS.stream().map(table -> rows(table, its, all)));
     }
 
     /** The events of an order. */
     public List<EventRow> steps(long orderId, RowRange range) {
         String its = "order_id = " + orderId;
-        return merged(range, Stream.of(rows(ORDERS, its, range), rows(ORDER_EVENTS, its, range), rows(TRADES, either(side -> side + its), range)));
+        return merged(
+                range,
+                Stream.of(
+                        rows(ORDERS, its, range),
+                        rows(ORDER_EVENTS, its, range),
+                        rows(TRADES, either(side -> side + its), range)));
     }
 
     /**
@@ -87,10 +116,16 @@ public final class StoreQueries {
         RowRange last = RowRange.upTo(lastSeq, false, 1);
         String named = "participant_id = " + participantId + " AND " + is("account_id", accountId)
                 + (name instanceof String ? " AND cl_ord_text = ?" : " AND cl_ord_id = ?");
-        List<EventRow> found = merged(last, Stream.of(
-                rows(ORDERS, named, last, name),
-                rows(ORDER_EVENTS, named + " AND kind = 'REPLACED'", last, name),
-                rows(REJECTIONS, named + " AND kind = 'NEW_ORDER' AND reason <> 'DUPLICATE_CL_ORD_ID'", last, name)));
+        List<EventRow> found = merged(
+                last,
+                Stream.of(
+                        rows(ORDERS, named, last, name),
+                        rows(ORDER_EVENTS, named + " AND kind = 'REPLACED'", last, name),
+                        rows(
+                                REJECTIONS,
+                                named + " AND kind = 'NEW_ORDER' AND reason <> 'DUPLICATE_CL_ORD_ID'",
+                                last,
+                                name)));
         return found.isEmpty() ? null : found.get(0);
     }
 
@@ -103,8 +138,9 @@ public final class StoreQueries {
         }
         String since = " AND seq BETWEEN " + entries.get(0).seq() + " AND " + lastSeq;
         String trades = SIDES.stream()
-                .map(side -> " UNION ALL SELECT " + side + "order_id, seq, false, CAST(price_units AS HUGEINT) * qty_units"
-                        + " FROM trades WHERE " + in(side + "order_id", ids) + since)
+                .map(side ->
+                        " UNION ALL SELECT " + side + "order_id, seq, false, CAST(price_units AS HUGEINT) * qty_units"
+                                + " FROM trades WHERE " + in(side + "order_id", ids) + since)
                 .collect(Collectors.joining());
         record Sums(long orderId, long change, long last, long placed, BigInteger notional, long trades) {}
         List<Sums> all = select(
@@ -112,19 +148,36 @@ public final class StoreQueries {
                         + " coalesce(sum(amount), 0), count(amount) FROM (SELECT order_id, seq,"
                         + " NOT priority_kept OR restate_reason <> 'DECREMENTED' AS placed, CAST(NULL AS HUGEINT) AS amount"
                         + " FROM order_events WHERE " + in("order_id", ids) + since + trades + ") GROUP BY order_id",
-                row -> new Sums(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), (BigInteger) row.getObject(5), row.getLong(6)));
-        List<Long> wanted = all.stream().flatMap(sums -> Stream.of(sums.change, sums.last)).filter(seq -> seq > 0).toList();
+                row -> new Sums(
+                        row.getLong(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getLong(4),
+                        (BigInteger) row.getObject(5),
+                        row.getLong(6)));
+        List<Long> wanted = all.stream()
+                .flatMap(sums -> Stream.of(sums.change, sums.last))
+                .filter(seq -> seq > 0)
+                .toList();
         Map<Long, EventRow> bySeq = new HashMap<>();
         for (ExportTable table : List.of(ORDER_EVENTS, TRADES)) {
-            rows(table, in("seq", wanted), RowRange.upTo(lastSeq, true, wanted.size())).forEach(row -> bySeq.put(row.seq(), row));
+            rows(table, in("seq", wanted), RowRange.upTo(lastSeq, true, wanted.size()))
+                    .forEach(row -> bySeq.put(row.seq(), row));
         }
         for (EventRow entry : entries) {
             orders.put(entry.number("order_id"), new StoredOrder(entry, entry, entry, entry.seq(), BigInteger.ZERO, 0));
         }
         for (Sums sums : all) {
             EventRow entry = orders.get(sums.orderId).entry();
-            orders.put(sums.orderId, new StoredOrder(entry, bySeq.getOrDefault(sums.change, entry), bySeq.get(sums.last),
-                    Math.max(entry.seq(), sums.placed), sums.notional, sums.trades));
+            orders.put(
+                    sums.orderId,
+                    new StoredOrder(
+                            entry,
+                            bySeq.getOrDefault(sums.change, entry),
+                            bySeq.get(sums.last),
+                            Math.max(entry.seq(), sums.placed),
+                            sums.notional,
+                            sums.trades));
         }
         return orders;
     }
@@ -135,9 +188,17 @@ public final class StoreQueries {
         return select(
                 "SELECT " + start + ", arg_min(price_units, seq), max(price_units), min(price_units),"
                         + " arg_max(price_units, seq), sum(qty_units), count(*), max(seq) FROM trades WHERE instrument_id = "
-                        + instrumentId + " AND " + TIME + " >= " + range.fromNs() + " AND " + range.condition(start) + " GROUP BY 1" + range.orderedBy("1"),
-                row -> new Candle(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5),
-                        (BigInteger) row.getObject(6), row.getLong(7), row.getLong(8)));
+                        + instrumentId + " AND " + TIME + " >= " + range.fromNs() + " AND " + range.condition(start)
+                        + " GROUP BY 1" + range.orderedBy("1"),
+                row -> new Candle(
+                        row.getLong(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getLong(5),
+                        (BigInteger) row.getObject(6),
+                        row.getLong(7),
+                        row.getLong(8)));
     }
 
     /** Levels of the last sample of each interval that starts within the times of the range, the best ones first. */
@@ -145,7 +206,8 @@ public final class StoreQueries {
         String start = scale.startOf("(sample_time_ns - 1)");
         String its = "instrument_id = " + instrumentId;
         List<Long> samples = select(
-                "SELECT max(seq) FROM book_levels WHERE " + its + " AND level = 1 AND " + range.condition(start) + " GROUP BY " + start + range.orderedBy("1"),
+                "SELECT max(seq) FROM book_levels WHERE " + its + " AND level = 1 AND " + range.condition(start)
+                        + " GROUP BY " + start + range.orderedBy("1"),
                 row -> row.getLong(1));
         return rows(BOOK_LEVELS, its + " AND level <= " + depth + " AND " + in("seq", samples) + " ORDER BY level");
     }
@@ -156,7 +218,8 @@ public final class StoreQueries {
 
     /** The bounds let DuckDB pass over whole blocks. */
     private static String in(String column, Collection<Long> values) {
-        return values.isEmpty() ? "false"
+        return values.isEmpty()
+                ? "false"
                 : column + " BETWEEN " + Collections.min(values) + " AND " + Collections.max(values) + " AND " + column
                         + values.stream().map(String::valueOf).collect(Collectors.joining(",", " IN (", ")"));
     }
@@ -167,14 +230,19 @@ public final class StoreQueries {
 
     private static List<EventRow> merged(RowRange range, Stream<List<EventRow>> parts) {
         Comparator<EventRow> bySeq = Comparator.comparingLong(EventRow::seq);
-        return parts.flatMap(List::stream).sorted(range.isForward() ? bySeq : bySeq.reversed()).limit(range.limit()).toList();
+        return parts.flatMap(List::stream)
+                .sorted(range.isForward() ? bySeq : bySeq.reversed())
+                .limit(range.limit())
+                .toList();
     }
 
     /** Finds the rows by few columns first: sorting whole rows of a large table takes many times as long. */
     private List<EventRow> rows(ExportTable table, String condition, RowRange range, Object... values) {
         List<Long> found = select(
-                "SELECT seq FROM " + table.tableName() + " WHERE " + condition + " AND " + range.condition(TIME) + range.orderedBy("seq"),
-                row -> row.getLong(1), values);
+                "SELECT seq FROM " + table.tableName() + " WHERE " + condition + " AND " + range.condition(TIME)
+                        + range.orderedBy("seq"),
+                row -> row.getLong(1),
+                values);
         return found.isEmpty() ? List.of() : merged(range, Stream.of(rows(table, in("seq", found))));
     }
 

@@ -2,6 +2,7 @@ package org.tallystick.archive.store;
 
 import java.time.LocalDate;
 import java.util.concurrent.TimeUnit;
+
 /** The intervals into which history is divided, in UTC. A week begins on Monday. */
 public enum Timescale {
     MINUTE("1m", 1),
@@ -30,7 +31,8 @@ public enum Timescale {
     /** The one of that name; null if there is none. */
     public static Timescale named(String name) {
         for (Timescale each : values()) {
-            if (each.text.equals(name) || each.compareTo(DAILY) >= 0 && each.name().equalsIgnoreCase(name)) {
+            if (each.text.equals(name)
+                    || each.compareTo(DAILY) >= 0 && each.name().equalsIgnoreCase(name)) {
                 return each;
             }
         }

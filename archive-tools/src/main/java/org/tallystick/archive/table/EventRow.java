@@ -1,10 +1,12 @@
 package org.tallystick.archive.table;
 
+import static org.tallystick.archive.table.TableRows.ABSENT;
+
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import static org.tallystick.archive.table.TableRows.ABSENT;
+
 /** One row of a table, by the names that its columns have in files. The same whether an event or a store gave it. */
 public final class EventRow {
     private static final Map<ExportTable, Map<String, Integer>> PLACES = new EnumMap<>(ExportTable.class);

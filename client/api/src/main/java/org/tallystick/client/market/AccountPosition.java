@@ -23,13 +23,24 @@ public final class AccountPosition {
     final WideNumber basisCost = new WideNumber();
     final WideNumber basisQty = new WideNumber();
 
-    AccountPosition(int accountId, ReplicaBook book) {
+    /**
+     * A flat position, for a program that keeps its own.
+     *
+     * @param accountId number of the account
+     * @param book      of the instrument
+     */
+    public AccountPosition(int accountId, ReplicaBook book) {
         this.accountId = accountId;
         this.book = book;
     }
 
-    /** Takes a fill, whose quantity is negative for a sale. */
-    void fill(long price, long signedQty) {
+    /**
+     * Takes a fill. Not for the positions of a feed, which have all fills.
+     *
+     * @param price     in units of the price's decimals
+     * @param signedQty in units of the quantity's decimals, negative for a sale
+     */
+    public void fill(long price, long signedQty) {
         int before = quantity.signum();
         cash.addProduct(price, -signedQty);
         if (before == Long.signum(signedQty)) {

@@ -192,6 +192,17 @@ public final class ReplicaBook {
         return asks.best();
     }
 
+    /**
+     * The level of a price.
+     *
+     * @param side  of the book
+     * @param price in units of the price's decimals
+     * @return the level, null where no order rests there
+     */
+    public ReplicaLevel level(Side side, long price) {
+        return (side == Side.BUY ? bids : asks).at(price);
+    }
+
     /** {@return its trading phase, {@link TradingPhase#CLOSED} before the first change} */
     public TradingPhase phase() {
         return phase;

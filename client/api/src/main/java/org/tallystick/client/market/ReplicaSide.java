@@ -132,6 +132,11 @@ final class ReplicaSide {
         return side == Side.BUY ? Long.compare(other, price) : Long.compare(price, other);
     }
 
+    ReplicaLevel at(long price) {
+        ReplicaLevel level = byPrice.get(price);
+        return level == null || level.count == 0 ? null : level;
+    }
+
     ReplicaLevel best() {
         return ordered || byPrice.isEmpty() ? best : fromBest().iterator().next();
     }

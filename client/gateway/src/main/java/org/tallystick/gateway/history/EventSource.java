@@ -1,24 +1,30 @@
 package org.tallystick.gateway.history;
 
-import org.tallystick.client.EventHandler;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.tallystick.archive.source.EventReader;
-import org.tallystick.client.EventStreamReader;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamReader;
+
 /** A reader of the event stream from its first event on, live or from a folder. Polling returns the work done. */
-public record EventSource(java.util.function.IntSupplier poll, Runnable closing) implements AutoCloseable {
+public record EventSource(IntSupplier poll, BooleanSupplier isIdleAtEnd, Runnable closing) implements AutoCloseable {
     public static EventSource of(EventStreamReader reader) {
-        return new EventSource(reader::poll, reader::close);
+        return new EventSource(reader::poll, reader::isCaughtUp, reader::close);
     }
 
     public static EventSource of(NodeSource node, EventHandler handler) {
         EventReader reader = new EventReader(node, handler);
-        return new EventSource(() -> {
-            if (!reader.next()) {
-                return 0;
-            }
-            handler.onCheckpoint(reader.place());
-            return 1;
-        }, reader::close);
+        return new EventSource(
+                () -> {
+                    if (!reader.next()) {
+                        return 0;
+                    }
+                    handler.onCheckpoint(reader.place());
+                    return 1;
+                },
+                () -> true,
+                reader::close);
     }
 
     @Override

@@ -1,17 +1,18 @@
 package org.tallystick.gateway.history;
 
 import java.util.Collection;
-import org.tallystick.archive.table.EventRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.tallystick.archive.store.RowRange;
+import org.tallystick.archive.store.StoreQueries;
+import org.tallystick.archive.table.EventRow;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
-import org.tallystick.archive.store.RowRange;
-import java.util.Set;
-import org.tallystick.archive.store.StoreQueries;
+
 /** Finds a participant's orders however old: in memory, else in the store, for which it may wait. */
 public final class History {
     private static final int MAX_ROWS = 100_000;
@@ -29,7 +30,8 @@ public final class History {
         long seq = market.seq();
         OrderInfo order = market.order(orderId);
         if (order == null && market.hasForgottenOrders()) {
-            order = store.ask(seq, queries -> orders(queries, Set.of(orderId), seq).get(orderId));
+            order = store.ask(
+                    seq, queries -> orders(queries, Set.of(orderId), seq).get(orderId));
         }
         return order != null && order.participantId() == participantId ? order : null;
     }
@@ -47,14 +49,18 @@ public final class History {
     private OrderInfo named(int participantId, int accountId, Object name) {
         OrderInfo recent = market.orderNamed(participantId, accountId, name);
         long seq = market.seq();
-        return recent != null ? recent : store.ask(seq, queries -> {
-            EventRow row = queries.naming(participantId, accountId, name, seq);
-            if (row == null) {
-                return null;
-            }
-            long orderId = row.number("order_id");
-            return OrderInfo.isRejection(row) ? OrderInfo.entered(market.assetOf(row), row) : orders(queries, Set.of(orderId), seq).get(orderId);
-        });
+        return recent != null
+                ? recent
+                : store.ask(seq, queries -> {
+                    EventRow row = queries.naming(participantId, accountId, name, seq);
+                    if (row == null) {
+                        return null;
+                    }
+                    long orderId = row.number("order_id");
+                    return OrderInfo.isRejection(row)
+                            ? OrderInfo.entered(market.assetOf(row), row)
+                            : orders(queries, Set.of(orderId), seq).get(orderId);
+                });
     }
 
     /** {@return the fills that an order had, oldest first; at most 100,000} */
@@ -63,24 +69,44 @@ public final class History {
         if (recent != null) {
             return recent;
         }
-        RowRange life = RowRange.upTo(order.last().seq(), true, MAX_ROWS).after(order.entry().seq());
-        return store.ask(life.lastSeq(), queries -> queries.tradesOf(order.participantId(), 0, order.orderId(), life)).stream()
-                .map(trade -> new OwnFill(order.asset(), trade, order.isBuy())).toList();
+        RowRange life = RowRange.upTo(order.last().seq(), true, MAX_ROWS)
+                .after(order.entry().seq());
+        return store
+                .ask(life.lastSeq(), queries -> queries.tradesOf(order.participantId(), 0, order.orderId(), life))
+                .stream()
+                .map(trade -> new OwnFill(order.asset(), trade, order.isBuy()))
+                .toList();
     }
 
     /** {@return what the transaction with an event did; the market must have reached the event} */
     public OwnTransaction transaction(int participantId, long eventSeq) {
         OwnTransaction recent = market.transaction(participantId, eventSeq);
-        return recent != null ? recent : store.ask(eventSeq, queries -> {
-            List<EventRow> rows = queries.transaction(eventSeq, MAX_ROWS);
-            return OwnTransaction.of(participantId, rows, market, ids -> orders(queries, ids, rows.get(rows.size() - 1).seq()));
-        });
+        return recent != null
+                ? recent
+                : store.ask(eventSeq, queries -> {
+                    List<EventRow> rows = queries.transaction(eventSeq, MAX_ROWS);
+                    return OwnTransaction.of(
+                            participantId,
+                            rows,
+                            market,
+                            ids -> orders(
+                                    queries, ids, rows.get(rows.size() - 1).seq()));
+                });
     }
 
     Map<Long, OrderInfo> orders(StoreQueries queries, Collection<Long> ids, long seq) {
         Map<Long, OrderInfo> orders = new HashMap<>();
-        queries.orders(ids, seq).forEach((id, stored) -> orders.put(id, new OrderInfo(market.assetOf(stored.entry()),
-                stored.entry(), stored.change(), stored.last(), stored.placedSeq(), stored.notional(), stored.trades())));
+        queries.orders(ids, seq)
+                .forEach((id, stored) -> orders.put(
+                        id,
+                        new OrderInfo(
+                                market.assetOf(stored.entry()),
+                                stored.entry(),
+                                stored.change(),
+                                stored.last(),
+                                stored.placedSeq(),
+                                stored.notional(),
+                                stored.trades())));
         return orders;
     }
 }

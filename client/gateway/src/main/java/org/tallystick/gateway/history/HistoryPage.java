@@ -1,14 +1,14 @@
 package org.tallystick.gateway.history;
 
-import java.util.ArrayList;
-import org.tallystick.gateway.http.Call;
-import java.util.Collections;
-import java.util.function.Function;
-import java.util.List;
-import org.tallystick.gateway.market.MarketRoutes;
-import org.tallystick.archive.store.RowRange;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.tallystick.archive.store.RowRange;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.market.MarketRoutes;
 
 /** The part of a list that a request asks for. Its range has one row more, which shows whether there is a next page. */
 record HistoryPage(RowRange range) {
@@ -18,8 +18,13 @@ record HistoryPage(RowRange range) {
     /** A page of events, up to the market's last one. */
     static HistoryPage ofEvents(Call call, long seq) {
         long before = call.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
-        return new HistoryPage(new RowRange(call.number("after", 0, Long.MAX_VALUE, 0), Math.min(seq, before - 1),
-                time(call, "from", Long.MIN_VALUE), time(call, "until", Long.MAX_VALUE), call.param("after") != null, limit(call)));
+        return new HistoryPage(new RowRange(
+                call.number("after", 0, Long.MAX_VALUE, 0),
+                Math.min(seq, before - 1),
+                time(call, "from", Long.MIN_VALUE),
+                time(call, "until", Long.MAX_VALUE),
+                call.param("after") != null,
+                limit(call)));
     }
 
     /** A page of intervals, which their starts name. */
@@ -37,13 +42,18 @@ record HistoryPage(RowRange range) {
     }
 
     /** Adds what was found, oldest first. A row may give two items: a trade between two own orders. */
-    <T> ObjectNode put(ObjectNode answer, String field, String key, List<T> found, Function<T, Stream<ObjectNode>> json) {
+    <T> ObjectNode put(
+            ObjectNode answer, String field, String key, List<T> found, Function<T, Stream<ObjectNode>> json) {
         List<T> shown = new ArrayList<>(found.subList(0, Math.min(found.size(), range.limit() - 1)));
         if (!range.isForward()) {
             Collections.reverse(shown);
         }
         List<ObjectNode> items = shown.stream().flatMap(json).toList();
         answer.putArray(field).addAll(items);
-        return shown.size() == found.size() ? answer : answer.set("next", items.get(range.isForward() ? items.size() - 1 : 0).get(key));
+        return shown.size() == found.size()
+                ? answer
+                : answer.set(
+                        "next",
+                        items.get(range.isForward() ? items.size() - 1 : 0).get(key));
     }
 }

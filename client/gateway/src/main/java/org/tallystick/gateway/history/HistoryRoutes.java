@@ -1,32 +1,33 @@
 package org.tallystick.gateway.history;
 
-import org.tallystick.gateway.http.Access;
-import org.tallystick.gateway.http.ApiException;
-import org.tallystick.gateway.market.Asset;
-import org.tallystick.gateway.http.Call;
-import org.tallystick.archive.store.Candle;
-import org.tallystick.gateway.market.ChannelKind;
+import static org.tallystick.archive.table.TableRows.ABSENT;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
-import org.tallystick.archive.source.EngineTime;
-import org.tallystick.archive.table.EventRow;
-import org.tallystick.archive.table.ExportTable;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.archive.store.Candle;
+import org.tallystick.archive.store.StoreQueries;
+import org.tallystick.archive.store.Timescale;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
-import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Sparse;
-import org.tallystick.archive.store.StoreQueries;
-import java.util.stream.Stream;
-import org.tallystick.archive.store.Timescale;
-import java.util.TreeMap;
-import static org.tallystick.archive.table.TableRows.ABSENT;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** The routes that the store answers, up to the last event of the market. */
 public final class HistoryRoutes {
@@ -57,7 +58,12 @@ public final class HistoryRoutes {
         Timescale scale = timescale(call);
         HistoryPage page = HistoryPage.ofIntervals(call, lastSeq(ChannelKind.TRADES, asset, 0));
         List<Candle> candles = ask(page, queries -> queries.candles(asset.id(), scale, page.range()));
-        return page.put(asset.named().put("timescale", scale.text()), "candles", "time", candles, candle -> Stream.of(asset.candle(candle)));
+        return page.put(
+                asset.named().put("timescale", scale.text()),
+                "candles",
+                "time",
+                candles,
+                candle -> Stream.of(asset.candle(candle)));
     }
 
     /** The store has a sample once its minute is over, so the present book stands for the interval of its last change. */
@@ -68,19 +74,26 @@ public final class HistoryRoutes {
         TreeMap<Long, ObjectNode> books = new TreeMap<>(Comparator.reverseOrder());
         ObjectNode present = Sparse.object();
         record Changed(long seq, long timeNs) {}
-        Changed last = market.read(() -> new Changed(lastSeq(ChannelKind.BOOK, asset, 0), market.putLevels(asset, present, depth)));
+        Changed last = market.read(
+                () -> new Changed(lastSeq(ChannelKind.BOOK, asset, 0), market.putLevels(asset, present, depth)));
         HistoryPage page = HistoryPage.ofIntervals(call, last.seq);
         for (EventRow level : ask(page, queries -> queries.bookLevels(asset.id(), scale, depth, page.range()))) {
-            ObjectNode book = books.computeIfAbsent(scale.startNs(level.number("sample_time_ns") - 1), HistoryRoutes::emptyBook);
+            ObjectNode book =
+                    books.computeIfAbsent(scale.startNs(level.number("sample_time_ns") - 1), HistoryRoutes::emptyBook);
             if (level.number("price") != ABSENT) {
-                book.withArrayProperty(level.text("side").equals("BUY") ? "bids" : "asks").add(Sparse.object()
-                        .put("price", asset.price(level.number("price"))).put("orders", level.id("orders")).put("volume", asset.quantity(level.number("qty"))));
+                book.withArrayProperty(level.text("side").equals("BUY") ? "bids" : "asks")
+                        .add(Sparse.object()
+                                .put("price", asset.price(level.number("price")))
+                                .put("orders", level.id("orders"))
+                                .put("volume", asset.quantity(level.number("qty"))));
             }
         }
         if (last.timeNs != ABSENT && page.range().hasTime(scale.startNs(last.timeNs))) {
-            books.computeIfAbsent(scale.startNs(last.timeNs), HistoryRoutes::emptyBook).setAll(present);
+            books.computeIfAbsent(scale.startNs(last.timeNs), HistoryRoutes::emptyBook)
+                    .setAll(present);
         }
-        return page.put(asset.named().put("timescale", scale.text()), "books", "time", List.copyOf(books.values()), Stream::of);
+        return page.put(
+                asset.named().put("timescale", scale.text()), "books", "time", List.copyOf(books.values()), Stream::of);
     }
 
     private static ObjectNode emptyBook(long startNs) {
@@ -103,8 +116,14 @@ public final class HistoryRoutes {
         long orderId = call.number("orderID", 1, Long.MAX_VALUE, 0);
         HistoryPage page = HistoryPage.ofEvents(call, lastSeq(ChannelKind.FILLS, null, owner));
         List<EventRow> trades = ask(page, queries -> queries.tradesOf(owner, assetId, orderId, page.range()));
-        return page.put(Sparse.object(), "fills", "seq", trades,
-                trade -> sides(owner, trade).filter(fill -> orderId == 0 || fill.orderId() == orderId).map(OwnFill::json));
+        return page.put(
+                Sparse.object(),
+                "fills",
+                "seq",
+                trades,
+                trade -> sides(owner, trade)
+                        .filter(fill -> orderId == 0 || fill.orderId() == orderId)
+                        .map(OwnFill::json));
     }
 
     private ObjectNode ended(Call call) {
@@ -114,12 +133,20 @@ public final class HistoryRoutes {
         Map<Long, OrderInfo> orders = new HashMap<>();
         List<EventRow> ends = ask(page, queries -> {
             List<EventRow> rows = queries.ends(owner, assetId, page.range());
-            orders.putAll(history.orders(queries, rows.stream().flatMap(row -> endedBy(owner, row)).toList(), page.range().lastSeq()));
+            orders.putAll(history.orders(
+                    queries,
+                    rows.stream().flatMap(row -> endedBy(owner, row)).toList(),
+                    page.range().lastSeq()));
             return rows;
         });
-        return page.put(Sparse.object(), "orders", "seq", ends, row -> OrderInfo.isRejection(row)
-                ? Stream.of(OrderInfo.entered(market.assetOf(row), row).json())
-                : endedBy(owner, row).map(id -> orders.get(id).json()));
+        return page.put(
+                Sparse.object(),
+                "orders",
+                "seq",
+                ends,
+                row -> OrderInfo.isRejection(row)
+                        ? Stream.of(OrderInfo.entered(market.assetOf(row), row).json())
+                        : endedBy(owner, row).map(id -> orders.get(id).json()));
     }
 
     private Stream<Long> endedBy(int owner, EventRow row) {
@@ -139,8 +166,16 @@ public final class HistoryRoutes {
             throw new ApiException(404, RejectReason.UNKNOWN_ORDER.name(), "you have no order " + orderId, "orderID");
         }
         HistoryPage page = HistoryPage.ofEvents(call, order.last().seq());
-        List<EventRow> steps = ask(page, queries -> queries.steps(orderId, page.range().after(order.entry().seq() - 1)));
-        return page.put(Sparse.object().set("order", order.json()), "steps", "seq", steps, step -> Stream.of(new Why(order, step, market.genesis()).json()));
+        List<EventRow> steps = ask(
+                page,
+                queries ->
+                        queries.steps(orderId, page.range().after(order.entry().seq() - 1)));
+        return page.put(
+                Sparse.object().set("order", order.json()),
+                "steps",
+                "seq",
+                steps,
+                step -> Stream.of(new Why(order, step, market.genesis()).json()));
     }
 
     /** Later events have nothing for the answer, so the store need not have them. */
@@ -153,7 +188,9 @@ public final class HistoryRoutes {
     }
 
     private int assetOrAny(Call call) {
-        return call.param("asset") == null ? 0 : MarketRoutes.asset(market, call.param("asset"), "asset").id();
+        return call.param("asset") == null
+                ? 0
+                : MarketRoutes.asset(market, call.param("asset"), "asset").id();
     }
 
     private static Timescale timescale(Call call) {

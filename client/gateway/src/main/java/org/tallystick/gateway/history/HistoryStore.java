@@ -1,32 +1,37 @@
 package org.tallystick.gateway.history;
 
-import org.tallystick.gateway.http.ApiException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.CloseHelper;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import org.tallystick.client.EventHandler;
+import java.util.function.Function;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.tallystick.archive.export.ExportFeed;
+import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
-import org.tallystick.archive.export.ExportFeed;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.io.IOException;
-import java.util.concurrent.locks.LockSupport;
-import org.tallystick.codecs.schema.Names;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Path;
-import java.util.concurrent.locks.ReentrantLock;
 import org.tallystick.archive.table.RowSink;
-import org.tallystick.archive.store.RowStore;
-import java.util.concurrent.Semaphore;
-import java.nio.file.StandardOpenOption;
-import org.tallystick.archive.store.StoreQueries;
-import java.util.concurrent.TimeUnit;
-import java.io.UncheckedIOException;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.market.Worker;
+
 /**
  * A gateway's own DuckDB file, fed by a reader and a thread of its own. Nothing of it is believed before the stream has
  * shown the same running hash at its end; whatever goes wrong with it, it is deleted and made anew.
@@ -34,12 +39,13 @@ import org.tallystick.gateway.market.Worker;
 public final class HistoryStore implements AutoCloseable {
     static final int BOOK_DEPTH = 10;
 
-    private static final ExportOptions OPTIONS = new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), BOOK_DEPTH);
+    private static final ExportOptions OPTIONS =
+            new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), BOOK_DEPTH);
     private static final int BATCH_EVENTS = 20_000;
     private static final int MAX_QUERIES = 32;
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long FLUSH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_DELAY_NS = TimeUnit.MINUTES.toNanos(5);
 
@@ -50,7 +56,9 @@ public final class HistoryStore implements AutoCloseable {
     private final AtomicLong wantedSeq = new AtomicLong();
     /** One query or write at a time, so that history never takes more than one core. */
     private final ReentrantLock turn = new ReentrantLock(true);
-    private final java.util.concurrent.locks.Condition grown = turn.newCondition();
+
+    private final Condition grown = turn.newCondition();
+    private final List<FileChannel> overlapping = new ArrayList<>();
     private Path file;
     private FileChannel claim;
     private StoreQueries queries;
@@ -66,14 +74,16 @@ public final class HistoryStore implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot keep the history in " + folder + ": " + e, e);
         }
-        worker = new Worker("gateway-history", this::run, failure -> log.accept("there is no history: " + failure.getMessage()));
+        worker = new Worker(
+                "gateway-history", this::run, failure -> log.accept("there is no history: " + failure.getMessage()));
         worker.start();
     }
 
     private void claim(Path folder) throws IOException {
         for (int number = 0; claim == null; number++) {
             file = folder.resolve("history-" + number + ".duckdb");
-            FileChannel channel = FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel channel =
+                    FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             try {
                 claim = channel.tryLock() == null ? null : channel;
             } catch (OverlappingFileLockException e) {
@@ -133,7 +143,8 @@ public final class HistoryStore implements AutoCloseable {
                 feed(store);
             } catch (RuntimeException e) {
                 boolean isOfStore = e instanceof ExportException;
-                log.accept("the history in " + file + (isOfStore ? " is rebuilt: " : " is opened again: ") + e.getMessage());
+                log.accept("the history in " + file + (isOfStore ? " is rebuilt: " : " is opened again: ")
+                        + e.getMessage());
                 if (isOfStore) {
                     IoUtil.delete(beside(".wal").toFile(), true);
                     IoUtil.delete(file.toFile(), true);
@@ -161,7 +172,8 @@ public final class HistoryStore implements AutoCloseable {
                 int work = source.poll().getAsInt();
                 boolean isWanted = wantedSeq.get() > storedSeq;
                 if (work == 0) {
-                    if (isWanted || System.nanoTime() - flushedNs > FLUSH_INTERVAL_NS) {
+                    if (isWanted && feed.reached().lastSeq() >= wantedSeq.get()
+                            || System.nanoTime() - flushedNs > FLUSH_INTERVAL_NS) {
                         feed.flush();
                         flushedNs = System.nanoTime();
                     }
@@ -175,15 +187,15 @@ public final class HistoryStore implements AutoCloseable {
 
     /** Reads up to the end of the store, where the feed compares cluster and running hash. */
     private void verify(ExportFeed feed, EventSource source, ExportCheckpoint end) {
-        long workedNs = System.nanoTime();
+
         while (feed.isRebuilding()) {
             if (worker.isClosed()) {
                 return;
             }
             if (source.poll().getAsInt() > 0) {
-                workedNs = System.nanoTime();
+
                 end.checkCluster(feed.reached().clusterId());
-            } else if (wantedSeq.get() > 0 && feed.reached().lastSeq() >= wantedSeq.get() && System.nanoTime() - workedNs > QUIET_NS) {
+            } else if (source.isIdleAtEnd().getAsBoolean()) {
                 throw new ExportException("it has " + end.lastSeq() + " events, more than the stream");
             } else {
                 LockSupport.parkNanos(PARK_NS / 10);

@@ -1,7 +1,7 @@
 package org.tallystick.gateway.market;
 
-import org.tallystick.archive.table.EventRow;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.tallystick.archive.table.EventRow;
 
 /** A price alert after one of its events. */
 public record AlertInfo(Asset asset, EventRow event) {
@@ -19,9 +19,14 @@ public record AlertInfo(Asset asset, EventRow event) {
     }
 
     public ObjectNode json() {
-        return asset.named().put("alertID", Sparse.id(alertId())).put("accountID", accountId())
-                .put("triggerPrice", asset.price(event.number("price"))).put("direction", event.text("condition"))
-                .put("note", event.text("note")).put("status", status()).put("lastPrice", asset.price(event.number("last_price")))
+        return asset.named()
+                .put("alertID", Sparse.id(alertId()))
+                .put("accountID", accountId())
+                .put("triggerPrice", asset.price(event.number("price")))
+                .put("direction", event.text("condition"))
+                .put("note", event.text("note"))
+                .put("status", status())
+                .put("lastPrice", asset.price(event.number("last_price")))
                 .setAll(Sparse.at(event));
     }
 }

@@ -1,23 +1,43 @@
 package org.tallystick.gateway.market;
 
+import static org.tallystick.archive.table.TableRows.ABSENT;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import org.tallystick.archive.store.Candle;
-import org.tallystick.codecs.DecimalText;
-import org.tallystick.archive.source.EngineTime;
-import org.tallystick.archive.table.EventRow;
 import java.math.RoundingMode;
-import static org.tallystick.archive.table.TableRows.ABSENT;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.archive.store.Candle;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.DecimalText;
 
 /** An instrument. Sizes are in units of its decimals. */
-public record Asset(int id, String ticker, String name, String kind, int priceDecimals, int qtyDecimals, long tickSize, long lotSize, long minQty, long maxQty) {
+public record Asset(
+        int id,
+        String ticker,
+        String name,
+        String kind,
+        int priceDecimals,
+        int qtyDecimals,
+        long tickSize,
+        long lotSize,
+        long minQty,
+        long maxQty) {
     private static final int MORE_DECIMALS_OF_AVERAGES = 6;
 
     static Asset of(EventRow row) {
         String name = row.text("description");
-        return new Asset(row.id("instrument_id"), row.text("symbol"), name.isEmpty() ? row.text("symbol") : name, row.text("instrument_kind"),
-                row.id("price_decimals"), row.id("qty_decimals"), row.number("tick_size"), row.number("lot_size"), row.number("min_qty"), row.number("max_qty"));
+        return new Asset(
+                row.id("instrument_id"),
+                row.text("symbol"),
+                name.isEmpty() ? row.text("symbol") : name,
+                row.text("instrument_kind"),
+                row.id("price_decimals"),
+                row.id("qty_decimals"),
+                row.number("tick_size"),
+                row.number("lot_size"),
+                row.number("min_qty"),
+                row.number("max_qty"));
     }
 
     /** Stands for a number that a refused order named. */
@@ -56,19 +76,34 @@ public record Asset(int id, String ticker, String name, String kind, int priceDe
     }
 
     ObjectNode json() {
-        return named().put("name", name).put("kind", kind).put("priceDecimals", priceDecimals).put("qtyDecimals", qtyDecimals)
-                .put("tickSize", price(tickSize)).put("lotSize", quantity(lotSize)).put("minQty", quantity(minQty)).put("maxQty", quantity(maxQty));
+        return named().put("name", name)
+                .put("kind", kind)
+                .put("priceDecimals", priceDecimals)
+                .put("qtyDecimals", qtyDecimals)
+                .put("tickSize", price(tickSize))
+                .put("lotSize", quantity(lotSize))
+                .put("minQty", quantity(minQty))
+                .put("maxQty", quantity(maxQty));
     }
 
     /** {@return what everybody may know of a trade} */
     public ObjectNode trade(EventRow trade) {
-        return Sparse.at(trade).put("tradeID", Sparse.id(trade.number("trade_id"))).put("price", price(trade.number("price")))
-                .put("qty", quantity(trade.number("qty"))).put("aggressor", trade.text("aggressor"));
+        return Sparse.at(trade)
+                .put("tradeID", Sparse.id(trade.number("trade_id")))
+                .put("price", price(trade.number("price")))
+                .put("qty", quantity(trade.number("qty")))
+                .put("aggressor", trade.text("aggressor"));
     }
 
     public ObjectNode candle(Candle candle) {
-        return Sparse.object().put("time", EngineTime.text(candle.startNs())).put("open", price(candle.open())).put("high", price(candle.high()))
-                .put("low", price(candle.low())).put("close", price(candle.close())).put("volume", quantity(candle.volume()))
-                .put("trades", candle.trades()).put("seq", candle.seq());
+        return Sparse.object()
+                .put("time", EngineTime.text(candle.startNs()))
+                .put("open", price(candle.open()))
+                .put("high", price(candle.high()))
+                .put("low", price(candle.low()))
+                .put("close", price(candle.close()))
+                .put("volume", quantity(candle.volume()))
+                .put("trades", candle.trades())
+                .put("seq", candle.seq());
     }
 }

@@ -1,15 +1,15 @@
 package org.tallystick.gateway.market;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
-import org.tallystick.archive.store.Candle;
 import java.util.EnumMap;
-import org.tallystick.archive.table.EventRow;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.tallystick.codecs.types.Side;
+import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.types.Side;
 
 /** The public data of one asset. */
 final class AssetMarket {
@@ -19,10 +19,18 @@ final class AssetMarket {
     /** A line of the watch list; the candles are those of the last two days with trades, or null. */
     record Ticker(Asset asset, String phase, long bid, long ask, Candle day, Candle dayBefore) {
         ObjectNode json() {
-            ObjectNode json = asset.named().put("phase", phase).put("bid", asset.price(bid)).put("ask", asset.price(ask));
-            return day == null ? json : json.put("last", asset.price(day.close())).put("open", asset.price(day.open()))
-                    .put("high", asset.price(day.high())).put("low", asset.price(day.low())).put("volume", asset.quantity(day.volume()))
-                    .put("previousClose", dayBefore == null ? null : asset.price(dayBefore.close()));
+            ObjectNode json = asset.named()
+                    .put("phase", phase)
+                    .put("bid", asset.price(bid))
+                    .put("ask", asset.price(ask));
+            return day == null
+                    ? json
+                    : json.put("last", asset.price(day.close()))
+                            .put("open", asset.price(day.open()))
+                            .put("high", asset.price(day.high()))
+                            .put("low", asset.price(day.low()))
+                            .put("volume", asset.quantity(day.volume()))
+                            .put("previousClose", dayBefore == null ? null : asset.price(dayBefore.close()));
         }
     }
 
@@ -41,7 +49,10 @@ final class AssetMarket {
         this.asset = asset;
         this.book = book;
         trades = new ItemChannel<>("trades", new Recent<>(room, ItemChannel.IN_SNAPSHOT, EventRow::seq), asset::trade);
-        phases = new ItemChannel<>("phases", new Recent<>(room, 1, EventRow::seq), row -> Sparse.at(row).put("phase", phaseOf(row)));
+        phases = new ItemChannel<>(
+                "phases",
+                new Recent<>(room, 1, EventRow::seq),
+                row -> Sparse.at(row).put("phase", phaseOf(row)));
         for (Timescale scale : Timescale.values()) {
             candles.put(scale, new ValueChannel<>("candles", CANDLES_KEPT, asset::candle));
         }
@@ -58,14 +69,19 @@ final class AssetMarket {
         candles.forEach((scale, channel) -> {
             long startNs = scale.startNs(trade.timeNs());
             Candle open = channel.get(startNs);
-            channel.put(startNs, trade.seq(), open == null ? Candle.first(startNs, price, quantity, trade.seq()) : open.with(price, quantity, trade.seq()));
+            channel.put(
+                    startNs,
+                    trade.seq(),
+                    open == null
+                            ? Candle.first(startNs, price, quantity, trade.seq())
+                            : open.with(price, quantity, trade.seq()));
         });
     }
 
     void onPhase(EventRow row) {
         phases.items.add(row);
         phase = phaseOf(row);
-        indicative = null;
+        indicative = CALL_PHASES.contains(phase) ? indicative : null;
         auctionSeq = row.seq();
     }
 
@@ -81,7 +97,13 @@ final class AssetMarket {
     Ticker ticker() {
         ValueChannel<Candle> days = candles.get(Timescale.DAILY);
         Candle day = days.before(Long.MAX_VALUE);
-        return new Ticker(asset, phase, book.bestPrice(Side.BUY), book.bestPrice(Side.SELL), day, day == null ? null : days.before(day.startNs()));
+        return new Ticker(
+                asset,
+                phase,
+                book.bestPrice(Side.BUY),
+                book.bestPrice(Side.SELL),
+                day,
+                day == null ? null : days.before(day.startNs()));
     }
 
     private final class Auction implements Channel {
@@ -93,18 +115,23 @@ final class AssetMarket {
         @Override
         public long update(ObjectNode message, long afterSeq) {
             if (indicative != null) {
-                message.set("indicative", result(Sparse.object(), indicative).put("surplus", asset.quantity(indicative.number("surplus"))));
+                message.set(
+                        "indicative",
+                        result(Sparse.object(), indicative)
+                                .put("surplus", asset.quantity(indicative.number("surplus"))));
             } else if (CALL_PHASES.contains(phase)) {
                 message.putObject("indicative").put("volume", asset.quantity(0)).put("surplus", asset.quantity(0));
             }
             if (uncross != null) {
-                message.set("uncross", result(Sparse.at(uncross), uncross).put("trades", uncross.number("trade_count")));
+                message.set(
+                        "uncross", result(Sparse.at(uncross), uncross).put("trades", uncross.number("trade_count")));
             }
             return auctionSeq;
         }
 
         private ObjectNode result(ObjectNode json, EventRow row) {
-            return json.put("price", asset.price(row.number("price"))).put("volume", asset.quantity(row.number("volume")));
+            return json.put("price", asset.price(row.number("price")))
+                    .put("volume", asset.quantity(row.number("volume")));
         }
     }
 }

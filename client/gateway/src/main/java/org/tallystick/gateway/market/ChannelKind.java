@@ -2,9 +2,19 @@ package org.tallystick.gateway.market;
 
 import java.util.Locale;
 import org.tallystick.archive.store.Timescale;
+
 /** The channels that there are. */
 public enum ChannelKind {
-    BOOK, ORDERS, TRADES, CANDLES, PHASES, AUCTION, TICKER, REPORTS, FILLS, POSITIONS;
+    BOOK,
+    ORDERS,
+    TRADES,
+    CANDLES,
+    PHASES,
+    AUCTION,
+    TICKER,
+    REPORTS,
+    FILLS,
+    POSITIONS;
 
     public String text() {
         return name().toLowerCase(Locale.ROOT);

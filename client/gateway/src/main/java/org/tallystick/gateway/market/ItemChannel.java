@@ -1,9 +1,9 @@
 package org.tallystick.gateway.market;
 
-import java.util.function.Function;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.function.Function;
 
 /** A channel that delivers every item, such as trades. */
 class ItemChannel<T> implements Channel {

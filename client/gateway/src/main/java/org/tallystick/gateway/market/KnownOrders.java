@@ -2,12 +2,13 @@ package org.tallystick.gateway.market;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import org.tallystick.archive.table.EventRow;
-import org.tallystick.archive.table.ExportTable;
 import java.util.HashMap;
 import java.util.List;
-import org.agrona.collections.Long2ObjectHashMap;
 import java.util.Map;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
+
 /** The live orders and a window of ended ones, by the exchange's ids and the clients'. */
 final class KnownOrders {
     /** An order with more fills has them in the store only. */
@@ -25,7 +26,9 @@ final class KnownOrders {
         /** Keeps look-ups fast where a client's ids have one hash. */
         @Override
         public int compareTo(ClientName other) {
-            return accountId == other.accountId ? name.toString().compareTo(other.name.toString()) : Integer.compare(accountId, other.accountId);
+            return accountId == other.accountId
+                    ? name.toString().compareTo(other.name.toString())
+                    : Integer.compare(accountId, other.accountId);
         }
     }
 
@@ -36,6 +39,10 @@ final class KnownOrders {
 
     KnownOrders(int endedKept) {
         this.endedKept = endedKept;
+    }
+
+    boolean hasForgotten() {
+        return ended.size() == endedKept;
     }
 
     Known get(long orderId) {

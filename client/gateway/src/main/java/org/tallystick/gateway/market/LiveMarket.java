@@ -1,12 +1,13 @@
 package org.tallystick.gateway.market;
 
-import org.agrona.concurrent.BackoffIdleStrategy;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
-import java.util.function.Function;
-import org.agrona.concurrent.IdleStrategy;
-import java.util.function.Supplier;
+
 /** Feeds a market from the event stream of a running exchange, on a thread of its own. */
 public final class LiveMarket implements AutoCloseable {
     private static final long MIN_PARK_NS = 100_000;
@@ -25,7 +26,11 @@ public final class LiveMarket implements AutoCloseable {
      * @param tap       sees every event before the market does
      * @param onFailure hears why the market stands still for good
      */
-    public static LiveMarket follow(MarketState market, Function<EventHandler, EventStreamReader> readers, EventHandler tap, Consumer<RuntimeException> onFailure) {
+    public static LiveMarket follow(
+            MarketState market,
+            Function<EventHandler, EventStreamReader> readers,
+            EventHandler tap,
+            Consumer<RuntimeException> onFailure) {
         LiveMarket live = new LiveMarket(() -> readers.apply(market.input(tap)), onFailure);
         live.worker.start();
         return live;

@@ -1,20 +1,21 @@
 package org.tallystick.gateway.market;
 
-import org.tallystick.codecs.events.AccountDefinedDecoder;
 import java.util.ArrayList;
-import org.agrona.DirectBuffer;
-import org.tallystick.archive.table.EventRow;
-import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import java.util.HashMap;
-import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.client.market.MarketReplica;
-import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.events.ParticipantDefinedDecoder;
-import org.tallystick.client.market.ReplicaOrder;
-import org.tallystick.codecs.types.Standing;
 import java.util.TreeMap;
+import org.agrona.DirectBuffer;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.client.market.MarketReplica;
+import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.codecs.events.AccountDefinedDecoder;
+import org.tallystick.codecs.events.GenesisAppliedDecoder;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.ParticipantDefinedDecoder;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.Standing;
+
 /** All that follows from the events up to one. It is the same at every gateway, its windows included. */
 final class MarketModel {
     /** An event of a recent transaction, with an order as it left it, or null. */
@@ -24,7 +25,8 @@ final class MarketModel {
     final Map<String, AssetMarket> byTicker = new HashMap<>();
     final TreeMap<Integer, Portfolio> portfolios = new TreeMap<>();
     final Map<String, Portfolio> byName = new HashMap<>();
-    final ValueChannel<AssetMarket.Ticker> tickers = new ValueChannel<>("tickers", Integer.MAX_VALUE, AssetMarket.Ticker::json);
+    final ValueChannel<AssetMarket.Ticker> tickers =
+            new ValueChannel<>("tickers", Integer.MAX_VALUE, AssetMarket.Ticker::json);
     final KnownOrders orders;
     EventRow genesis;
     long seq;
@@ -66,11 +68,12 @@ final class MarketModel {
                 byTicker.put(asset.ticker(), market);
             }
             case ParticipantDefinedDecoder.TEMPLATE_ID -> {
-                Portfolio portfolio = new Portfolio(row, reportRoom, fillRoom);
+                Portfolio portfolio = new Portfolio(row, replica, reportRoom, fillRoom);
                 portfolios.put(row.id("participant_id"), portfolio);
                 byName.put(row.text("name"), portfolio);
             }
-            case AccountDefinedDecoder.TEMPLATE_ID -> portfolios.get(row.id("participant_id")).onAccount(row);
+            case AccountDefinedDecoder.TEMPLATE_ID ->
+                portfolios.get(row.id("participant_id")).onAccount(row);
             case GenesisAppliedDecoder.TEMPLATE_ID -> genesis = row;
             default -> {
                 // Sessions have no part in the market.
@@ -127,8 +130,10 @@ final class MarketModel {
         timeNs = last.timeNs();
         for (KnownOrders.Known known : touchedOrders) {
             ReplicaOrder live = replica.order(known.order.orderId());
-            PublicBook.Entry displayed = live == null || live.standing() != Standing.ACTIVE ? null
-                    : new PublicBook.Entry(seq, known.order.placedSeq(), live.side(), live.price(), live.displayedQty());
+            PublicBook.Entry displayed = live == null || live.standing() != Standing.ACTIVE
+                    ? null
+                    : new PublicBook.Entry(
+                            seq, known.order.placedSeq(), live.side(), live.price(), live.displayedQty());
             touch(known.order.entry()).book.change(known.displayed, displayed, seq, timeNs);
             known.displayed = displayed;
         }
@@ -154,6 +159,8 @@ final class MarketModel {
             return null;
         }
         long firstSeq = at.get(0).firstSeq;
-        return steps.after(firstSeq - 1, Integer.MAX_VALUE).stream().takeWhile(step -> step.firstSeq == firstSeq).toList();
+        return steps.after(firstSeq - 1, Integer.MAX_VALUE).stream()
+                .takeWhile(step -> step.firstSeq == firstSeq)
+                .toList();
     }
 }

@@ -1,18 +1,18 @@
 package org.tallystick.gateway.market;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigInteger;
+import java.util.function.Function;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.archive.store.Candle;
+import org.tallystick.archive.store.Timescale;
+import org.tallystick.client.market.ReplicaLevel;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.ApiException;
-import java.math.BigInteger;
 import org.tallystick.gateway.http.Call;
-import org.tallystick.archive.store.Candle;
-import org.tallystick.archive.source.EngineTime;
-import java.util.function.Function;
-import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.gateway.http.Routes;
-import org.tallystick.codecs.types.Side;
-import org.tallystick.archive.store.Timescale;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** The routes that the present market answers. */
 public final class MarketRoutes {
@@ -22,22 +22,38 @@ public final class MarketRoutes {
     private MarketRoutes() {}
 
     public static void add(Routes routes, MarketState market) {
-        routes.get("/assets/all", Access.PUBLIC, call -> market
-                .read(() -> market.model().assets.values().stream().map(AssetMarket::ticker).toList())
-                .stream().map(MarketRoutes::describe).toList());
+        routes.get(
+                "/assets/all",
+                Access.PUBLIC,
+                call ->
+                        market
+                                .read(() -> market.model().assets.values().stream()
+                                        .map(AssetMarket::ticker)
+                                        .toList())
+                                .stream()
+                                .map(MarketRoutes::describe)
+                                .toList());
         routes.get("/assets/{assetID}", Access.PUBLIC, call -> read(market, call, data -> describe(data.ticker())));
         routes.get("/assets/{assetID}/data/LOBSnapshot", Access.PUBLIC, call -> {
             int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
-            return read(market, call, data -> data.book.putLevels(ofBook(data).put("checksum", data.book.checksum()), depth));
+            return read(
+                    market,
+                    call,
+                    data -> data.book.putLevels(ofBook(data).put("checksum", data.book.checksum()), depth));
         });
-        routes.get("/assets/{assetID}/data/marketPrice", Access.PUBLIC, call -> read(market, call, MarketRoutes::price));
+        routes.get(
+                "/assets/{assetID}/data/marketPrice", Access.PUBLIC, call -> read(market, call, MarketRoutes::price));
         routes.get("/assets/{assetID}/data/BASpread", Access.PUBLIC, call -> read(market, call, MarketRoutes::spread));
-        routes.get("/positions", Access.VIEW, call -> market.read(() -> {
-            Channel positions = ChannelKind.POSITIONS.of(market, null, null, call.caller().participantId());
-            ObjectNode json = Sparse.object().put("seq", positions.seq());
-            positions.snapshot(json);
-            return json;
-        }));
+        routes.get(
+                "/positions",
+                Access.VIEW,
+                call -> market.read(() -> {
+                    Channel positions = ChannelKind.POSITIONS.of(
+                            market, null, null, call.caller().participantId());
+                    ObjectNode json = Sparse.object().put("seq", positions.seq());
+                    positions.snapshot(json);
+                    return json;
+                }));
     }
 
     /** {@return the asset that a user names; an {@link ApiException} where there is none} */
@@ -49,8 +65,12 @@ public final class MarketRoutes {
     public static Asset asset(MarketState market, String tickerOrId, String field) {
         Asset asset = market.asset(tickerOrId);
         if (asset == null) {
-            throw new ApiException(404, RejectReason.UNKNOWN_INSTRUMENT.name(),
-                    "no asset has the ticker or id " + ApiException.quote(tickerOrId) + "; " + Routes.PREFIX + "/assets/all lists them", field);
+            throw new ApiException(
+                    404,
+                    RejectReason.UNKNOWN_INSTRUMENT.name(),
+                    "no asset has the ticker or id " + ApiException.quote(tickerOrId) + "; " + Routes.PREFIX
+                            + "/assets/all lists them",
+                    field);
         }
         return asset;
     }
@@ -59,7 +79,8 @@ public final class MarketRoutes {
     public static Timescale timescale(String field, String text) {
         Timescale scale = Timescale.named(text);
         if (scale == null) {
-            throw ApiException.badValue(field, field + " must be " + Timescale.NAMES + ", not " + ApiException.quote(text));
+            throw ApiException.badValue(
+                    field, field + " must be " + Timescale.NAMES + ", not " + ApiException.quote(text));
         }
         return scale;
     }
@@ -70,7 +91,10 @@ public final class MarketRoutes {
             // A + of a zone that was not escaped arrives as a blank.
             return EngineTime.parse(text.replace(' ', '+'));
         } catch (IllegalArgumentException e) {
-            throw ApiException.badValue(field, field + " must be a time with a zone, like 2026-03-02T09:30:00Z, from 1678 to 2261, not " + ApiException.quote(text));
+            throw ApiException.badValue(
+                    field,
+                    field + " must be a time with a zone, like 2026-03-02T09:30:00Z, from 1678 to 2261, not "
+                            + ApiException.quote(text));
         }
     }
 
@@ -91,7 +115,11 @@ public final class MarketRoutes {
         Candle day = data.ticker().day();
         return day == null
                 ? ofBook(data).put("source", "MID").set("price", spread(data).get("mid"))
-                : data.asset.named().put("seq", day.seq()).put("source", "LAST_TRADE").put("price", data.asset.price(day.close()));
+                : data.asset
+                        .named()
+                        .put("seq", day.seq())
+                        .put("source", "LAST_TRADE")
+                        .put("price", data.asset.price(day.close()));
     }
 
     private static ObjectNode spread(AssetMarket data) {
@@ -99,12 +127,20 @@ public final class MarketRoutes {
         ReplicaLevel bid = data.book.best(Side.BUY);
         ReplicaLevel ask = data.book.best(Side.SELL);
         if (bid == null || ask == null) {
-            throw new ApiException(409, "EMPTY_BOOK", "the book of " + asset.ticker() + " has no " + (bid != null ? "asks" : ask != null ? "bids" : "orders"));
+            throw new ApiException(
+                    409,
+                    "EMPTY_BOOK",
+                    "the book of " + asset.ticker() + " has no "
+                            + (bid != null ? "asks" : ask != null ? "bids" : "orders"));
         }
         BigInteger low = BigInteger.valueOf(bid.price());
         BigInteger high = BigInteger.valueOf(ask.price());
-        return ofBook(data).put("bid", asset.price(bid.price())).put("ask", asset.price(ask.price()))
-                .put("bidVolume", data.book.volume(bid)).put("askVolume", data.book.volume(ask))
-                .put("spread", asset.average(high.subtract(low), BigInteger.ONE)).put("mid", asset.average(high.add(low), BigInteger.TWO));
+        return ofBook(data)
+                .put("bid", asset.price(bid.price()))
+                .put("ask", asset.price(ask.price()))
+                .put("bidVolume", data.book.volume(bid))
+                .put("askVolume", data.book.volume(ask))
+                .put("spread", asset.average(high.subtract(low), BigInteger.ONE))
+                .put("mid", asset.average(high.add(low), BigInteger.TWO));
     }
 }

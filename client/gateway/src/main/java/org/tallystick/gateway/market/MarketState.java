@@ -1,23 +1,23 @@
 package org.tallystick.gateway.market;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import org.agrona.DirectBuffer;
-import org.tallystick.client.EventHandler;
-import org.tallystick.archive.table.EventRow;
-import org.tallystick.codecs.events.FrameHeaderDecoder;
 import java.util.HashMap;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 
 /** The market for any thread. It changes a transaction at a time, and what it hands out never changes. */
 public final class MarketState {
@@ -159,7 +159,9 @@ public final class MarketState {
     /** {@return an asset; null where there is none. A ticker wins, since some are numbers} */
     public synchronized Asset asset(String tickerOrId) {
         AssetMarket market = model.byTicker.get(tickerOrId);
-        return market != null ? market.asset : tickerOrId.matches("[1-9]\\d{0,8}") ? asset(Integer.parseInt(tickerOrId)) : null;
+        return market != null
+                ? market.asset
+                : tickerOrId.matches("[1-9]\\d{0,8}") ? asset(Integer.parseInt(tickerOrId)) : null;
     }
 
     public synchronized Asset asset(int id) {
@@ -197,9 +199,14 @@ public final class MarketState {
     }
 
     /** {@return live orders of a participant, by id} */
-    public synchronized List<OrderInfo> openOrders(int participantId, long afterOrderId, int limit, Predicate<OrderInfo> filter) {
+    public synchronized List<OrderInfo> openOrders(
+            int participantId, long afterOrderId, int limit, Predicate<OrderInfo> filter) {
         List<OrderInfo> found = new ArrayList<>();
-        for (OrderInfo order : model.portfolios.get(participantId).open.tailMap(afterOrderId, false).values()) {
+        for (OrderInfo order : model.portfolios
+                .get(participantId)
+                .open
+                .tailMap(afterOrderId, false)
+                .values()) {
             if (filter.test(order) && found.add(order) && found.size() == limit) {
                 break;
             }
@@ -217,9 +224,16 @@ public final class MarketState {
         return known == null ? null : known.order;
     }
 
+    /** {@return whether the store may have orders that memory lacks} */
+    public synchronized boolean hasForgottenOrders() {
+        return model.orders.hasForgotten();
+    }
+
     /** {@return the live or else the newest recent order with a text id or a {@code Long} id; account 0 is any} */
     public synchronized OrderInfo orderNamed(int participantId, int accountId, Object name) {
-        IntStream accounts = accountId == 0 ? participant(participantId).accounts().stream().mapToInt(Party.Holding::id) : IntStream.of(accountId);
+        IntStream accounts = accountId == 0
+                ? participant(participantId).accounts().stream().mapToInt(Party.Holding::id)
+                : IntStream.of(accountId);
         return accounts.mapToObj(account -> model.orders.named(account, name))
                 .filter(order -> order != null && order.participantId() == participantId)
                 .max(Comparator.comparing(OrderInfo::isLive).thenComparingLong(OrderInfo::orderId))
@@ -240,7 +254,14 @@ public final class MarketState {
             return null;
         }
         Map<Long, OrderInfo> states = new HashMap<>();
-        steps.stream().map(MarketModel.Step::order).filter(Objects::nonNull).forEach(order -> states.put(order.orderId(), order));
-        return OwnTransaction.of(participantId, steps.stream().map(MarketModel.Step::event).distinct().toList(), this, ids -> states);
+        steps.stream()
+                .map(MarketModel.Step::order)
+                .filter(Objects::nonNull)
+                .forEach(order -> states.put(order.orderId(), order));
+        return OwnTransaction.of(
+                participantId,
+                steps.stream().map(MarketModel.Step::event).distinct().toList(),
+                this,
+                ids -> states);
     }
 }

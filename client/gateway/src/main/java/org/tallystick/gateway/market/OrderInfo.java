@@ -1,13 +1,15 @@
 package org.tallystick.gateway.market;
 
+import static org.tallystick.archive.table.TableRows.ABSENT;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
+import java.util.Objects;
 import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
-import java.util.Objects;
 import org.tallystick.codecs.types.OrdStatus;
-import static org.tallystick.archive.table.TableRows.ABSENT;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
  * An order after one of its events. It is made of rows, so that memory and the store tell it in the same way.
@@ -18,7 +20,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * @param placedSeq the event that gave it its place in the queue
  * @param notional  sum of price by quantity over its trades
  */
-public record OrderInfo(Asset asset, EventRow entry, EventRow change, EventRow last, long placedSeq, BigInteger notional, long trades) {
+public record OrderInfo(
+        Asset asset, EventRow entry, EventRow change, EventRow last, long placedSeq, BigInteger notional, long trades) {
     /** {@return an order that was just accepted or rejected} */
     public static OrderInfo entered(Asset asset, EventRow entry) {
         return new OrderInfo(asset, entry, entry, entry, entry.seq(), BigInteger.ZERO, 0);
@@ -30,7 +33,8 @@ public record OrderInfo(Asset asset, EventRow entry, EventRow change, EventRow l
 
     OrderInfo after(EventRow event) {
         if (event.table() == ExportTable.TRADES) {
-            BigInteger amount = BigInteger.valueOf(event.number("price")).multiply(BigInteger.valueOf(event.number("qty")));
+            BigInteger amount =
+                    BigInteger.valueOf(event.number("price")).multiply(BigInteger.valueOf(event.number("qty")));
             return new OrderInfo(asset, entry, change, event, placedSeq, notional.add(amount), trades + 1);
         }
         String restated = event.text("restate_reason");
@@ -123,16 +127,27 @@ public record OrderInfo(Asset asset, EventRow entry, EventRow change, EventRow l
         return isRejected() ? entry.number("qty") : filledQty() + (wasEnded ? -last.number("open_change") : openQty());
     }
 
+    @JsonValue
     public ObjectNode json() {
         String standing = isLive() ? Objects.requireNonNullElse(change.text("standing"), "ACTIVE") : null;
         ObjectNode json = Sparse.object()
-                .put("orderID", Sparse.id(orderId())).put("clOrdId", Sparse.id(clOrdId())).put("clientOrderID", clientId())
-                .put("assetID", asset.id()).put("ticker", asset.ticker()).put("accountID", accountId())
-                .put("side", entry.text("side")).put("type", entry.text("ord_type")).put("timeInForce", entry.text("time_in_force"))
-                .put("limit", asset.price(change.number("price"))).put("qty", asset.quantity(quantity()))
-                .put("openQty", asset.quantity(openQty())).put("filledQty", asset.quantity(filledQty()))
+                .put("orderID", Sparse.id(orderId()))
+                .put("clOrdId", Sparse.id(clOrdId()))
+                .put("clientOrderID", clientId())
+                .put("assetID", asset.id())
+                .put("ticker", asset.ticker())
+                .put("accountID", accountId())
+                .put("side", entry.text("side"))
+                .put("type", entry.text("ord_type"))
+                .put("timeInForce", entry.text("time_in_force"))
+                .put("limit", asset.price(change.number("price")))
+                .put("qty", asset.quantity(quantity()))
+                .put("openQty", asset.quantity(openQty()))
+                .put("filledQty", asset.quantity(filledQty()))
                 .put("averagePrice", asset.average(notional, BigInteger.valueOf(filledQty())))
-                .put("status", status().name()).put("reason", reason()).put("standing", standing)
+                .put("status", status().name())
+                .put("reason", reason())
+                .put("standing", standing)
                 .put("entryID", Sparse.number("ACTIVE".equals(standing) ? placedSeq : ABSENT));
         return withTerms(json).put("created", EngineTime.text(entry.timeNs())).setAll(Sparse.at(last));
     }
@@ -147,8 +162,10 @@ public record OrderInfo(Asset asset, EventRow entry, EventRow change, EventRow l
                 .put("displayQty", asset.quantity(entry.number("display_qty")))
                 .put("minQty", asset.quantity(entry.number("min_qty")))
                 .put("expireTime", expiryNs == ABSENT ? null : EngineTime.text(expiryNs))
-                .put("trailOffset", Sparse.number(entry.number("trail_offset"))).put("trailUnit", entry.text("trail_unit"))
-                .put("pegType", entry.text("peg_type")).put(isDark ? "priceOffset" : "pegOffset", Sparse.number(entry.number("peg_offset")))
+                .put("trailOffset", Sparse.number(entry.number("trail_offset")))
+                .put("trailUnit", entry.text("trail_unit"))
+                .put("pegType", entry.text("peg_type"))
+                .put(isDark ? "priceOffset" : "pegOffset", Sparse.number(entry.number("peg_offset")))
                 .put("pegLimit", asset.price(change.number("peg_limit")))
                 .put("selfTradePrevention", entry.text("self_trade_prevention"))
                 .put("selfTradeGroup", Sparse.number(entry.number("self_trade_group")))

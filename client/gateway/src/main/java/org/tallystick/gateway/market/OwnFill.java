@@ -1,8 +1,8 @@
 package org.tallystick.gateway.market;
 
-import org.tallystick.archive.table.EventRow;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import org.tallystick.archive.table.EventRow;
 
 /** One side of a trade, as its owner sees it. */
 public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
@@ -34,12 +34,17 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
     public ObjectNode json() {
         String side = isBuy ? "BUY" : "SELL";
         String aggressor = trade.text("aggressor");
-        return asset.trade(trade).<ObjectNode>without("aggressor")
+        return asset.trade(trade)
+                .<ObjectNode>without("aggressor")
                 .put("orderID", Sparse.id(orderId()))
                 .put("clOrdId", Sparse.id(trade.number(isBuy ? "buy_cl_ord_id" : "sell_cl_ord_id")))
                 .put("clientOrderID", trade.text(isBuy ? "buy_cl_ord_text" : "sell_cl_ord_text"))
-                .put("assetID", asset.id()).put("ticker", asset.ticker()).put("accountID", accountId()).put("side", side)
+                .put("assetID", asset.id())
+                .put("ticker", asset.ticker())
+                .put("accountID", accountId())
+                .put("side", side)
                 .put("liquidity", aggressor.equals("NONE") ? "AUCTION" : aggressor.equals(side) ? "TAKER" : "MAKER")
-                .put("openQty", asset.quantity(openQty())).put("filledQty", asset.quantity(filledQty()));
+                .put("openQty", asset.quantity(openQty()))
+                .put("filledQty", asset.quantity(filledQty()));
     }
 }

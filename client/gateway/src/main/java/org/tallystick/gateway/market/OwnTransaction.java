@@ -1,30 +1,38 @@
 package org.tallystick.gateway.market;
 
 import java.util.ArrayList;
-import org.tallystick.archive.table.EventRow;
-import org.tallystick.archive.table.ExportTable;
-import java.util.function.Function;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
+
 /**
  * What one transaction did for one participant.
  *
- * @param seq    the last of its events in {@link #TABLES}
+ * @param seq    its last event
  * @param orders its orders as the transaction left them, rejected ones too, in the order of their first events
- * @param others its other refusals and its mass cancels; changes of phase and auctions
+ * @param others its other events, such as refusals and mass cancels; changes of phase and auctions
  */
-public record OwnTransaction(long seq, List<OrderInfo> orders, List<OwnFill> fills, List<AlertInfo> alerts, List<EventRow> others) {
-    /** The tables of the events that tell an outcome. */
-    public static final Set<ExportTable> TABLES = Set.of(ExportTable.ORDERS, ExportTable.ORDER_EVENTS, ExportTable.TRADES,
-            ExportTable.REJECTIONS, ExportTable.MASS_CANCELS, ExportTable.PHASES, ExportTable.AUCTIONS);
+public record OwnTransaction(
+        long seq, List<OrderInfo> orders, List<OwnFill> fills, List<AlertInfo> alerts, List<EventRow> others) {
 
     /** Sorts out the rows of a transaction; {@code states} gives orders by their ids, as they were at its end. */
-    public static OwnTransaction of(int participantId, List<EventRow> rows, MarketState market, Function<Set<Long>, Map<Long, OrderInfo>> states) {
+    public static OwnTransaction of(
+            int participantId,
+            List<EventRow> rows,
+            MarketState market,
+            Function<Set<Long>, Map<Long, OrderInfo>> states) {
         Set<Long> ids = new LinkedHashSet<>();
         List<OrderInfo> rejected = new ArrayList<>();
-        OwnTransaction own = new OwnTransaction(rows.get(rows.size() - 1).seq(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        OwnTransaction own = new OwnTransaction(
+                rows.get(rows.size() - 1).seq(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>());
         for (EventRow row : rows) {
             ExportTable table = row.table();
             if (table == ExportTable.TRADES) {

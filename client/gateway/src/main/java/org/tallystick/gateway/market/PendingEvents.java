@@ -1,13 +1,14 @@
 package org.tallystick.gateway.market;
 
 import java.util.ArrayList;
-import org.agrona.DirectBuffer;
-import org.tallystick.client.EventHandler;
-import org.tallystick.archive.table.EventRow;
-import org.tallystick.archive.export.EventRows;
-import org.agrona.ExpandableArrayBuffer;
-import org.tallystick.codecs.events.FrameHeaderDecoder;
 import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.tallystick.archive.export.EventRows;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+
 /** Holds the events of a transaction until it is whole, so that no reader of the market sees a part of one. */
 final class PendingEvents implements EventHandler {
     @FunctionalInterface

@@ -1,13 +1,16 @@
 package org.tallystick.gateway.market;
 
-import java.util.ArrayList;
-import org.tallystick.archive.table.EventRow;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.client.market.AccountPosition;
+import org.tallystick.client.market.MarketReplica;
 
 /** The private data of one participant. */
 final class Portfolio {
@@ -25,9 +28,14 @@ final class Portfolio {
         }
     }
 
-    private record Held(Asset asset, int accountId, Position position) {
+    private record Held(Asset asset, AccountPosition position) {
         ObjectNode json() {
-            return asset.named().put("accountID", accountId);
+            BigDecimal average = position.averagePrice();
+            return asset.named()
+                    .put("accountID", position.accountId())
+                    .put("qty", position.quantity().toPlainString())
+                    .put("averagePrice", average == null ? null : average.toPlainString())
+                    .put("realizedProfit", position.realizedProfit().toPlainString());
         }
     }
 
@@ -37,20 +45,30 @@ final class Portfolio {
     final ItemChannel<OwnFill> fills;
     final ValueChannel<Held> positions = new ValueChannel<>("positions", Integer.MAX_VALUE, Held::json);
     private final EventRow definition;
+    private final MarketReplica replica;
     private final List<Party.Holding> accounts = new ArrayList<>();
     private Party party;
     private long reportSeq;
 
-    Portfolio(EventRow definition, Recent.Room reportRoom, Recent.Room fillRoom) {
+    Portfolio(EventRow definition, MarketReplica replica, Recent.Room reportRoom, Recent.Room fillRoom) {
         this.definition = definition;
+        this.replica = replica;
         reports = new Reports(reportRoom);
-        fills = new ItemChannel<>("fills", new Recent<>(fillRoom, ItemChannel.IN_SNAPSHOT, fill -> fill.trade().seq()), OwnFill::json);
+        fills = new ItemChannel<>(
+                "fills",
+                new Recent<>(
+                        fillRoom, ItemChannel.IN_SNAPSHOT, fill -> fill.trade().seq()),
+                OwnFill::json);
     }
 
     Party party() {
         if (party == null) {
-            party = new Party(definition.id("participant_id"), definition.text("name"), words("roles").toList(),
-                    words("represents").map(Integer::valueOf).toList(), List.copyOf(accounts));
+            party = new Party(
+                    definition.id("participant_id"),
+                    definition.text("name"),
+                    words("roles").toList(),
+                    words("represents").map(Integer::valueOf).toList(),
+                    List.copyOf(accounts));
         }
         return party;
     }
@@ -75,7 +93,15 @@ final class Portfolio {
         if (fill != null) {
             fills.items.add(fill);
             long key = (long) fill.accountId() << Integer.SIZE | fill.asset().id();
-            Held held = Objects.requireNonNullElseGet(positions.get(key), () -> new Held(fill.asset(), fill.accountId(), NEWPOS));
+            Held held = Objects.requireNonNullElseGet(
+                    positions.get(key),
+                    () -> new Held(
+                            fill.asset(),
+                            new AccountPosition(
+                                    fill.accountId(), replica.book(fill.asset().id()))));
+            held.position.fill(
+                    fill.trade().number("price"),
+                    (fill.isBuy() ? 1 : -1) * fill.trade().number("qty"));
             positions.put(key, fill.trade().seq(), held);
         }
     }

@@ -1,21 +1,22 @@
 package org.tallystick.gateway.market;
 
+import static org.tallystick.archive.table.TableRows.ABSENT;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.zip.CRC32;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import org.agrona.collections.Long2ObjectHashMap;
+import java.util.StringJoiner;
 import java.util.function.LongFunction;
+import java.util.zip.CRC32;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.codecs.types.Side;
-import java.nio.charset.StandardCharsets;
-import java.util.StringJoiner;
-import static org.tallystick.archive.table.TableRows.ABSENT;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** What a book displays, by level and by order. */
 final class PublicBook {
@@ -63,8 +64,7 @@ final class PublicBook {
 
     /** The best level of a side; null where it is empty. */
     ReplicaLevel best(Side side) {
-        Iterator<ReplicaLevel> levels = fromBest(side).iterator();
-        return levels.hasNext() ? levels.next() : null;
+        return side == Side.BUY ? book.bestBid() : book.bestAsk();
     }
 
     long bestPrice(Side side) {
@@ -80,7 +80,10 @@ final class PublicBook {
         for (Side side : SIDES) {
             ArrayNode array = json.putArray(name(side));
             for (ReplicaLevel level : best(side, depth)) {
-                array.addObject().put("price", asset.price(level.price())).put("orders", level.count()).put("volume", volume(level));
+                array.addObject()
+                        .put("price", asset.price(level.price()))
+                        .put("orders", level.count())
+                        .put("volume", volume(level));
             }
         }
         return json;
@@ -151,7 +154,9 @@ final class PublicBook {
                     }
                 }
                 ArrayNode array = message.putArray(name(side));
-                newest.values().stream().sorted(Comparator.comparingLong(this::key)).forEach(entry -> add(array, entry));
+                newest.values().stream()
+                        .sorted(Comparator.comparingLong(this::key))
+                        .forEach(entry -> add(array, entry));
             }
             message.put("checksum", checksum());
             return seq();
@@ -168,7 +173,10 @@ final class PublicBook {
         void add(ArrayNode side, Entry changed) {
             ReplicaLevel level = book.level(changed.side, changed.price);
             if (level == null) {
-                side.addArray().add(asset.price(changed.price)).add(asset.quantity(0)).add(0);
+                side.addArray()
+                        .add(asset.price(changed.price))
+                        .add(asset.quantity(0))
+                        .add(0);
             } else {
                 add(side, level);
             }
@@ -182,7 +190,11 @@ final class PublicBook {
         @Override
         public boolean isTooLarge() {
             return entries > MAX_IN_SNAPSHOT
-                    && SIDES.stream().mapToInt(side -> best(side, MAX_IN_SNAPSHOT + 1).size()).sum() > MAX_IN_SNAPSHOT;
+                    && SIDES.stream()
+                                    .mapToInt(side ->
+                                            best(side, MAX_IN_SNAPSHOT + 1).size())
+                                    .sum()
+                            > MAX_IN_SNAPSHOT;
         }
     }
 
@@ -191,13 +203,19 @@ final class PublicBook {
         void add(ArrayNode side, ReplicaLevel level) {
             String price = asset.price(level.price());
             for (ReplicaOrder order = level.first(); order != null; order = order.next()) {
-                side.addArray().add(price).add(asset.quantity(order.displayedQty())).add(orders.apply(order.orderId()).placedSeq());
+                side.addArray()
+                        .add(price)
+                        .add(asset.quantity(order.displayedQty()))
+                        .add(orders.apply(order.orderId()).placedSeq());
             }
         }
 
         @Override
         void add(ArrayNode side, Entry changed) {
-            side.addArray().add(asset.price(changed.price)).add(asset.quantity(changed.quantity)).add(changed.id);
+            side.addArray()
+                    .add(asset.price(changed.price))
+                    .add(asset.quantity(changed.quantity))
+                    .add(changed.id);
         }
 
         @Override

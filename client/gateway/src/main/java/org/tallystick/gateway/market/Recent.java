@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
+
 /** The recent items of one channel, by the numbers of their events. Many of these share one {@link Room}. */
 final class Recent<T> {
     /** Room for so many items; the oldest item of all goes first. */
@@ -72,7 +73,8 @@ final class Recent<T> {
     /** A view of about so many items after an event; items of one event stay together. */
     List<T> after(long seq, int most) {
         int from = indexAfter(seq);
-        return items.subList(from, items.size() - from <= most ? items.size() : indexAfter(seqOf(items.get(from + most - 1))));
+        return items.subList(
+                from, items.size() - from <= most ? items.size() : indexAfter(seqOf(items.get(from + most - 1))));
     }
 
     private int indexAfter(long seq) {

@@ -1,21 +1,22 @@
 package org.tallystick.gateway.market;
 
+import static org.tallystick.archive.table.TableRows.ABSENT;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.CloseHelper;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.EngineTime;
-import org.tallystick.client.EventHandler;
 import org.tallystick.archive.source.EventReader;
-import org.tallystick.codecs.events.FrameHeaderDecoder;
-import java.util.concurrent.locks.LockSupport;
-import org.tallystick.codecs.schema.Names;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.storage.StorageException;
-import java.util.concurrent.TimeUnit;
-import static org.tallystick.archive.table.TableRows.ABSENT;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Plays the event stream that a node recorded into a market, at the pace of engine time. */
 public final class RecordedDay implements AutoCloseable {
@@ -51,7 +52,8 @@ public final class RecordedDay implements AutoCloseable {
                 // The handler takes notes.
             }
             if (survey.damage() != null) {
-                throw new StorageException("the event stream of " + node.name() + " cannot be read: " + survey.damage() + ". tally log verify says what is wrong");
+                throw new StorageException("the event stream of " + node.name() + " cannot be read: " + survey.damage()
+                        + ". tally log verify says what is wrong");
             }
         }
         firstNs = firstNs == ABSENT ? lastNs : firstNs;
@@ -81,8 +83,14 @@ public final class RecordedDay implements AutoCloseable {
     }
 
     public ObjectNode json() {
-        return Sparse.object().put("type", "replay").put("playing", isPlaying).put("seeking", isSeeking()).put("speed", speed)
-                .put("first", EngineTime.text(firstNs)).put("last", EngineTime.text(lastNs)).put("time", EngineTime.text(nowNs));
+        return Sparse.object()
+                .put("type", "replay")
+                .put("playing", isPlaying)
+                .put("seeking", isSeeking())
+                .put("speed", speed)
+                .put("first", EngineTime.text(firstNs))
+                .put("last", EngineTime.text(lastNs))
+                .put("time", EngineTime.text(nowNs));
     }
 
     private void run() {

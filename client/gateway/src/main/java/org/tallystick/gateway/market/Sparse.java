@@ -1,12 +1,13 @@
 package org.tallystick.gateway.market;
 
-import org.tallystick.archive.source.EngineTime;
-import org.tallystick.archive.table.EventRow;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.LinkedHashMap;
 import static org.tallystick.archive.table.TableRows.ABSENT;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.archive.table.EventRow;
 
 /** The fields of a JSON object that leaves out what has no value. */
 public final class Sparse extends LinkedHashMap<String, JsonNode> {

@@ -1,9 +1,9 @@
 package org.tallystick.gateway.market;
 
-import java.util.function.Function;
-import java.util.TreeMap;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** A channel that delivers the newest value of each key, such as positions. The lowest keys go when it is full. */
 final class ValueChannel<T> implements Channel {

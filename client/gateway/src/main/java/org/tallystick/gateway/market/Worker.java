@@ -1,7 +1,8 @@
 package org.tallystick.gateway.market;
 
-import java.util.function.Consumer;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
 /** A thread that runs until it is closed. It is never interrupted, which would close the files that it reads. */
 public final class Worker implements AutoCloseable {
     private final Thread thread;
@@ -12,7 +13,9 @@ public final class Worker implements AutoCloseable {
         thread = new Thread(work, name);
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((ended, cause) -> onFailure.accept(
-                cause instanceof RuntimeException failure ? failure : new IllegalStateException(name + " ended: " + cause, cause)));
+                cause instanceof RuntimeException failure
+                        ? failure
+                        : new IllegalStateException(name + " ended: " + cause, cause)));
     }
 
     public void start() {

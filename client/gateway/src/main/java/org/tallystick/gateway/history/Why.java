@@ -1,0 +1,73 @@
+package org.tallystick.gateway.history;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
+import org.tallystick.archive.query.Reasons;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.OrderInfo;
+import org.tallystick.gateway.market.Sparse;
+
+/** Why something happened to an order, in the sentences of {@code tally log explain}. It states the owner's facts only. */
+record Why(OrderInfo order, EventRow step, EventRow genesis) {
+    ObjectNode json() {
+        Reasons.Reason reason = reason();
+        ObjectNode json =
+                Sparse.at(step).put("event", OrderInfo.eventName(step)).put("text", what() + reason.text(this::fact));
+        reason.rules().stream().map(String::valueOf).forEach(json.putArray("rules")::add);
+        return json;
+    }
+
+    private Reasons.Reason reason() {
+        return switch (OrderInfo.eventName(step)) {
+            case "ACCEPTED" -> Reasons.of("OrderAccepted", step.text("ord_type"));
+            case "TRADE" -> Reasons.of("Trade", step.text("aggressor"));
+            case "REPLACED" -> Reasons.of("OrderReplaced", null);
+            case "REDUCED" -> Reasons.of("OrderReduced", null);
+            case "CANCELLED" -> Reasons.of("OrderCancelled", step.text("reason"));
+            case "EXPIRED" -> Reasons.of("OrderExpired", order.entry().text("time_in_force"));
+            default -> Reasons.of("OrderRestated", step.text("restate_reason"));
+        };
+    }
+
+    /** The figures, where the sentence only states a rule. */
+    private String what() {
+        String price = fact("event.price");
+        return switch (OrderInfo.eventName(step)) {
+            case "TRADE" -> (order.isBuy() ? "Bought " : "Sold ") + fact("event.qty") + " at " + price + ". ";
+            case "REPLACED" ->
+                "Now " + fact("event.leavesQty") + " open" + (price == null ? "" : " at " + price)
+                        + (step.number("priority_kept") == 0 ? ", at the back. " : ", in the same place. ");
+            default -> "";
+        };
+    }
+
+    private String fact(String name) {
+        Asset asset = order.asset();
+        return switch (name) {
+            case "event.price" -> asset.price(step.number("price"));
+            case "event.stopPx" -> asset.price(step.number("stop_price"));
+            case "event.qty" -> asset.quantity(step.number("qty"));
+            case "event.leavesQty" -> asset.quantity(step.number("leaves_qty"));
+            case "event.cumQty" -> asset.quantity(step.number("cum_qty"));
+            case "event.displayedQty" -> asset.quantity(step.number("displayed_qty"));
+            case "event.cancelledQty", "event.reducedQty", "event.expiredQty" ->
+                asset.quantity(-step.number("open_change"));
+            case "event.standing" -> "ACTIVE".equals(step.text("standing")) ? null : step.text("standing");
+            default ->
+                name.startsWith("genesis.")
+                        ? bound(name.substring("genesis.".length()) + '=')
+                        : order.json()
+                                .path(name.substring(name.indexOf('.') + 1))
+                                .asText(null);
+        };
+    }
+
+    private String bound(String prefix) {
+        return Stream.of(genesis.text("bounds").split(" "))
+                .filter(bound -> bound.startsWith(prefix))
+                .map(bound -> bound.substring(prefix.length()))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,52 @@
+package org.tallystick.gateway.socket;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.archive.store.Timescale;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.ChannelKind;
+import org.tallystick.gateway.market.MarketRoutes;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.Sparse;
+
+/** A channel as a client names it; what its kind does not need is null. */
+record ChannelName(ChannelKind kind, Asset asset, Timescale interval) {
+    static ChannelName of(ObjectNode request, MarketState market) {
+        String text = required(request, "channel");
+        ChannelKind kind = Stream.of(ChannelKind.values())
+                .filter(each -> each.text().equals(text))
+                .findFirst()
+                .orElseThrow(() -> ApiException.badValue(
+                        "channel",
+                        "there is no channel " + ApiException.quote(text) + "; there are "
+                                + Stream.of(ChannelKind.values())
+                                        .map(ChannelKind::text)
+                                        .collect(Collectors.joining(", "))));
+        if (!kind.isOfAsset() && request.hasNonNull("asset")) {
+            throw ApiException.badValue("asset", "the channel " + text + " covers all assets: leave out asset");
+        }
+        return new ChannelName(
+                kind,
+                kind.isOfAsset() ? MarketRoutes.asset(market, required(request, "asset"), "asset") : null,
+                kind == ChannelKind.CANDLES ? MarketRoutes.timescale("interval", required(request, "interval")) : null);
+    }
+
+    static String required(ObjectNode request, String field) {
+        if (!request.hasNonNull(field)) {
+            throw new ApiException(
+                    400, RejectReason.MISSING_FIELD.name(), "the request needs the field " + field, field);
+        }
+        return request.get(field).asText();
+    }
+
+    ObjectNode message(String type) {
+        return Sparse.object()
+                .put("type", type)
+                .put("channel", kind.text())
+                .put("asset", asset == null ? null : asset.ticker())
+                .put("interval", interval == null ? null : interval.text());
+    }
+}

@@ -1,0 +1,175 @@
+package org.tallystick.gateway.socket;
+
+import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.NetworkChannel;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.websocket.core.WebSocketComponents;
+import org.eclipse.jetty.websocket.core.server.Handshaker;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.RecordedDay;
+import org.tallystick.gateway.market.Sparse;
+import org.tallystick.gateway.market.Worker;
+
+/** Serves all sockets from one thread, in ticks: it gathers at one moment of the market, then writes without waiting. */
+public final class SocketHub implements AutoCloseable {
+    private static final long MIN_TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Keeps the writes near 10,000 a second. */
+    private static final long TICK_NS_A_SOCKET = TimeUnit.MICROSECONDS.toNanos(100);
+
+    private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Handshaker handshaker = Handshaker.newInstance();
+    private final WebSocketComponents components = new WebSocketComponents();
+    private final AtomicInteger admitted = new AtomicInteger();
+    private final Queue<Subscriber> arrivals = new ConcurrentLinkedQueue<>();
+    private final List<Subscriber> subscribers = new ArrayList<>();
+    private final Tick tick;
+    private final Worker worker;
+
+    /** Starts its thread. The day is null for a live market. */
+    public SocketHub(MarketState market, RecordedDay day, SocketLimits limits, Consumer<RuntimeException> onFailure) {
+        tick = new Tick(market, day, limits);
+        worker = new Worker("gateway-sockets", this::run, onFailure);
+        worker.start();
+    }
+
+    /** The action of the socket's route. */
+    public Object upgrade(Call call) throws IOException {
+        if (admitted.incrementAndGet() > tick.limits.connections() || worker.isClosed()) {
+            admitted.decrementAndGet();
+            throw ApiException.unavailable(
+                    "this gateway takes no more sockets (at most " + tick.limits.connections() + "): use another one");
+        }
+        // The request holds a place until it has ended, and then the socket holds one.
+        Request.addCompletionListener(call.request(), failure -> admitted.decrementAndGet());
+        if (!handshake(call)) {
+            call.response().getHeaders().put("Sec-WebSocket-Version", "13");
+            throw new ApiException(
+                    426, "UPGRADE_REQUIRED", "this path is a WebSocket of version 13: connect with ws:// or wss://");
+        }
+        return Call.ANSWERED;
+    }
+
+    private boolean handshake(Call call) throws IOException {
+        Caller caller = call.caller();
+        SocketLink link = new SocketLink(tick.limits, opened -> {
+            admitted.incrementAndGet();
+            arrivals.add(new Subscriber(opened, caller));
+        });
+        Object transport =
+                call.request().getConnectionMetaData().getConnection().getEndPoint();
+        while (transport instanceof EndPoint wrapper) {
+            transport = wrapper.getTransport();
+        }
+        if (transport instanceof NetworkChannel channel) {
+            channel.setOption(StandardSocketOptions.SO_SNDBUF, SocketLimits.SEND_BUFFER_BYTES);
+        }
+        return call.header("Sec-WebSocket-Key") != null
+                && handshaker.upgradeRequest(
+                        (request, response, callback) -> {
+                            // Compression would be done again for each reader.
+                            response.setExtensions(List.of());
+                            return link;
+                        },
+                        call.request(),
+                        call.response(),
+                        call.callback(),
+                        components,
+                        null);
+    }
+
+    private void run() {
+        while (!worker.isClosed()) {
+            long nowNs = System.nanoTime();
+            long pendingBytes = review(nowNs);
+            int nextFirst = tick.market.read(() -> gather(nowNs, pendingBytes));
+            subscribers.forEach(subscriber -> subscriber.send(nowNs));
+            Collections.rotate(subscribers, -nextFirst);
+            long tickNs = Math.max(MIN_TICK_NS, Math.min(MAX_TICK_NS, subscribers.size() * TICK_NS_A_SOCKET));
+            LockSupport.parkNanos(Math.max(MIN_TICK_NS / 2, nowNs + tickNs - System.nanoTime()));
+        }
+        takeLeave();
+    }
+
+    /** Returns who comes first in the next tick: the one after the last who could have had a snapshot. */
+    private int gather(long nowNs, long pendingBytes) {
+        tick.begin(nowNs, pendingBytes);
+        int served = 0;
+        for (Subscriber subscriber : subscribers) {
+            served += tick.hasTimeForExtras() && tick.pendingBytes <= tick.limits.pendingBytes() ? 1 : 0;
+            subscriber.gather(tick);
+        }
+        return served;
+    }
+
+    /** Takes in new sockets, forgets closed ones, and frees memory that stuck ones hold; returns the bytes under way. */
+    private long review(long nowNs) {
+        for (Subscriber arrived = arrivals.poll(); arrived != null; arrived = arrivals.poll()) {
+            subscribers.add(arrived);
+        }
+        int before = subscribers.size();
+        subscribers.removeIf(subscriber -> subscriber.link.isGone());
+        admitted.addAndGet(subscribers.size() - before);
+        long pendingBytes = subscribers.stream()
+                .mapToLong(subscriber -> subscriber.link.pendingBytes())
+                .sum();
+        if (pendingBytes > tick.limits.pendingBytes()) {
+            for (Subscriber subscriber : subscribers) {
+                if (subscriber.link.blockedNs(nowNs) > 2 * STUCK_NS) {
+                    subscriber.link.abort();
+                } else if (subscriber.link.blockedNs(nowNs) > STUCK_NS) {
+                    subscriber.link.fail(CloseCode.SLOW_READER);
+                }
+            }
+        }
+        return pendingBytes;
+    }
+
+    private void takeLeave() {
+        byte[] notice = ApiJson.bytes(Sparse.object()
+                .put("type", "notice")
+                .put("code", CloseCode.STOPPING.name())
+                .put("message", "this gateway stops: resume at another one"));
+        long beginNs = System.nanoTime();
+        Set<Subscriber> told = new HashSet<>();
+        do {
+            long nowNs = System.nanoTime();
+            review(nowNs);
+            for (Subscriber subscriber : subscribers) {
+                // Jetty drops what is unwritten when it closes with this code.
+                if (subscriber.link.isWritable() && told.add(subscriber)) {
+                    subscriber.link.write(List.of(notice), notice.length, nowNs);
+                } else if (subscriber.link.isWritable()) {
+                    subscriber.link.fail(CloseCode.STOPPING);
+                }
+                subscriber.link.watch(nowNs);
+            }
+            LockSupport.parkNanos(MIN_TICK_NS);
+        } while (!subscribers.isEmpty() && System.nanoTime() - beginNs < STUCK_NS);
+        subscribers.forEach(subscriber -> subscriber.link.abort());
+    }
+
+    /** Tells all readers and closes their sockets; before the server stops. */
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

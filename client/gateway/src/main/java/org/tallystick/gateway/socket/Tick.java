@@ -1,0 +1,114 @@
+package org.tallystick.gateway.socket;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.market.Channel;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.RecordedDay;
+import org.tallystick.gateway.market.Sparse;
+
+/**
+ * One round over all sockets, at one moment of the market. Readers at the same place of a channel get the same bytes.
+ * Snapshots and catching up have a budget, so that they cannot hold up readers who are in step.
+ */
+final class Tick {
+    static final long SNAPSHOT = -1;
+
+    private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Extra work may take one part in so many of the time, and this much at once. */
+    private static final int EXTRA_SHARE = 5;
+
+    private static final long EXTRA_BURST_NS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    /** A message, and the event up to which it brings its reader; {@link #SNAPSHOT} for a refusal. */
+    record Encoded(byte[] bytes, long seq) {}
+
+    private record Wanted(Channel channel, long afterSeq, String gap) {}
+
+    final MarketState market;
+    final RecordedDay day;
+    final SocketLimits limits;
+    long number;
+    long nowNs = System.nanoTime();
+    long seq;
+    long jumps;
+    long beats;
+    long pendingBytes;
+    private final Map<Wanted, Encoded> messages = new HashMap<>();
+    private final Map<Long, byte[]> heartbeats = new HashMap<>();
+    private final long startNs = nowNs;
+    private long extraNs;
+
+    Tick(MarketState market, RecordedDay day, SocketLimits limits) {
+        this.market = market;
+        this.day = day;
+        this.limits = limits;
+    }
+
+    void begin(long timeNs, long pending) {
+        extraNs = Math.min(EXTRA_BURST_NS, extraNs + (timeNs - nowNs) / EXTRA_SHARE);
+        number++;
+        nowNs = timeNs;
+        beats = (timeNs - startNs) / HEARTBEAT_NS;
+        seq = market.seq();
+        jumps = market.jumps();
+        pendingBytes = pending;
+        messages.clear();
+        heartbeats.clear();
+    }
+
+    boolean hasTimeForExtras() {
+        return extraNs > 0;
+    }
+
+    /** The update after an event, or the {@link #SNAPSHOT}; null where it must wait for a later tick. */
+    Encoded message(ChannelName name, Channel channel, long afterSeq, String gap, boolean isInStep) {
+        if (pendingBytes > (isInStep ? 2 : 1) * limits.pendingBytes()) {
+            return null;
+        }
+        Wanted wanted = new Wanted(channel, afterSeq, gap);
+        Encoded encoded = messages.get(wanted);
+        if (encoded == null && (isInStep || hasTimeForExtras())) {
+            long beginNs = System.nanoTime();
+            encoded = afterSeq == SNAPSHOT ? snapshot(name, channel, gap) : update(name, channel, afterSeq);
+            messages.put(wanted, encoded);
+            extraNs -= isInStep ? 0 : System.nanoTime() - beginNs;
+        }
+        return encoded;
+    }
+
+    private static Encoded snapshot(ChannelName name, Channel channel, String gap) {
+        if (channel.isTooLarge()) {
+            return new Encoded(
+                    ApiJson.bytes(name.message("error")
+                            .put("code", "TOO_LARGE")
+                            .put(
+                                    "message",
+                                    "the snapshot is too large, and the subscription has ended; ask over HTTP")),
+                    SNAPSHOT);
+        }
+        ObjectNode message = name.message("snapshot").put("gap", gap);
+        channel.snapshot(message);
+        return new Encoded(ApiJson.bytes(message.put("seq", channel.seq())), channel.seq());
+    }
+
+    private static Encoded update(ChannelName name, Channel channel, long afterSeq) {
+        ObjectNode message = name.message("update");
+        long reached = Math.max(afterSeq, channel.update(message, afterSeq));
+        return new Encoded(ApiJson.bytes(message.put("prevSeq", afterSeq).put("seq", reached)), reached);
+    }
+
+    byte[] heartbeat(long completeSeq) {
+        return heartbeats.computeIfAbsent(
+                completeSeq,
+                key -> ApiJson.bytes(Sparse.object()
+                        .put("type", "heartbeat")
+                        .put("seq", key)
+                        .put("time", EngineTime.text(market.timeNs()))
+                        .put("live", day != null || market.isLive())));
+    }
+}
