@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.codecs.entry.RequestKeyDecoder;
 
 /** The layouts say what the schema says. */
 final class ClientMessagesTest {
@@ -20,7 +21,7 @@ final class ClientMessagesTest {
 
     /** Texts that may be empty, although the schema knows no optional texts. */
     private static final Set<String> MAY_BE_EMPTY =
-            Set.of("AccountDefinition.name", "InstrumentDefinition.description");
+            Set.of("AccountDefinition.name", "InstrumentDefinition.description", "NewAlert.note");
 
     private static List<SchemaReader.Message> messagesOfTheSchema() {
         return SCHEMA.clientMessages();
@@ -94,6 +95,7 @@ final class ClientMessagesTest {
             if (layout.group != null) {
                 length += 4 + MessageLimits.MAX_GROUP_ENTRIES * layout.group.blockLength(ClientMessages.VERSION);
             }
+            length += 8 + RequestKeyDecoder.BLOCK_LENGTH;
             assertTrue(length <= MessageLimits.MAX_CLIENT_MESSAGE_LENGTH, layout.name);
         }
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
+import org.tallystick.codecs.entry.AlertCancelRequestEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
 import org.tallystick.codecs.entry.BlockHashEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
@@ -11,8 +12,10 @@ import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
 import org.tallystick.codecs.entry.HashRequestEncoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionEncoder;
+import org.tallystick.codecs.entry.ListRequestEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
+import org.tallystick.codecs.entry.NewAlertEncoder;
 import org.tallystick.codecs.entry.NewOrderBracketEncoder;
 import org.tallystick.codecs.entry.NewOrderExtendedEncoder;
 import org.tallystick.codecs.entry.NewOrderPairEncoder;
@@ -37,8 +40,10 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
@@ -152,6 +157,22 @@ final class SampleMessages {
                     m.kind(ChangeKind.REPLACE)
                             .quantityMeaning(QuantityMeaning.OPEN)
                             .clOrdText("a text");
+                }),
+                sample("ListRequest", new ListRequestEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.accountId(1).instrumentId(3).list(ListKind.SESSION_ORDERS);
+                }),
+                sample("NewAlert", new NewAlertEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.accountId(1)
+                            .price(100)
+                            .instrumentId(3)
+                            .condition(PriceCondition.AT_OR_ABOVE)
+                            .note("a note");
+                }),
+                sample("AlertCancelRequest", new AlertCancelRequestEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.accountId(1).alertId(5);
                 }),
                 sample("ParticipantDefinition", new ParticipantDefinitionEncoder(), SampleMessages::participant),
                 sample("AccountDefinition", new AccountDefinitionEncoder(), (m, b) -> {

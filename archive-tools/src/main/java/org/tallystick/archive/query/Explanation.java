@@ -34,7 +34,10 @@ public record Explanation(
         past.prepare(Place.position(event.at().logPosition()), progress);
         try (StateAt state = StateAt.before(past, event.at().logPosition(), firstSeq, progress)) {
             Situation situation = new Situation(transaction, state);
-            Reasons.Reason reason = Reasons.of(event.at().event(), reason(event.message(), event.bytes()));
+            boolean isOfAlert =
+                    event.at().event().equals("CommandRejected") && situation.fact("command.condition") != null;
+            Reasons.Reason reason =
+                    Reasons.of(isOfAlert ? "NewAlert" : event.at().event(), reason(event.message(), event.bytes()));
             List<String> why = new ArrayList<>(List.of(reason.text(situation::fact)));
             String cause = cause(event.at(), state.replay().held(), situation);
             List<String> before = situation.state();

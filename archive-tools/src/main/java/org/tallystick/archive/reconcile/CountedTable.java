@@ -12,6 +12,7 @@ enum CountedTable {
     REJECTIONS(".*(Rejected|Refused)", "0", "seq", null),
     TRADES("Trade", "instrument_id", "qty_units", "quantity"),
     MASS_CANCELS("MassCancelCompleted", "0", "affected_orders", "affectedOrders"),
+    ALERTS("Alert.*", "0", "seq", null),
     AUCTIONS("Auction.*", "instrument_id", "volume_units", "volume"),
     INSTRUMENTS("InstrumentDefined", "0", "seq", null),
     PHASES("PhaseChanged", "0", "seq", null),

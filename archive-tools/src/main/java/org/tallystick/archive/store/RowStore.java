@@ -113,10 +113,13 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         return found[0];
     }
 
-    /** Older rows have nothing for the new columns, so adding those is all. */
+    /** Older events have nothing for the new tables and columns, so adding those is all. */
     private void migrate() throws SQLException {
         begin();
         for (ExportTable table : ExportTable.values()) {
+            if (table.since() > version) {
+                run(StoreTables.creation(dialect, table));
+            }
             for (Column column : laterColumns(table)) {
                 run(StoreTables.addition(dialect, table, column));
             }
@@ -148,6 +151,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         working(() -> {
             connectForReading();
             found[0] = readCheckpoint();
+            options = options.ofVersion(version);
         });
         return found[0];
     }

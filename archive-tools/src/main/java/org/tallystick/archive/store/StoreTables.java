@@ -26,16 +26,20 @@ final class StoreTables {
             statement.execute("INSERT INTO " + CHECKPOINT + " VALUES ('" + zero + "', 1, 0, '" + zero + "', 0, 0, "
                     + ExportTable.VERSION + ", '" + options.asText() + "')");
             for (ExportTable table : ExportTable.values()) {
-                // In one call: there are more than two hundred comments.
-                List<String> definitions = new ArrayList<>();
-                definitions.add(definition(dialect, table));
-                definitions.add(comment("TABLE " + table.tableName(), table.meaning()));
-                for (Column column : table.columns()) {
-                    definitions.add(comment("COLUMN " + table.tableName() + "." + column.storeName(), meaning(column)));
-                }
-                statement.execute(String.join(";\n", definitions));
+                statement.execute(creation(dialect, table));
             }
         }
+    }
+
+    static String creation(Dialect dialect, ExportTable table) {
+        // In one call: there are more than two hundred comments.
+        List<String> definitions = new ArrayList<>();
+        definitions.add(definition(dialect, table));
+        definitions.add(comment("TABLE " + table.tableName(), table.meaning()));
+        for (Column column : table.columns()) {
+            definitions.add(comment("COLUMN " + table.tableName() + "." + column.storeName(), meaning(column)));
+        }
+        return String.join(";\n", definitions);
     }
 
     private static String definition(Dialect dialect, ExportTable table) {

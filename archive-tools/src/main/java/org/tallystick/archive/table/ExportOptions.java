@@ -21,6 +21,13 @@ public record ExportOptions(Set<ExportTable> tables, long bookIntervalNs, int bo
         tables = Set.copyOf(whole);
     }
 
+    /** Without the tables that a store of this version lacks. */
+    public ExportOptions ofVersion(int version) {
+        Set<ExportTable> present = EnumSet.copyOf(tables);
+        present.removeIf(table -> table.since() > version);
+        return new ExportOptions(present, bookIntervalNs, bookDepth);
+    }
+
     public boolean hasBooks() {
         return bookIntervalNs > 0;
     }

@@ -131,6 +131,21 @@ public enum ExportTable {
                     .optional("instrument_id", "instrument; none for all")
                     .optional("side", "side; none for both")
                     .column("affected_orders", "orders that it ended (FIX 533)")),
+    ALERTS(
+            "price alerts that were set, cancelled or triggered",
+            Columns.of("AlertSet", "AlertCancelled", "AlertTriggered")
+                    .column("alert_id", "alert id of the exchange")
+                    .kind("what happened", "SET", "CANCELLED", "TRIGGERED")
+                    .column("instrument_id", "instrument (FIX 48)")
+                    .column("account_id", "account (FIX 1)")
+                    .owner("participant_id", "participant whose account it is", "accountId")
+                    .column("session_id", "session that set it")
+                    .column("condition", "what it waits for")
+                    .column("price", "price of the condition")
+                    .optional("last_price", "trade price that triggered it", "lastPx")
+                    .column("note", "free text, may be empty")
+                    .searchedBy("alert_id")),
+
     AUCTIONS(
             "indicative prices, and uncrosses that were carried out",
             Columns.of("AuctionIndicativeChanged", "AuctionUncrossed")
@@ -265,8 +280,8 @@ public enum ExportTable {
                     .plain(ColumnKind.ID, "orders", false, "orders at the level")
                     .searchedBy("instrument_id, sample_time_ns"));
 
-    /** Version of all tables together; raised when one gets more columns, which are optional and at its end. */
-    public static final int VERSION = 2;
+    /** Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. */
+    public static final int VERSION = 3;
 
     /** Tables that say what numbers in other tables stand for; every export has them. */
     public static final Set<ExportTable> REFERENCE =
@@ -296,6 +311,11 @@ public enum ExportTable {
                                     .collect(Collectors.joining(", ")))));
         }
         return tables;
+    }
+
+    /** The version that brought the table. */
+    public int since() {
+        return this == ALERTS ? 3 : 1;
     }
 
     public String tableName() {

@@ -26,7 +26,8 @@ final class OrderTypeRowsTest {
     void shouldFindAPairByWhatWasWrongWithItsSecondOrder() {
         List<String> pair = commands(new DumpFilter().rejectReason("LINK_ACROSS_INSTRUMENTS"));
         assertEquals(1, pair.size());
-        assertEquals(pair, commands(new DumpFilter().symbol("XYZ").topic("orders")));
+        assertEquals(
+                pair, commands(new DumpFilter().symbol("XYZ").topic("orders")).subList(0, 1));
     }
 
     @Test

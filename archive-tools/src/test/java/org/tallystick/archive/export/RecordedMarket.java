@@ -115,6 +115,16 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                 ExchangeSession trader = open(other, TRADER, "a1");
                 trade(connection, operator, other, trader, commands / 2);
             }
+            for (int i = 0; i < 8; i++) {
+                send(
+                        connection,
+                        operator,
+                        () -> operator.alert()
+                                .on(1)
+                                .whenAtOrAbove(5)
+                                .note("a, \"b\"")
+                                .send());
+            }
             send(connection, operator, operator::hash);
             await(connection, () -> operator.unacknowledged() == 0);
             awaitBlock(connection);

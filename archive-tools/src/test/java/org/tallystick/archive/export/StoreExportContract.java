@@ -267,7 +267,7 @@ abstract class StoreExportContract {
 
         ExportException failure = assertThrows(ExportException.class, () -> export(address, ExportOptions.ALL));
 
-        assertTrue(failure.getMessage().contains("has tables of version 99, this release those of version 2"));
+        assertTrue(failure.getMessage().contains("has tables of version 99, this release those of version 3"));
     }
 
     @Test
@@ -377,6 +377,18 @@ abstract class StoreExportContract {
                     List.of("null"),
                     rows(connection, "SELECT limit_price FROM order_status WHERE cl_ord_text = 'peg'"));
             assertEquals(
+                    List.of(
+                            "1 SET AT_OR_ABOVE null",
+                            "2 SET AT_OR_BELOW null",
+                            "2 CANCELLED AT_OR_BELOW null",
+                            "1 TRIGGERED AT_OR_ABOVE 1010"),
+                    rows(connection, "SELECT alert_id, kind, condition, last_price_units FROM alerts ORDER BY seq"));
+            assertEquals(
+                    List.of("DARK_ABOVE 1010 1008"),
+                    rows(
+                            connection,
+                            "SELECT ord_type, stop_price_units, price_units FROM orders WHERE cl_ord_text = 'dark'"));
+            assertEquals(
                     List.of("wash null"),
                     rows(connection, "SELECT buy_cl_ord_text, sell_cl_ord_text FROM trade_tape WHERE self_trade"));
             assertEquals(
@@ -411,6 +423,7 @@ abstract class StoreExportContract {
                             + table.columns().get(i).storeName() + " CASCADE");
                 }
             }
+            statement.execute("DROP TABLE alerts");
             // The one view that a check reads, good for orders that have not changed.
             statement.execute(
                     "CREATE OR REPLACE VIEW order_last AS SELECT order_id, seq, '' AS what, '' AS reason, cl_ord_id,"

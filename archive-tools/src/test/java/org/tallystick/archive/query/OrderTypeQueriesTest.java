@@ -32,6 +32,12 @@ final class OrderTypeQueriesTest {
     }
 
     @Test
+    void shouldTellTheLifeOfADarkOrder() throws IOException {
+        new OrderSearch(day, JobProgress.NONE).byClOrdText("dark", "ALICE/a").print(out);
+        Golden.check("orders/dark.txt", text.toString());
+    }
+
+    @Test
     void shouldShowOnlyDisplayedQuantityAsDepth(@TempDir Path folder) throws IOException {
         try (StateAt state = StateAt.reach(Past.withoutIndex(day), Place.END, JobProgress.NONE)) {
             BookText.print(

@@ -110,7 +110,7 @@ final class StoreCheckTest {
 
         assertEquals(List.of(), report.differences());
         assertTrue(report.isClean());
-        assertEquals(14, report.tables().size());
+        assertEquals(ExportTable.OF_EVENTS.size(), report.tables().size());
         assertTrue(report.openOrders() > 0);
         assertTrue(report.engine().startsWith("market hash"));
         long rows =

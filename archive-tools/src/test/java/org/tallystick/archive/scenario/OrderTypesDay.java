@@ -6,6 +6,7 @@ import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.SelfTradePrevention;
@@ -61,6 +62,7 @@ public final class OrderTypesDay {
         alice().sell(7).limit(1050).send();
         alice().sell(8).stop(900).limit(1050).send();
         bob().buy(9).pegged(PegType.BID).send();
+        darkOrdersAndAlerts();
         node.snapshot().pass(SECOND_NS);
         ops.hash();
     }
@@ -161,5 +163,28 @@ public final class OrderTypesDay {
         alice().sell(20).limit(1000).display(15).send();
         ops.uncross(ABC, ExchangeCommands.ABSENT);
         ops.tradingPhase(ABC, TradingPhase.CONTINUOUS);
+    }
+
+    private void darkOrdersAndAlerts() {
+        ops.tradingPhase(XYZ, TradingPhase.CONTINUOUS);
+        bob.alert().on(XYZ).when(1005).send();
+        bob.keyed(1, 1).alert().on(XYZ).whenAtOrAbove(1005).note("breakout").send();
+        bob.keyed(1, 1).alert().on(XYZ).whenAtOrAbove(1005).note("breakout").send();
+        bob.keyed(1, 2).alert().cancel(1);
+        bob.alert().on(XYZ).whenAtOrBelow(900).send();
+        bob.alert().cancel(2);
+        bob.alert().cancel(2);
+        alice.order(XYZ).id(7).sell(5).whenAtOrAbove(1010).offset(-1010).send();
+        alice.keyed(1, 1)
+                .order(XYZ)
+                .id(7)
+                .text("dark")
+                .sell(5)
+                .whenAtOrAbove(1010)
+                .offset(-2)
+                .send();
+        alice.listing().begin(ListKind.SESSION_ORDERS).requestPage();
+        bob.order(XYZ).id(8).buy(6).limit(1010).send();
+        alice.order(XYZ).id(9).sell(1).limit(1010).send();
     }
 }

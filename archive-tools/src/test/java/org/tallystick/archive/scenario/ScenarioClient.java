@@ -8,6 +8,7 @@ import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
+import org.tallystick.codecs.entry.RequestKeyEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
@@ -36,6 +37,7 @@ public final class ScenarioClient extends ExchangeCommands {
     private long attachId;
     private long clientSeq = 1;
     private Long timeNs;
+    private long[] nextKey;
 
     ScenarioClient(Scenario scenario, long connection, String participant, String session) {
         this.scenario = scenario;
@@ -95,6 +97,12 @@ public final class ScenarioClient extends ExchangeCommands {
     /** In clock mode FLOW: the time that messages carry, null for the log's. */
     public ScenarioClient time(Long ns) {
         timeNs = ns;
+        return this;
+    }
+
+    /** Gives the next message a request key. */
+    public ScenarioClient keyed(long key, long bodyHash) {
+        nextKey = new long[] {key, bodyHash};
         return this;
     }
 
@@ -204,7 +212,17 @@ public final class ScenarioClient extends ExchangeCommands {
 
     @Override
     protected long send(int offset, int length) {
-        scenario.message(connection, buffer, offset, length);
+        int end = offset + length;
+        if (nextKey != null) {
+            end = new RequestKeyEncoder()
+                    .wrapAndApplyHeader(buffer, end, header)
+                    .keyHigh(0)
+                    .keyLow(nextKey[0])
+                    .bodyHash(nextKey[1])
+                    .limit();
+            nextKey = null;
+        }
+        scenario.message(connection, buffer, offset, end - offset);
         return clientSeq++;
     }
 

@@ -27,7 +27,10 @@ final class Words<T> {
             OrdType.STOP_LIMIT,
             OrdType.TRAILING_STOP,
             OrdType.MARKET_TO_LIMIT,
-            OrdType.PEGGED));
+            OrdType.PEGGED,
+            OrdType.DARK,
+            OrdType.DARK_ABOVE,
+            OrdType.DARK_BELOW));
     static final Words<TimeInForce> TIFS = ofNames(List.of(
             TimeInForce.DAY,
             TimeInForce.GTC,

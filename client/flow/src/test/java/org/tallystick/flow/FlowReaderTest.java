@@ -245,7 +245,7 @@ final class FlowReaderTest {
                     5,CANCEL,ABC,,,,,                  | cl_ord_id: empty, must be the id of the order meant
                     5,NEW,ABC,1,X,LIMIT,1,1            | side: "X" is not one of B, S
                     5,NEW,ABC,1,,LIMIT,1,1             | side: empty, must be B or S
-                    5,NEW,ABC,1,B,CONTINUOUS,1,1       | type: "CONTINUOUS" is not one of LIMIT, MARKET, STOP, STOP_LIMIT, TRAILING_STOP, MARKET_TO_LIMIT, PEGGED
+                    5,NEW,ABC,1,B,CONTINUOUS,1,1       | type: "CONTINUOUS" is not one of LIMIT, MARKET, STOP, STOP_LIMIT, TRAILING_STOP, MARKET_TO_LIMIT, PEGGED, DARK, DARK_ABOVE, DARK_BELOW
                     5,PHASE,ABC,,,LIMIT,,              | type: "LIMIT" is not one of PRE_OPEN, OPENING_AUCTION, CONTINUOUS, CLOSING_AUCTION, HALTED, CLOSED
                     5,PHASE,ABC,,,,,                   | type: empty, must be one of PRE_OPEN, OPENING_AUCTION, CONTINUOUS, CLOSING_AUCTION, HALTED, CLOSED
                     5,NEW,ABC,1,B,LIMIT,1 2,1          | price: "1 2" is not a decimal number like 1808.08

@@ -140,6 +140,8 @@ final class AllTypesTrader {
             take(row);
         } else if (percent < 15) {
             forAuction(row);
+        } else if (percent < 17) {
+            dark(row);
         } else if (percent < 23) {
             stop(row);
         } else if (percent < 27) {
@@ -195,6 +197,15 @@ final class AllTypesTrader {
             row.stopPrice = through(row.side, ticks);
             row.price = row.type == OrdType.STOP ? FlowRow.ABSENT : through(row.side, ticks + random.below(3));
         }
+    }
+
+    private void dark(FlowRow row) {
+        lifetime(row);
+        boolean isAbove = random.coin();
+        OrdType stated = isAbove ? OrdType.DARK_ABOVE : OrdType.DARK_BELOW;
+        row.type = book.trades() > 0 && random.coin() ? OrdType.DARK : stated;
+        row.stopPrice = through(isAbove ? Side.BUY : Side.SELL, distance());
+        row.pegOffset = random.below(3) * (row.side == Side.BUY ? 1 : -1);
     }
 
     private void peg(FlowRow row) {

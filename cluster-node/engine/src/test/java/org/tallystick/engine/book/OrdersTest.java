@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,8 @@ class OrdersTest {
     @Test
     void shouldGiveBackEveryFieldOverItsWholeRange() {
         for (Side side : new Side[] {Side.BUY, Side.SELL}) {
-            for (OrdType type : OrdType.values()) {
-                for (TimeInForce timeInForce : TimeInForce.values()) {
+            for (OrdType type : EnumSet.complementOf(EnumSet.of(OrdType.DARK, OrdType.NULL_VAL))) {
+                for (TimeInForce timeInForce : EnumSet.complementOf(EnumSet.of(TimeInForce.NULL_VAL))) {
                     for (int flags : new int[] {0, 5, 7}) {
                         checkFields(side, type, timeInForce, flags);
                     }

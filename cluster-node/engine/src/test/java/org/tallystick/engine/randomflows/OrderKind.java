@@ -16,6 +16,7 @@ enum OrderKind {
     STOP_LIMIT,
     TRAILING_STOP,
     PEGGED,
+    DARK,
     ICEBERG,
     POST_ONLY,
     IOC,
@@ -33,6 +34,7 @@ enum OrderKind {
         return switch (this) {
             case MARKET -> type == OrdType.MARKET && price == null;
             case PROTECTED_MARKET -> type == OrdType.MARKET && price != null;
+            case DARK -> type.name().startsWith("DARK");
             case ICEBERG -> terms.has(StatedTerm.DISPLAY_QTY);
             case POST_ONLY -> (flags & Request.New.POST_ONLY) != 0;
             case MIN_QTY -> terms.has(StatedTerm.MIN_QTY);

@@ -27,7 +27,10 @@ final class OrderMaker {
             OrdType.STOP,
             OrdType.STOP_LIMIT,
             OrdType.TRAILING_STOP,
-            OrdType.PEGGED);
+            OrdType.PEGGED,
+            OrdType.DARK,
+            OrdType.DARK_ABOVE,
+            OrdType.DARK_BELOW);
     private static final List<TimeInForce> TIMES = List.of(
             TimeInForce.DAY,
             TimeInForce.GTC,
@@ -93,6 +96,7 @@ final class OrderMaker {
             boolean forAuction = time == TimeInForce.AT_THE_OPENING || time == TimeInForce.AT_THE_CLOSE;
             boolean priced = type == OrdType.LIMIT
                     || type == OrdType.STOP_LIMIT
+                    || type.name().startsWith("DARK") && dice.percent(20)
                     || (type == OrdType.PEGGED || type == OrdType.MARKET && !forAuction) && dice.percent(30);
             boolean passive = type == OrdType.LIMIT
                     && time != TimeInForce.IOC
@@ -124,7 +128,10 @@ final class OrderMaker {
                 share(OrderKind.STOP),
                 share(OrderKind.STOP_LIMIT),
                 share(OrderKind.TRAILING_STOP),
-                share(OrderKind.PEGGED)));
+                share(OrderKind.PEGGED),
+                share(OrderKind.DARK) / 3,
+                share(OrderKind.DARK) / 3,
+                share(OrderKind.DARK) / 3));
     }
 
     private TimeInForce timeInForce(OrdType type, boolean leg, boolean closes) {
@@ -154,6 +161,7 @@ final class OrderMaker {
     private StatedTerms terms(Request.New order, MarketTerms.Listing listing) {
         boolean trails = order.ordType() == OrdType.TRAILING_STOP;
         boolean pegged = order.ordType() == OrdType.PEGGED;
+        boolean takesOffset = pegged || order.isDark() && order.price() == null;
         boolean iceberg = order.canRest() && dice.percent(2 * share(OrderKind.ICEBERG));
         boolean least = order.timeInForce() == TimeInForce.IOC && dice.percent(60);
         TrailUnit unit = dice.percent(60) ? TrailUnit.TICKS : TrailUnit.BASIS_POINTS;
@@ -170,7 +178,7 @@ final class OrderMaker {
                 .with(StatedTerm.TRAIL_UNIT, when(trails, unit.value()))
                 .with(StatedTerm.TRAIL_OFFSET, when(trails, orExtreme(offset)))
                 .with(StatedTerm.PEG_TYPE, when(pegged, dice.between(1, 3)))
-                .with(StatedTerm.PEG_OFFSET, when(pegged && dice.percent(60), orExtreme(dice.between(-2, 2))))
+                .with(StatedTerm.PEG_OFFSET, when(takesOffset && dice.percent(60), orExtreme(dice.between(-2, 2))))
                 .with(StatedTerm.SELF_TRADE_GROUP, when(dice.percent(ownTerms), dice.between(1, 2)))
                 .with(
                         StatedTerm.SELF_TRADE_PREVENTION,

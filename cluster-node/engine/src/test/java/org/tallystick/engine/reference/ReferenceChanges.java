@@ -2,6 +2,7 @@ package org.tallystick.engine.reference;
 
 import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
 
+import java.math.BigInteger;
 import java.util.Objects;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
@@ -71,6 +72,8 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         boolean waitingStop = order.request.isStop() && order.standing != Standing.ACTIVE;
         refuseIf(request.stopPrice() != null && !waitingStop, RejectReason.FIELD_NOT_ALLOWED, OrderField.STOP_PX);
         ReferenceChecks.checkPrice(instrument, request.stopPrice(), OrderField.STOP_PX);
+        refuseIf(
+                order.request.isDark() && newLimit(request, order) == null, RejectReason.BAD_VALUE, OrderField.STOP_PX);
         ReferenceChecks.checkQuantity(instrument, request.quantity(), null);
         long open = order.open;
         if (request.quantity() != null) {
@@ -123,7 +126,7 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         order.clOrdId = request.clOrdId() == null ? order.clOrdId : request.clOrdId();
         order.terms = request.text().isEmpty() ? order.terms : order.terms.named(request.text());
         market.name(order);
-        Long price = request.price() == null ? order.price : request.price();
+        Long price = newLimit(request, order);
         Standing standing = order.standing;
         if (order.is(OrdType.PEGGED)) {
             if (request.price() != null) {
@@ -153,5 +156,14 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         if (!keeps) {
             market.trading.place(order);
         }
+    }
+
+    private Long newLimit(Request.Change request, ReferenceOrder order) {
+        if (request.price() != null || request.stopPrice() == null || !order.request.isDark()) {
+            return request.price() == null ? order.price : request.price();
+        }
+        ReferenceInstrument instrument = market.instrumentOf(order);
+        BigInteger offset = instrument.ticksOf(order.price).subtract(instrument.ticksOf(order.stopPrice()));
+        return instrument.priceOf(instrument.ticksOf(request.stopPrice()).add(offset));
     }
 }

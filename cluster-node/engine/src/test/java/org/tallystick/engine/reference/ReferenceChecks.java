@@ -64,6 +64,7 @@ final class ReferenceChecks {
         checkPrice(instrument, order.price(), null);
 
         checkPrice(instrument, order.terms().get(StatedTerm.STOP_PRICE), OrderField.STOP_PX);
+        refuseIf(order.isDark() && instrument.darkLimit(order) == null, RejectReason.BAD_VALUE, OrderField.PEG_OFFSET);
         Long display = order.terms().get(StatedTerm.DISPLAY_QTY);
         checkQuantity(instrument, display, OrderField.DISPLAY_QTY);
         refuseIf(
@@ -116,7 +117,9 @@ final class ReferenceChecks {
         forbid(!trailing && (terms.has(StatedTerm.TRAIL_UNIT) || offset != null), OrderField.TRAIL_OFFSET);
         refuseIf(pegged && !terms.has(StatedTerm.PEG_TYPE), RejectReason.PEG_TYPE_MISSING, OrderField.PEG_TYPE);
         forbid(!pegged && terms.has(StatedTerm.PEG_TYPE), OrderField.PEG_TYPE);
-        forbid(!pegged && terms.has(StatedTerm.PEG_OFFSET), OrderField.PEG_OFFSET);
+        forbid(
+                (order.isDark() ? order.price() != null : !pegged) && terms.has(StatedTerm.PEG_OFFSET),
+                OrderField.PEG_OFFSET);
     }
 
     private static void forbid(boolean fails, OrderField field) {

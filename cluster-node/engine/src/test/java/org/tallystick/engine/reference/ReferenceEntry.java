@@ -82,6 +82,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
         checkNames(request, all.subList(0, index));
         ReferenceOrder order = prepare(instrument, new ReferenceOrder(market.lastOrderId + 1 + index, request));
         checkBounds(instrument, order, all.size());
+        refuseIf(order.type == OrdType.DARK, RejectReason.NO_REFERENCE_PRICE);
         refuseIf(order.is(OrdType.TRAILING_STOP) && order.stopPrice() == null, RejectReason.NO_REFERENCE_PRICE);
         refuseIf(
                 order.is(OrdType.MARKET) && order.isForOneAuction() && instrument.lastTradePrice == null,
@@ -145,6 +146,12 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
             ReferenceSettling.tighten(instrument, order);
         } else if (order.is(OrdType.MARKET_TO_LIMIT) && instrument.bestAgainst(order.isBuy()) != null) {
             order.price = instrument.bestAgainst(order.isBuy()).price;
+        } else if (order.request.isDark()) {
+            order.price = instrument.darkLimit(order.request);
+            order.set(StatedTerm.PEG_OFFSET, null);
+            if (order.is(OrdType.DARK) && instrument.lastTradePrice != null) {
+                order.type = order.stopPrice() >= instrument.lastTradePrice ? OrdType.DARK_ABOVE : OrdType.DARK_BELOW;
+            }
         } else if (order.is(OrdType.PEGGED)) {
             order.set(StatedTerm.PEG_LIMIT, order.price);
             order.price = ReferencePegs.of(instrument).priceOf(order);

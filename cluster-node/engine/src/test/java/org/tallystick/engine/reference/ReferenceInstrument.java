@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -119,11 +120,11 @@ final class ReferenceInstrument {
 
     /** The sleeping stops, as they would be elected. */
     List<ReferenceOrder> stops() {
-        List<ReferenceOrder> stops = queue(Standing.SLEEPING, true);
+        List<ReferenceOrder> stops = those(queue(Standing.SLEEPING), ReferenceOrder::awaitsRise);
         stops.sort(Comparator.comparing(ReferenceOrder::stopPrice));
-        List<ReferenceOrder> sellStops = queue(Standing.SLEEPING, false);
-        sellStops.sort(Comparator.comparing(ReferenceOrder::stopPrice).reversed());
-        stops.addAll(sellStops);
+        List<ReferenceOrder> awaitingFall = those(queue(Standing.SLEEPING), stop -> !stop.awaitsRise());
+        awaitingFall.sort(Comparator.comparing(ReferenceOrder::stopPrice).reversed());
+        stops.addAll(awaitingFall);
         return stops;
     }
 
@@ -164,6 +165,14 @@ final class ReferenceInstrument {
         return price.abs().bitLength() <= 63 && (price.signum() > 0 || kind == InstrumentKind.SPREAD)
                 ? price.longValue()
                 : null;
+    }
+
+    /** The limit of a new dark order, or null where that is no possible price. */
+    Long darkLimit(Request.New order) {
+        long offset = Objects.requireNonNullElse(order.terms().get(StatedTerm.PEG_OFFSET), 0L);
+        return order.price() != null
+                ? order.price()
+                : priceOf(ticksOf(order.terms().get(StatedTerm.STOP_PRICE)).add(BigInteger.valueOf(offset)));
     }
 
     BigInteger ticksOf(long price) {

@@ -19,6 +19,7 @@ final class ReferenceOrder {
     StatedTerms terms;
 
     Standing standing = Standing.ACTIVE;
+    OrdType type;
     long clOrdId;
     Long price;
     long open;
@@ -32,6 +33,7 @@ final class ReferenceOrder {
         this.id = id;
         this.request = request;
         terms = request.terms();
+        type = request.ordType();
         clOrdId = request.clOrdId();
         price = request.price();
         open = request.quantity();
@@ -54,6 +56,10 @@ final class ReferenceOrder {
 
     boolean is(OrdType type) {
         return request.ordType() == type;
+    }
+
+    boolean awaitsRise() {
+        return request.isDark() ? type == OrdType.DARK_ABOVE : isBuy();
     }
 
     boolean isForOneAuction() {
@@ -103,7 +109,7 @@ final class ReferenceOrder {
                 request.sessionId(),
                 request.instrumentId(),
                 request.side(),
-                request.ordType(),
+                type,
                 request.timeInForce(),
                 request.flags(),
                 terms.with(StatedTerm.STANDING, standing.value())

@@ -87,7 +87,7 @@ final class ReferenceSettling {
     private void elect(ReferenceInstrument instrument) {
         Long last = instrument.lastTradePrice;
         for (ReferenceOrder stop : instrument.stops()) {
-            boolean reached = last != null && (stop.isBuy() ? last >= stop.stopPrice() : last <= stop.stopPrice());
+            boolean reached = last != null && (stop.awaitsRise() ? last >= stop.stopPrice() : last <= stop.stopPrice());
             if (reached && stop.open > 0 && elections > 0) {
                 elections--;
                 market.move(stop, Standing.ELECTED, RestateReason.TRIGGERED);

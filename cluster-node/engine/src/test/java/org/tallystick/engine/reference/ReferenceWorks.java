@@ -49,8 +49,10 @@ final class ReferenceWorks {
         List<ReferenceOrder> orders = those(market.live.values(), order -> order.request.sessionId() == sessionId);
         for (ReferenceWork work : works) {
             if (work.sessionId == sessionId) {
+                work.waiting.removeIf(order -> order.open == 0);
+                long from = work.waiting.isEmpty() ? 0 : work.waiting.peek().id;
                 work.waiting.clear();
-                work.waiting.addAll(orders);
+                work.waiting.addAll(those(orders, order -> order.id >= from));
                 return;
             }
         }
@@ -85,7 +87,11 @@ final class ReferenceWorks {
                 market.expire(order);
             }
         } else if (work.request == null) {
-            market.cancel(order, CancelReason.DISCONNECT);
+            Long entry = order.terms.get(StatedTerm.BRACKET_ORDER_ID);
+            if (!order.request.isDark()
+                    && (entry == null || !market.live.get(entry).request.isDark())) {
+                market.cancel(order, CancelReason.DISCONNECT);
+            }
         } else if ((work.request.instrumentId() == null || work.request.instrumentId() == order.request.instrumentId())
                 && (work.request.side() == null || work.request.side() == order.request.side())) {
             market.cancel(order, CancelReason.MASS_CANCEL);

@@ -44,7 +44,14 @@ public sealed interface Request {
         }
 
         public boolean isStop() {
-            return ordType == OrdType.STOP || ordType == OrdType.STOP_LIMIT || ordType == OrdType.TRAILING_STOP;
+            return ordType == OrdType.STOP
+                    || ordType == OrdType.STOP_LIMIT
+                    || ordType == OrdType.TRAILING_STOP
+                    || isDark();
+        }
+
+        public boolean isDark() {
+            return ordType.name().startsWith("DARK");
         }
 
         public boolean runsAsMarketOrder() {
@@ -74,6 +81,7 @@ public sealed interface Request {
         @Override
         public boolean hasNewValue() {
             return isAtOpeningOrClose()
+                    || isDark()
                     || ordType == OrdType.MARKET_TO_LIMIT
                     || ordType == OrdType.PEGGED
                     || ordType == OrdType.TRAILING_STOP;

@@ -12,6 +12,7 @@ final class OrderTypeBugs {
         addSelfTrades(bugs);
         addIcebergs(bugs);
         addStops(bugs);
+        addDarkOrders(bugs);
         addPegs(bugs);
         addLinks(bugs);
         addTimesAndNames(bugs);
@@ -71,6 +72,17 @@ final class OrderTypeBugs {
                 .fromSeed(65)
                 .in("market/TrailingStops.java", "buy ? low : high", "instrument.lastPrice()");
         bug(bugs, "basis points rounded down").in("market/TrailingStops.java", "+ BASIS_POINTS - 1", "");
+    }
+
+    private static void addDarkOrders(List<SeededBug> bugs) {
+        bug(bugs, "dark order takes its direction from its side")
+                .in("book/TriggerBook.java", "return awaitsRise ?", "return orders.isBuy(order) ?");
+        bug(bugs, "dark order at the last price awaits a fall")
+                .in("market/DarkOrders.java", "< instrument.lastPrice()", "<= instrument.lastPrice()");
+        bug(bugs, "dark order leaves its limit behind")
+                .in("market/DarkOrders.java", "request.stopPrice != NewOrder.ABSENT", "false");
+        bug(bugs, "dark order cancelled on disconnect")
+                .in("market/DisconnectCancel.java", "!DarkOrders.outlivesDisconnect(live, order)", "true");
     }
 
     private static void addPegs(List<SeededBug> bugs) {
