@@ -1,0 +1,73 @@
+// What the views need to know about an order, sent or still in the ticket.
+
+import { dateAndClock, grouped, reasonText, words } from "./words.js";
+
+export const isOpen = (order) => ["NEW", "PARTIALLY_FILLED", "SET"].includes(order.status);
+
+/** The page lists and draws alerts among the orders. */
+export const alertAsOrder = (alert) => ({
+  ...alert,
+  type: "ALERT",
+  orderID: `A${alert.alertID}`,
+  standing: "SLEEPING",
+});
+
+export const isAlert = (order) => order.type === "ALERT";
+
+export const sideOf = (order) => (isAlert(order) ? undefined : order.side);
+
+/** The price at which the order waits: its trigger until it has run, then its limit. */
+export function waitingField(order) {
+  if (order.standing === "ACTIVE") return "limit";
+  return ["stopPrice", "triggerPrice"].find((field) => order[field]) ?? "limit";
+}
+
+export const waitingPrice = (order) => order[waitingField(order)];
+
+/** "Buy 100 ABC at 10.05" */
+export function describe(order, ticker = order.ticker ?? "") {
+  if (isAlert(order)) return `Alert for ${ticker} at ${order.triggerPrice}`;
+  return [
+    words(order.side),
+    grouped(order.qty),
+    ticker,
+    order.type !== "LIMIT" && words(order.type).toLowerCase(),
+    order.triggerPrice ?? order.stopPrice,
+    order.limit && `at ${order.limit}`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** Everything beyond side, quantity and prices. */
+export function terms(order) {
+  const timeInForce = isAlert(order) ? "" : (order.timeInForce ?? "");
+  return [
+    timeInForce.length > 3 ? words(timeInForce) : timeInForce,
+    dateAndClock(order.expireTime),
+    words(order.direction).toLowerCase(),
+    Number(order.priceOffset) && `offset ${order.priceOffset}`,
+    order.note,
+    order.postOnly && "post-only",
+    order.shortSale && "short",
+    order.displayQty && `shows ${grouped(order.displayQty)}`,
+    order.minQty && `at least ${grouped(order.minQty)}`,
+    order.trailOffset && `trails ${order.trailOffset} ${words(order.trailUnit).toLowerCase()}`,
+    order.pegType && `follows ${order.pegType.toLowerCase()}`,
+    Number(order.pegOffset) && `offset ${order.pegOffset}`,
+    order.pegLimit && `limit ${order.pegLimit}`,
+    order.ocoOrderID && `pair with ${order.ocoOrderID}`,
+    order.bracketOrderID && `bracket with ${order.bracketOrderID}`,
+  ]
+    .filter(Boolean)
+    .join(", ");
+}
+
+/** How an order ended, and why. */
+export function ending(order) {
+  if (order.status === "TRIGGERED") return `Triggered by a trade at ${order.lastPrice}. ${order.note ?? ""}`.trim();
+  if (isAlert(order)) return "Cancelled";
+  if (order.status === "FILLED") return `Filled, average price ${order.averagePrice}`;
+  if (order.status === "EXPIRED") return `Expired: ${order.expireTime ? "its time has come" : "the market closed"}`;
+  return `${order.status === "REJECTED" ? "Rejected" : "Cancelled"}: ${reasonText(order.reason)}`;
+}

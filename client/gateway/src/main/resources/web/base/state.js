@@ -1,0 +1,64 @@
+// All that the page knows. Whoever changes a part calls `changed` with its name.
+
+export const state = {
+  session: { user: null, peers: [], demoUsers: [] },
+  /** `stale` says why the data may be out of date. It is empty while the data is live. */
+  link: { gateway: location.origin, open: false, stale: "Connecting", clusterId: undefined },
+  laterPeers: [],
+  time: undefined,
+  replay: undefined,
+  assets: new Map(),
+  asset: undefined,
+  /** Levels as [price, quantity, orders], best first. Undefined until the snapshot is there. */
+  book: undefined,
+  trades: [],
+  auction: {},
+  interval: "1m",
+  candles: [],
+  orders: new Map(),
+  fills: [],
+  positions: new Map(),
+  messages: [],
+};
+
+const followers = [];
+const due = new Set();
+
+/** Calls an action at once whenever one of the parts changes. */
+export function follow(parts, action) {
+  followers.push({ parts, action });
+}
+
+/** Draws a view first and after changes of the parts, at most once a frame. Returns a function that asks for it. */
+export function draw(parts, view) {
+  const schedule = () => {
+    if (due.has(view)) return;
+    due.add(view);
+    requestAnimationFrame(() => {
+      due.delete(view);
+      view();
+    });
+  };
+  follow(parts, schedule);
+  schedule();
+  return schedule;
+}
+
+export function changed(...parts) {
+  for (const follower of followers) {
+    if (follower.parts.some((part) => parts.includes(part))) follower.action();
+  }
+}
+
+export function set(values) {
+  Object.assign(state, values);
+  changed(...Object.keys(values));
+}
+
+export const isRecorded = () => state.session.mode === "recorded";
+
+export const may = (role) => !isRecorded() && Boolean(state.session.user?.roles.includes(role));
+
+export const isCall = (phase) => ["PRE_OPEN", "OPENING_AUCTION", "CLOSING_AUCTION"].includes(phase);
+
+export const ordersOf = (asset) => [...state.orders.values()].filter((order) => order.assetID === asset?.assetID);

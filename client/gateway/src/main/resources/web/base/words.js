@@ -1,0 +1,46 @@
+// Numbers, times and the exchange's codes as a trader reads them.
+
+import { sign } from "./decimal.js";
+
+/** STOP_LIMIT becomes "Stop limit". */
+export const words = (code = "") => code.charAt(0).toUpperCase() + code.slice(1).toLowerCase().replaceAll("_", " ");
+
+export const grouped = (text) => text?.replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ",")) ?? "–";
+
+export const signed = (text) => (text && sign(text) > 0 ? "+" : "") + grouped(text);
+
+export const clock = (time) => time?.slice(11, 19) ?? "";
+
+export const dateAndClock = (time) => time?.slice(0, 19).replace("T", " ") ?? "";
+
+/** Reads "2026-03-02 09:30", with or without seconds, as UTC. Undefined if there is no such time. */
+export function readTime(text) {
+  if (!/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d)?$/.test(text)) return undefined;
+  const written = text.replace(" ", "T");
+  const time = new Date(`${written}Z`).toJSON();
+  return time?.startsWith(written) ? time : undefined;
+}
+
+export const toneOfNumber = (text = "0") => ["sell", "", "buy"][sign(text) + 1];
+
+export const toneOfSide = (side) => ({ BUY: "buy", SELL: "sell" })[side] ?? "warn";
+
+export const toneOfPhase = (phase) => ({ CONTINUOUS: "buy", HALTED: "sell", CLOSED: "muted" })[phase] ?? "warn";
+
+const REASONS = {
+  REQUESTED: "on request",
+  MASS_CANCEL: "by cancel all",
+  IOC_REMAINDER: "the rest could not trade at once",
+  FOK_NOT_FILLABLE: "it could not trade in full",
+  MARKET_REMAINDER: "the book had nothing more for it",
+  FILL_LIMIT: "it made the most trades that one order may",
+  REPLACED_BELOW_FILLED: "its new quantity was already filled",
+  DISCONNECT: "its session lost the connection",
+  SELF_TRADE: "it would have traded with your own order",
+  OCO: "a linked order traded, was triggered or ended",
+  MIN_QTY_NOT_FILLABLE: "less than its minimum could trade",
+  AUCTION_REMAINDER: "its auction is over",
+  WOULD_TRADE: "it is post-only and would have traded",
+};
+
+export const reasonText = (code) => REASONS[code] ?? words(code).toLowerCase();

@@ -1,0 +1,105 @@
+// Private data: the user's orders, fills and positions, and a message for what happens to each order.
+
+import { alertAsOrder, describe, ending, isOpen } from "../base/order.js";
+import { changed, follow, set, state } from "../base/state.js";
+import { grouped, words } from "../base/words.js";
+import { read } from "./http.js";
+import { isPosted, post, problem } from "./messages.js";
+import { subscribe } from "./socket.js";
+
+const KEPT_FILLS = 1000;
+// These can come with every tick of the market. The order's row shows their result, and "Why" lists them.
+const ROUTINE = ["REPEGGED", "TRAILED", "REFRESHED"];
+
+const loading = new Map();
+let owner;
+let ends = [];
+let reportSeq;
+
+export const fillKey = (fill) => `${fill.tradeID} ${fill.side}`;
+
+export const positionKey = (position) => `${position.assetID} ${position.accountID}`;
+
+/** Who trades where. What belongs to one owner is never shown to, or sent for, another. */
+export const presentOwner = () => state.session.user && `${state.link.clusterId} ${state.session.user.participant}`;
+
+function report({ order, event, fill, seq = order.seq, time = order.time, past }) {
+  const isRejected = order.status === "REJECTED";
+  // The answer to the page's own request tells of the same rejection, with more detail.
+  const isOwnRequest = isRejected && order.clientOrderID?.startsWith("page-");
+  const key = isOwnRequest ? order.clientOrderID : `${seq} ${order.orderID}`;
+  if (isPosted(key)) return;
+  const parts = fill ? [`${order.side === "BUY" ? "Bought" : "Sold"} ${grouped(fill.qty)} at ${fill.price}`] : [];
+  if (!isOpen(order)) parts.push(ending(order));
+  else if (!fill) parts.push(words(event));
+  const tone = fill ? "buy" : ({ REJECTED: "sell", FILLED: "buy", TRIGGERED: "warn" }[order.status] ?? "");
+  post({ key, seq, time, subject: describe(order), text: parts.join(". "), tone, order, past });
+}
+
+function loadHistory(path, use) {
+  const mine = {};
+  loading.set(path, mine);
+  read(path, () => loading.get(path) === mine).then(
+    (page) => page && use(page),
+    (error) => problem(`Earlier orders and trades are missing. ${error.message}`),
+  );
+}
+
+function onOrders(snapshot) {
+  reportSeq = snapshot.reportSeq;
+  const open = [...snapshot.orders, ...snapshot.alerts.map(alertAsOrder)];
+  set({ orders: new Map(open.map((order) => [order.orderID, order])) });
+  if (snapshot.gap === "SEEK") set({ messages: [] });
+  else if (snapshot.gap) post({ text: "The page was away too long, and has loaded your orders again", tone: "warn" });
+  if (reportSeq === 0) return;
+  loadHistory("/orders/ended?limit=200", ({ orders }) => {
+    for (const order of orders) if (order.seq <= snapshot.seq) report({ order, past: true });
+  });
+}
+
+function onReports({ reports }) {
+  for (const entry of reports) {
+    if (entry.reportSeq !== ++reportSeq) return false;
+    entry.order ??= alertAsOrder(entry.alert);
+    if (isOpen(entry.order)) state.orders.set(entry.order.orderID, entry.order);
+    else state.orders.delete(entry.order.orderID);
+    if (!ROUTINE.includes(entry.event)) report(entry);
+  }
+  changed("orders");
+  return true;
+}
+
+function addFills({ fills }) {
+  const all = new Map([...state.fills, ...fills].map((fill) => [fillKey(fill), fill]));
+  set({ fills: [...all.values()].sort((a, b) => b.seq - a.seq).slice(0, KEPT_FILLS) });
+}
+
+function onFills(message, isSnapshot) {
+  if (isSnapshot) {
+    state.fills = [];
+    loadHistory(`/fills?limit=${KEPT_FILLS}`, addFills);
+  }
+  addFills(message);
+}
+
+function onPositions({ positions }, isSnapshot) {
+  if (isSnapshot) state.positions.clear();
+  for (const position of positions) state.positions.set(positionKey(position), position);
+  changed("positions");
+}
+
+follow(["session", "exchange"], () => {
+  if (owner === presentOwner()) return;
+  owner = presentOwner();
+  for (const end of ends) end();
+  ends = [];
+  loading.clear();
+  set({ orders: new Map(), fills: [], positions: new Map(), messages: [] });
+  if (!owner) return;
+  ends = [
+    subscribe({ channel: "reports" }, (message, isSnapshot) => (isSnapshot ? onOrders : onReports)(message)),
+    subscribe({ channel: "fills" }, onFills),
+    subscribe({ channel: "positions" }, onPositions),
+  ];
+  changed("owner");
+});

@@ -1,0 +1,74 @@
+// Requests to the present gateway.
+
+import { follow, state } from "../base/state.js";
+
+const TIMEOUT_MS = 15_000;
+const underWay = new Set();
+
+class RequestError extends Error {
+  /** Status 0 means that no answer came. */
+  constructor(status, { code, message }) {
+    super(message ?? `The gateway answered with status ${status}.`);
+    this.status = status;
+    this.code = code;
+    /** Whether the request may have been carried out all the same. */
+    this.unknown = status === 0 || (status >= 500 && status !== 503);
+    /** Whether the same request may succeed later. */
+    this.temporary = status === 0 || status === 429 || status >= 500;
+  }
+}
+
+/** The id fits any path. But the gateway tries tickers first, and one may look like that id. */
+export function assetPath({ assetID, ticker }) {
+  const isTaken = [...state.assets.values()].some((asset) => asset.ticker === String(assetID));
+  return `/assets/${isTaken ? encodeURIComponent(ticker) : assetID}`;
+}
+
+export const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+
+export async function request(method, path, body, timeoutMs = TIMEOUT_MS) {
+  const call = { gateway: state.link.gateway, control: new AbortController() };
+  const timer = setTimeout(() => call.control.abort(), timeoutMs);
+  underWay.add(call);
+  let response;
+  let answer;
+  try {
+    response = await fetch(`${call.gateway}/api/v1${path}`, {
+      method,
+      credentials: "include",
+      signal: call.control.signal,
+      ...(body && { headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) }),
+    });
+    answer = await response.json();
+  } catch {
+    throw new RequestError(0, { message: "The gateway did not answer." });
+  } finally {
+    clearTimeout(timer);
+    underWay.delete(call);
+  }
+  if (!response.ok) throw new RequestError(response.status, answer);
+  return answer;
+}
+
+/** Asks until a gateway answers. Gives undefined once the answer is no longer wanted. */
+export async function read(path, isWanted) {
+  for (let waitMs = 250; isWanted(); waitMs = Math.min(2 * waitMs, 4000)) {
+    try {
+      if (state.link.open) {
+        const answer = await request("GET", path);
+        return isWanted() ? answer : undefined;
+      }
+    } catch (error) {
+      if (!error.temporary && isWanted()) throw error;
+    }
+    await pause(waitMs);
+  }
+  return undefined;
+}
+
+// A gateway that hangs must not hold up requests that its peer can answer.
+follow(["link"], () => {
+  for (const call of underWay) {
+    if (call.gateway !== state.link.gateway) call.control.abort();
+  }
+});

@@ -1,0 +1,98 @@
+// Public data: all instruments, and book, trades and auction of the selected one.
+
+import { changed, follow, set, state } from "../base/state.js";
+import { preferences } from "../base/storage.js";
+import { checksum, update } from "./book.js";
+import { read } from "./http.js";
+import { problem } from "./messages.js";
+import { subscribe } from "./socket.js";
+
+const KEPT_TRADES = 50;
+const QUOTE = ["phase", "last", "bid", "ask", "open", "high", "low", "volume", "previousClose"];
+
+let tickers = new Map();
+let loadingFor;
+let endTickers;
+let ends = [];
+
+function onBook(message, isSnapshot) {
+  const book = isSnapshot ? { bids: message.bids, asks: message.asks } : update(state.book, message);
+  const isRight = checksum(book) === message.checksum;
+  set({ book: isRight ? book : undefined });
+  return isRight;
+}
+
+function onTrades({ trades }, isSnapshot) {
+  set({
+    trades: trades
+      .reverse()
+      .concat(isSnapshot ? [] : state.trades)
+      .slice(0, KEPT_TRADES),
+  });
+}
+
+export function select(asset) {
+  if (asset === state.asset) return;
+  for (const end of ends) end();
+  ends = [];
+  set({ asset, book: undefined, trades: [], auction: {} });
+  if (!asset) return;
+  preferences.set("ticker", asset.ticker);
+  ends = [
+    subscribe({ channel: "book", asset }, onBook),
+    subscribe({ channel: "trades", asset }, onTrades),
+    subscribe({ channel: "auction", asset }, (auction) => set({ auction })),
+  ];
+}
+
+function quote(asset) {
+  const ticker = tickers.get(asset.assetID);
+  for (const field of QUOTE) asset[field] = ticker[field];
+}
+
+function selectAny() {
+  if (state.assets.has(state.asset?.assetID)) return;
+  const all = [...state.assets.values()];
+  const remembered = preferences.get("ticker", "");
+  select(all.find((asset) => asset.ticker === remembered) ?? all[0]);
+}
+
+/** A ticker lacks tick, lot and bounds. */
+async function loadDefinitions() {
+  const mine = tickers;
+  if (loadingFor === mine || state.assets.size === mine.size) return;
+  loadingFor = mine;
+  const count = mine.size;
+  const assets = await read("/assets/all", () => mine === tickers).catch((error) => problem(error.message));
+  if (!assets) return;
+  for (const asset of assets.filter(({ assetID }) => tickers.has(assetID) && !state.assets.has(assetID))) {
+    quote(asset);
+    state.assets.set(asset.assetID, asset);
+  }
+  selectAny();
+  changed("assets");
+  loadingFor = undefined;
+  if (mine.size > count) loadDefinitions();
+}
+
+function onTickers(message, isSnapshot) {
+  if (isSnapshot) tickers = new Map();
+  for (const ticker of message.tickers) {
+    tickers.set(ticker.assetID, ticker);
+    if (state.assets.has(ticker.assetID)) quote(state.assets.get(ticker.assetID));
+  }
+  if (isSnapshot) {
+    state.assets = new Map([...state.assets].filter(([id]) => tickers.has(id)));
+    selectAny();
+  }
+  changed("assets");
+  loadDefinitions();
+}
+
+follow(["exchange"], () => {
+  endTickers?.();
+  select(undefined);
+  tickers = new Map();
+  set({ assets: new Map() });
+  endTickers = subscribe({ channel: "ticker" }, onTickers);
+});

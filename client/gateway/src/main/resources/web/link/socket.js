@@ -1,0 +1,176 @@
+// One WebSocket to whichever gateway answers. Subscriptions outlive it, and resume where they were.
+
+import { changed, isRecorded, set, state } from "../base/state.js";
+import { request } from "./http.js";
+import { problem } from "./messages.js";
+
+// Counted in ticks of a second, not by the clock: a tab that slept has messages waiting, and has lost nothing.
+const STALE_TICKS = 3;
+const GIVE_UP_TICKS = 8;
+
+const subscriptions = new Map();
+let socket;
+let attempt = 0;
+let failures = 0;
+let lastId = 0;
+let silentTicks = 0;
+let beatsWithoutCluster = 0;
+
+const keyOf = ({ channel, asset, interval }) => JSON.stringify([channel, asset, interval]);
+
+const gateways = new Set([location.origin]);
+
+export function send(message) {
+  if (state.link.open && socket?.readyState === WebSocket.OPEN) socket.send(JSON.stringify(message));
+}
+
+/**
+ * Hands each snapshot and update of a channel to `apply`, once and in order. If that returns false, the data is
+ * wrong and a new snapshot follows. Returns the function that unsubscribes.
+ */
+export function subscribe({ channel, asset, interval }, apply) {
+  const key = keyOf({ channel, asset: asset?.ticker, interval });
+  const subscription = { topic: { channel, asset: asset?.ticker, interval }, apply };
+  subscriptions.set(key, subscription);
+  start(subscription);
+  return () => {
+    subscriptions.delete(key);
+    send({ op: "unsubscribe", ...subscription.topic });
+  };
+}
+
+function start(subscription) {
+  // The player of a recorded day may have gone back meanwhile.
+  const resume = isRecorded() ? undefined : subscription.completeTo;
+  Object.assign(subscription, { id: ++lastId, confirmed: false, current: false, seq: resume });
+  send({ op: "subscribe", id: subscription.id, ...subscription.topic, resume });
+}
+
+/** The next tick asks for a snapshot, so a fault that stays costs one request a second. */
+function distrust(subscription, why) {
+  Object.assign(subscription, { id: undefined, confirmed: false, current: false, completeTo: undefined, stale: why });
+}
+
+function onData(message) {
+  const subscription = subscriptions.get(keyOf(message));
+  if (!subscription?.confirmed) return;
+  const isSnapshot = message.type === "snapshot";
+  if (!isSnapshot && message.prevSeq !== subscription.seq) {
+    distrust(subscription, `An update of the ${message.channel} is missing`);
+  } else if (subscription.apply(message, isSnapshot) === false) {
+    distrust(subscription, `The ${message.channel} failed a check`);
+  } else {
+    Object.assign(subscription, { seq: message.seq, completeTo: message.seq, current: true, stale: undefined });
+  }
+}
+
+function onHello({ clusterID: clusterId }) {
+  const isAnother = state.link.clusterId !== clusterId;
+  state.link.clusterId = clusterId;
+  if (isAnother) changed("exchange");
+  state.link.open = true;
+  for (const subscription of subscriptions.values()) {
+    subscription.stale = "Catching up";
+    start(subscription);
+  }
+  changed("link");
+}
+
+function onHeartbeat({ seq, time, live }) {
+  failures = 0;
+  beatsWithoutCluster = live || isRecorded() ? 0 : beatsWithoutCluster + 1;
+  for (const subscription of subscriptions.values()) {
+    if (subscription.current) subscription.completeTo = Math.max(subscription.completeTo, seq);
+  }
+  set({ time });
+  if (beatsWithoutCluster > GIVE_UP_TICKS && gateways.size > 1) {
+    beatsWithoutCluster = 1;
+    tryNextGateway();
+  }
+}
+
+function onAnswer({ type, id, message }) {
+  const subscription = id && [...subscriptions.values()].find((candidate) => candidate.id === id);
+  if (!subscription) {
+    if (type === "error" && !id) problem(message);
+  } else if (type === "error") {
+    subscription.stale = `The gateway refused the ${subscription.topic.channel}: ${message}`;
+  } else {
+    subscription.confirmed = true;
+  }
+}
+
+const HANDLERS = {
+  hello: onHello,
+  heartbeat: onHeartbeat,
+  subscribed: onAnswer,
+  error: onAnswer,
+  snapshot: onData,
+  update: onData,
+  replay: (replay) => set({ replay, time: replay.time }),
+};
+
+function whyStale() {
+  if (!state.link.open) return failures > 0 ? "No gateway answers. Trying again" : "Connecting";
+  if (silentTicks > STALE_TICKS) return "The gateway is silent";
+  if (beatsWithoutCluster > 0) return "The gateway has lost the exchange";
+  return [...subscriptions.values()].find((subscription) => subscription.stale)?.stale ?? "";
+}
+
+function assess() {
+  const stale = whyStale();
+  if (stale !== state.link.stale) set({ link: { ...state.link, stale } });
+}
+
+function disconnect() {
+  if (socket) Object.assign(socket, { onmessage: null, onclose: null }).close();
+  socket = undefined;
+  state.link.open = false;
+  assess();
+  return ++attempt;
+}
+
+function tryNextGateway() {
+  const round = Math.floor(failures++ / gateways.size);
+  const mine = disconnect();
+  const all = [...gateways];
+  const next = all[(all.indexOf(state.link.gateway) + 1) % all.length];
+  // The random part spreads the pages that lost the same gateway.
+  setTimeout(() => mine === attempt && connect(next), Math.min(round * 250, 2000) + Math.random() * 100);
+}
+
+/** Connects anew, also after a change of user: a socket belongs to the user who opened it. */
+export async function connect(gateway = state.link.gateway) {
+  const mine = disconnect();
+  set({ link: { ...state.link, gateway } });
+  const session = await request("GET", "/session", undefined, GIVE_UP_TICKS * 1000).catch(() => undefined);
+  if (mine !== attempt) return;
+  if (!session) return tryNextGateway();
+  // The content security policy allows only the peers of the gateway that served the page.
+  if (!state.session.mode) for (const peer of session.peers) gateways.add(new URL(peer).origin);
+  set({ session });
+  silentTicks = 0;
+  socket = new WebSocket(`${gateway.replace(/^http/, "ws")}/api/v1/ws`);
+  socket.onclose = tryNextGateway;
+  socket.onmessage = ({ data }) => {
+    const message = JSON.parse(data);
+    silentTicks = 0;
+    HANDLERS[message.type]?.(message);
+    assess();
+  };
+}
+
+// Peers that start later are beyond the policy, so the page can only offer links to them.
+setInterval(async () => {
+  const session = state.link.open && (await request("GET", "/session").catch(() => undefined));
+  if (session) set({ laterPeers: session.peers.filter((peer) => !gateways.has(peer)) });
+}, 10_000);
+
+setInterval(() => {
+  if (!socket) return;
+  if (++silentTicks > GIVE_UP_TICKS) tryNextGateway();
+  for (const subscription of subscriptions.values()) {
+    if (!subscription.id) start(subscription);
+  }
+  assess();
+}, 1000);

@@ -1,0 +1,112 @@
+// What a trader should know before an order goes out. The exchange has the last word.
+// An error stops the order, a warning needs a confirmation, a note only informs.
+
+import { abs, add, compare, percentFrom } from "../base/decimal.js";
+import { isCall, ordersOf, state } from "../base/state.js";
+import { grouped, words } from "../base/words.js";
+
+const FAR_PERCENT = "5";
+
+export const error = (text) => ({ level: "error", text });
+const warning = (text) => ({ level: "warning", text });
+const note = (text) => ({ level: "note", text });
+
+const isBuy = (order) => order.side === "BUY";
+
+/** Whether the first price is at or above the second for a buy, at or below it for a sell. */
+const reaches = (order, a, b) => Boolean(a && b) && compare(a, b) * (isBuy(order) ? 1 : -1) >= 0;
+
+function distance(price, asset) {
+  const reference = asset.last ?? asset.bid ?? asset.ask;
+  const percent = price && reference && asset.kind !== "SPREAD" && percentFrom(reference, price);
+  return percent && compare(abs(percent), FAR_PERCENT) > 0 && `${abs(percent)}% away from the market at ${reference}`;
+}
+
+function* ofPhase(order, { phase, ticker }) {
+  if (order.type === "ALERT") return;
+  if (phase === "HALTED" || phase === "CLOSED") {
+    yield error(`${ticker} is ${words(phase).toLowerCase()}. You can only cancel and reduce.`);
+  } else if (isCall(phase)) {
+    const needsMatching =
+      ["IOC", "FOK"].includes(order.timeInForce) || order.type === "MARKET_TO_LIMIT" || order.worstPrice;
+    yield needsMatching ? error("This order needs continuous trading.") : note("Nothing trades until the uncross.");
+  }
+}
+
+function* ofTerms(order) {
+  if (order.displayQty && compare(order.displayQty, order.qty) > 0) yield error("The slice is above the quantity.");
+  if (order.minQty && compare(order.minQty, order.qty) > 0) yield error("The minimum fill is above the quantity.");
+  if (Date.parse(order.expireTime) <= Date.parse(state.time)) yield error("That time has passed at the exchange.");
+}
+
+/** How much the displayed book offers to the order, and down to which price. */
+function sweep(order, levels) {
+  const limit = order.type === "MARKET_TO_LIMIT" ? levels[0]?.[0] : (order.limit ?? order.worstPrice);
+  let offered = "0";
+  let worst;
+  for (const [price, quantity] of levels) {
+    if (compare(offered, order.qty) >= 0 || (limit && !reaches(order, limit, price))) break;
+    offered = add(offered, quantity);
+    worst = price;
+  }
+  return { offered, worst };
+}
+
+function* ofMatching(order, asset) {
+  if (asset !== state.asset || !state.book || asset.phase !== "CONTINUOUS") return;
+  if (!["LIMIT", "MARKET", "MARKET_TO_LIMIT"].includes(order.type) || order.timeInForce.startsWith("AT_")) return;
+  const { offered, worst } = sweep(order, isBuy(order) ? state.book.asks : state.book.bids);
+  const isShort = compare(offered, order.qty) < 0;
+  if (order.type === "MARKET" && isShort) yield warning(`The book shows only ${grouped(offered)} for this order.`);
+  if (!worst) return;
+  if (order.postOnly) {
+    yield error("A post-only order at this price would trade.");
+    return;
+  }
+  const far = !order.limit && distance(worst, asset);
+  if (far) yield warning(`It would trade as far as ${worst}, ${far}.`);
+  const meets = (own) => own.standing === "ACTIVE" && isBuy(own) !== isBuy(order) && reaches(order, worst, own.limit);
+  if (ordersOf(asset).some(meets)) yield warning("It may meet your own order. Self-trade prevention then decides.");
+  yield note(`${isShort ? grouped(offered) : "All"} can trade at once, at ${worst} or better.`);
+}
+
+function* ofPrices(order, asset) {
+  const far = distance(order.limit, asset);
+  if (far) yield warning(`The price ${order.limit} is ${far}.`);
+  if (reaches(order, asset.last, order.stopPrice)) {
+    yield warning(`The last price ${asset.last} has reached the stop ${order.stopPrice}: it triggers at once.`);
+  }
+  if (!order.triggerPrice) return;
+  if (!asset.last) {
+    if (!order.direction) yield error("There is no last price yet. Choose a direction.");
+  } else if (
+    [0, { AT_OR_ABOVE: 1, AT_OR_BELOW: -1 }[order.direction]].includes(compare(asset.last, order.triggerPrice))
+  ) {
+    yield warning(`The last price ${asset.last} has reached the trigger: it triggers at once.`);
+  }
+}
+
+function* ofLinks(order, asset) {
+  if (order.oco) yield* [...ofPrices(order.oco, asset), ...ofMatching(order.oco, asset)];
+  if (!order.takeProfit) return;
+  const entry = order.limit ?? order.stopPrice ?? asset.last;
+  if (reaches(order, entry, order.takeProfit.limit)) yield warning(`The take-profit makes no profit from ${entry}.`);
+  if (reaches(order, order.stopLoss.stopPrice, entry)) yield warning(`The stop loss triggers with a fill at ${entry}.`);
+}
+
+/** Findings about an order whose fields are each valid. */
+export function check(order, asset) {
+  return [ofPhase, ofTerms, ofPrices, ofMatching, ofLinks].flatMap((rule) => [...rule(order, asset)]);
+}
+
+/** Warnings about new prices of an open order. A slip of the hand must not trade unasked. */
+export function checkMove(order, prices, asset) {
+  if (order.standing === "HELD") return [];
+  const dark = { DARK_ABOVE: "AT_OR_ABOVE", DARK_BELOW: "AT_OR_BELOW" }[order.type];
+  const moved = dark ? { limit: prices.limit, triggerPrice: prices.stopPrice } : prices;
+  const found = [...ofPrices({ side: order.side, direction: dark ?? order.direction, ...moved }, asset)];
+  const best = isBuy(order) ? asset.ask : asset.bid;
+  const canTrade = order.standing === "ACTIVE" && order.type !== "PEGGED" && asset.phase === "CONTINUOUS";
+  if (canTrade && reaches(order, prices.limit, best)) found.push(warning(`At ${prices.limit} it would trade at once.`));
+  return found;
+}

@@ -1,0 +1,139 @@
+// The fields of the ticket, when each applies, and the order that they make.
+
+import { readTime, words } from "../base/words.js";
+
+export const TYPES = {
+  LIMIT: "Trades at your price or better. The rest waits in the book.",
+  MARKET: "Trades at once at the best prices. The rest is cancelled.",
+  MARKET_TO_LIMIT: "Takes the best opposite price as its limit.",
+  STOP: "Becomes a market order when a trade reaches the stop price.",
+  STOP_LIMIT: "Becomes a limit order when a trade reaches the stop price.",
+  TRAILING_STOP: "A stop that follows the best trade price at a distance.",
+  PEGGED: "Follows the best bid, the best ask or their middle.",
+  DARK: "Waits unseen at the exchange, and becomes a limit order when a trade reaches the trigger.",
+  ALERT: "Sends you a message when a trade reaches the trigger. It trades nothing.",
+};
+
+const named = (...codes) => codes.map((code) => [code, words(code)]);
+const is =
+  (...types) =>
+  (values) =>
+    types.includes(values.type);
+const isOrder = (values) => values.type !== "ALERT";
+const isPlain = (values) => !is("DARK", "ALERT")(values);
+const isImmediate = (values) => ["IOC", "FOK"].includes(values.timeInForce);
+const canRest = (values) => is("LIMIT", "STOP_LIMIT", "MARKET_TO_LIMIT", "PEGGED")(values) && !isImmediate(values);
+const linked = (link) => (values) => values.link === link;
+const otherIs =
+  (...types) =>
+  (values) =>
+    types.includes(values.otherType);
+
+function timesInForce(values) {
+  const lasting = [
+    ["DAY", "Day"],
+    ["GTC", "Until cancelled"],
+    ["GTD", "Until a time"],
+  ];
+  const immediate = [
+    ["IOC", "Immediate or cancel"],
+    ["FOK", "Fill or kill"],
+  ];
+  return [
+    ...lasting,
+    ...(is("PEGGED")(values) ? [] : immediate),
+    ...(is("LIMIT", "MARKET")(values) ? named("AT_THE_OPENING", "AT_THE_CLOSE") : []),
+  ];
+}
+
+function links(values) {
+  const canPair = !is("MARKET", "MARKET_TO_LIMIT")(values) && !isImmediate(values);
+  return [["", "None"], ...(canPair ? [["OCO", "One cancels other"]] : []), ["BRACKET", "Bracket"]];
+}
+
+const price = (name, label, when, optional) => ({ kind: "price", name, label, when, optional });
+const quantity = (name, label, when, optional) => ({ kind: "quantity", name, label, when, optional });
+const integer = (name, label, when, optional) => ({ kind: "integer", name, label, when, optional });
+const choice = (name, label, when, options) => ({ kind: "choice", name, label, when, options });
+const flag = (name, label, when) => ({ kind: "flag", name, label, when, optional: true });
+const always = () => true;
+
+// `when` and `options` see the values of the fields above them.
+export const MAIN_FIELDS = [
+  choice(
+    "account",
+    "Account",
+    (_, accounts) => accounts.length > 1,
+    (_, accounts) => accounts.map(({ accountID, name }) => [String(accountID), name || "(no name)"]),
+  ),
+  choice("type", "Type", always, () => named(...Object.keys(TYPES))),
+  quantity("qty", "Quantity", isOrder),
+  price("stopPrice", "Stop price", is("STOP", "STOP_LIMIT")),
+  price("limit", "Price", is("LIMIT", "STOP_LIMIT")),
+  price("triggerPrice", "Trigger price", is("DARK", "ALERT")),
+  choice("direction", "Direction", is("DARK", "ALERT"), () => [
+    ["", "From the last price"],
+    ...named("AT_OR_ABOVE", "AT_OR_BELOW"),
+  ]),
+  { kind: "text", name: "note", label: "Note", when: is("ALERT"), optional: true },
+  integer("priceOffset", "Offset, ticks", is("DARK"), true),
+  integer("trailOffset", "Distance", is("TRAILING_STOP")),
+  choice("trailUnit", "Distance in", is("TRAILING_STOP"), () => named("TICKS", "BASIS_POINTS")),
+  choice("pegType", "Follows", is("PEGGED"), () => named("MID", "BID", "ASK")),
+  integer("pegOffset", "Offset, ticks", is("PEGGED"), true),
+  choice("timeInForce", "Time in force", isOrder, timesInForce),
+  { kind: "time", name: "expireTime", label: "Until, UTC", when: (values) => values.timeInForce === "GTD" },
+];
+
+export const MORE_FIELDS = [
+  price("worstPrice", "Worst price", (values) => is("MARKET")(values) && !values.timeInForce.startsWith("AT_"), true),
+  price("firstStop", "First stop", is("TRAILING_STOP"), true),
+  price("pegLimit", "Price limit", is("PEGGED"), true),
+  quantity("displayQty", "Iceberg slice", canRest, true),
+  quantity("minQty", "Minimum fill", (values) => isPlain(values) && values.timeInForce === "IOC", true),
+  flag("postOnly", "Post-only", (values) => is("LIMIT")(values) && canRest(values)),
+  flag("short", "Short sale", (values) => isPlain(values) && values.side === "SELL"),
+  choice("link", "Linked orders", isPlain, links),
+  choice("otherSide", "Other side", linked("OCO"), () => [["", "The same"], ...named("BUY", "SELL")]),
+  choice("otherType", "Other type", linked("OCO"), () => named("STOP", "STOP_LIMIT", "LIMIT")),
+  quantity("otherQty", "Other quantity", linked("OCO"), true),
+  price("otherStop", "Other stop", otherIs("STOP", "STOP_LIMIT")),
+  price("otherLimit", "Other price", otherIs("LIMIT", "STOP_LIMIT")),
+  price("profit", "Take profit", linked("BRACKET")),
+  price("loss", "Stop loss", linked("BRACKET")),
+  price("lossLimit", "Loss limit", linked("BRACKET"), true),
+  choice("selfTradePrevention", "Self-trade", isPlain, () => [
+    ["", "Your default"],
+    ["NONE", "Allow"],
+    ...named("CANCEL_AGGRESSOR", "CANCEL_RESTING", "CANCEL_BOTH", "DECREMENT"),
+  ]),
+  integer("selfTradeGroup", "Owner group", isPlain, true),
+];
+
+/** The body of the request, from the values of the fields that apply. */
+export function toOrder(values) {
+  const { link, otherSide, otherType, otherQty, otherStop, otherLimit, profit, loss, lossLimit, ...single } = values;
+  const { side, short, firstStop, pegLimit, ...order } = single;
+  if (isOrder(values)) order.side = short ? "SELL_SHORT" : side;
+  order.account &&= Number(order.account);
+  order.stopPrice ??= firstStop;
+  order.limit ??= pegLimit;
+  order.expireTime &&= readTime(order.expireTime);
+  if (link === "OCO") {
+    order.oco = {
+      side: otherSide ?? order.side,
+      type: otherType,
+      qty: otherQty ?? order.qty,
+      stopPrice: otherStop,
+      limit: otherLimit,
+      timeInForce: order.timeInForce.startsWith("AT_") ? "DAY" : order.timeInForce,
+      expireTime: order.expireTime,
+    };
+  } else if (link === "BRACKET") {
+    // The position stays after the entry's time in force, so its protection does too.
+    const leg = { side: side === "BUY" ? "SELL" : "BUY", qty: order.qty, timeInForce: "GTC" };
+    order.takeProfit = { ...leg, type: "LIMIT", limit: profit };
+    order.stopLoss = { ...leg, type: lossLimit ? "STOP_LIMIT" : "STOP", stopPrice: loss, limit: lossLimit };
+  }
+  return order;
+}

@@ -1,0 +1,72 @@
+// One labelled field. Arrow keys and two buttons step a number in ticks or lots.
+
+import { compare, isDecimal, isMultiple, sign, step } from "../base/decimal.js";
+import { arrowSteps, button, element } from "../base/dom.js";
+import { grouped, readTime } from "../base/words.js";
+
+const sizeOf = (kind, asset) => ({ price: asset.tickSize, quantity: asset.lotSize, integer: "1" })[kind];
+
+const mustBePositive = (kind, asset) => kind === "quantity" || (kind === "price" && asset.kind !== "SPREAD");
+
+/** The value so many steps away, but no lower than the instrument allows. */
+export function stepped(kind, text, steps, asset) {
+  const size = sizeOf(kind, asset);
+  const next = step(text, size, steps);
+  return mustBePositive(kind, asset) && sign(next) <= 0 ? size : next;
+}
+
+/** What is wrong with the text of a field, if anything. */
+export function faultOf({ kind, name, label, optional }, text, asset) {
+  if (["choice", "flag", "text"].includes(kind)) return undefined;
+  if (!text) return optional ? undefined : `${label} is missing.`;
+  if (kind === "time") return readTime(text) ? undefined : "Write the time like 2027-03-02 17:30.";
+  if (kind === "integer") return /^-?\d{1,9}$/.test(text) ? undefined : `${label}: "${text}" is not a whole number.`;
+  if (!isDecimal(text)) return `${label}: "${text}" is not a number. Use digits and a point.`;
+  if (mustBePositive(kind, asset) && sign(text) <= 0) return `${label} must be above zero.`;
+  const size = sizeOf(kind, asset);
+  if (!isMultiple(text, size)) {
+    const near = new Set([-1, 1].map((steps) => stepped(kind, text, steps, asset)));
+    return `${label} ${text} is off the ${kind === "price" ? "tick" : "lot"} of ${size}. Use ${[...near].join(" or ")}.`;
+  }
+  if (name === "qty" && (compare(text, asset.minQty) < 0 || compare(text, asset.maxQty) > 0)) {
+    return `${label} must be from ${grouped(asset.minQty)} to ${grouped(asset.maxQty)}.`;
+  }
+  return undefined;
+}
+
+function steppers({ kind, label }, control, assetOf) {
+  const move = (steps) => {
+    const asset = assetOf();
+    if (!asset) return;
+    const start = (kind === "price" && (asset.last ?? asset.bid ?? asset.ask)) || "0";
+    const text = control.value.trim();
+    control.value = stepped(kind, isDecimal(text) ? text : start, steps, asset);
+    control.dispatchEvent(new Event("input", { bubbles: true }));
+  };
+  control.inputMode = "decimal";
+  control.onkeydown = (event) => {
+    if (arrowSteps(event) === 0) return;
+    event.preventDefault();
+    move(arrowSteps(event));
+  };
+  return [
+    button("−", () => move(-1), { tabIndex: -1, ariaLabel: `${label} down` }),
+    button("+", () => move(1), { tabIndex: -1, ariaLabel: `${label} up` }),
+  ];
+}
+
+/** Adds the elements `row` and `control` to the description of a field. */
+export function createInput(form, field, assetOf) {
+  const id = `${form}-${field.name}`;
+  const control = element(field.kind === "choice" ? "select" : "input", { id });
+  const row = element("div", { className: "field" }, element("label", { htmlFor: id }, field.label), control);
+  if (field.kind === "flag") {
+    control.type = "checkbox";
+  } else if (field.kind === "time") {
+    control.placeholder = "YYYY-MM-DD hh:mm";
+  } else if (field.kind !== "choice") {
+    control.placeholder = field.optional ? "optional" : "";
+    if (field.kind !== "text") row.append(...steppers(field, control, assetOf));
+  }
+  return { ...field, row, control };
+}

@@ -1,0 +1,178 @@
+// The ticket: shows the fields that apply, checks them, and sends the order.
+
+import { multiply, step } from "../base/decimal.js";
+import { byId, element, keyedList, setText } from "../base/dom.js";
+import { describe } from "../base/order.js";
+import { draw, follow, isRecorded, may, state } from "../base/state.js";
+import { grouped, toneOfSide } from "../base/words.js";
+import { problem } from "../link/messages.js";
+import { place } from "../link/requests.js";
+import { acceptWarnings } from "../view/ask.js";
+import { showView } from "../view/layout.js";
+import { openLogin } from "../view/login.js";
+import { check, error } from "./checks.js";
+import { MAIN_FIELDS, MORE_FIELDS, TYPES, toOrder } from "./fields.js";
+import { createInput, faultOf } from "./input.js";
+
+function createInputs(parent, fields) {
+  const created = fields.map((field) => createInput("ticket", field, () => state.asset));
+  byId(parent).append(...created.map(({ row }) => row));
+  return created;
+}
+
+const form = byId("ticket");
+const inputs = [...createInputs("main-fields", MAIN_FIELDS), ...createInputs("more-fields", MORE_FIELDS)];
+let side = "BUY";
+let suggested = "";
+let isSending = false;
+let lastPriceInput;
+
+function offer(select, options) {
+  if (select.dataset.options === String(options)) return;
+  select.dataset.options = String(options);
+  const chosen = select.value;
+  select.replaceChildren(...options.map(([value, label]) => new Option(label, value, false, value === chosen)));
+}
+
+/** Hides the fields that do not apply. What is hidden is never sent. */
+function readFields() {
+  const accounts = state.session.user?.accounts ?? [];
+  const values = { side };
+  const faults = [];
+  for (const input of inputs) {
+    const { row, control } = input;
+    row.hidden = !input.when(values, accounts);
+    if (row.hidden) continue;
+    if (input.options) offer(control, input.options(values, accounts));
+    const value = input.kind === "flag" ? control.checked : control.value.trim();
+    const fault = state.asset && faultOf(input, value, state.asset);
+    control.ariaInvalid = String(Boolean(fault && value));
+    if (fault) faults.push({ ...error(fault), control, isMissing: !value });
+    if (value) values[input.name] = value;
+  }
+  return { values, faults };
+}
+
+function obstacle() {
+  if (isRecorded()) return "This is a recorded day. It takes no orders.";
+  if (state.link.stale) return "The prices are not live. The ticket opens when they are.";
+  if (!state.asset) return "The exchange has no instrument yet.";
+  return state.session.user && !may("trade") ? "You do not have the role to trade." : undefined;
+}
+
+function assess() {
+  const { values, faults } = readFields();
+  if (obstacle()) return { values, findings: [{ ...error(obstacle()), isMissing: true }] };
+  if (faults.length > 0) return { values, findings: faults };
+  const order = toOrder(values);
+  return { values, order, findings: check(order, state.asset) };
+}
+
+const showFindings = keyedList(
+  byId("checks"),
+  ({ text }) => text,
+  ({ level, text, isMissing }) => {
+    const className = isMissing ? "muted" : { error: "sell", warning: "warn", note: "muted" }[level];
+    return { node: element("p", { className }, text), update() {} };
+  },
+);
+
+function caption(order) {
+  if (!state.session.user && !isRecorded()) return "Log in to trade";
+  if (isSending) return "Sending…";
+  return order ? describe(order, state.asset.ticker) : "Send";
+}
+
+function render() {
+  const { values, order, findings } = assess();
+  const isAlert = values.type === "ALERT";
+  form.className = `stack ${toneOfSide(isAlert ? undefined : side)}`;
+  byId("sides").disabled = isAlert;
+  byId("buy").ariaPressed = String(side === "BUY");
+  byId("sell").ariaPressed = String(side === "SELL");
+  const inUse = MORE_FIELDS.filter(({ name }) => values[name]).length;
+  byId("more").hidden = inputs.slice(MAIN_FIELDS.length).every(({ row }) => row.hidden);
+  setText(byId("more-title"), inUse > 0 ? `More: ${inUse} in use` : "More: iceberg, pair, bracket…");
+  setText(byId("send"), caption(order));
+  byId("send").disabled = Boolean(obstacle());
+  setText(byId("value"), order?.limit && `Value ${grouped(multiply(order.qty, order.limit))}`);
+  setText(byId("about-type"), TYPES[values.type]);
+  showFindings(findings);
+}
+
+/** Offers a price that would trade. It does not follow the market, and never replaces the trader's own. */
+function suggestPrice() {
+  const { ask, bid, last } = state.asset ?? {};
+  if (byId("ticket-limit").value !== suggested) return;
+  suggested = (side === "BUY" ? ask : bid) ?? last ?? "";
+  byId("ticket-limit").value = suggested;
+}
+
+function chooseSide(chosen) {
+  side = chosen;
+  suggestPrice();
+  render();
+}
+
+export function focusTicket(chosen = side) {
+  showView("trade");
+  chooseSide(chosen);
+  const { control } = inputs.find(({ kind, row }) => kind !== "choice" && !row.hidden);
+  control.focus();
+  control.select();
+}
+
+/** Puts a price into the price field that was used last, else into the first. The side stays the trader's choice. */
+export function takePrice(price) {
+  const candidates = () =>
+    inputs.filter(({ kind, row }) => kind === "price" && !row.closest("[hidden], details:not([open])"));
+  if (candidates().length === 0) {
+    byId("ticket-type").value = "LIMIT";
+    readFields();
+  }
+  (candidates().find((input) => input === lastPriceInput) ?? candidates()[0]).control.value = price;
+  suggested = undefined;
+  render();
+}
+
+async function send() {
+  if (!state.session.user) return openLogin();
+  const { asset } = state;
+  const { order, findings } = assess();
+  const fault = findings.find(({ level }) => level === "error");
+  if (fault) {
+    if (byId("more").contains(fault.control)) byId("more").open = true;
+    fault.control?.focus();
+    return problem(`Not sent: ${fault.text}`);
+  }
+  if (!(await acceptWarnings(describe(order, asset.ticker), findings))) return;
+  if (obstacle()) return problem(`Not sent: ${obstacle()}`);
+  isSending = true;
+  render();
+  await place(asset, order);
+  isSending = false;
+  render();
+}
+
+form.onsubmit = (event) => {
+  event.preventDefault();
+  if (!isSending) send();
+};
+form.oninput = form.onchange = render;
+form.addEventListener("focusin", ({ target }) => {
+  lastPriceInput = inputs.find(({ kind, control }) => kind === "price" && control === target);
+});
+// The second click of a double click is no second order.
+byId("send").onclick = (event) => event.detail < 2;
+byId("buy").onclick = () => chooseSide("BUY");
+byId("sell").onclick = () => chooseSide("SELL");
+
+follow(["asset"], () => {
+  for (const { kind, control } of inputs) if (kind === "price" || kind === "quantity") control.value = "";
+  const { minQty, lotSize } = state.asset ?? {};
+  if (minQty) byId("ticket-qty").value = step(step(minQty, lotSize, -1), lotSize, 1);
+  suggested = "";
+  suggestPrice();
+});
+follow(["owner"], suggestPrice);
+draw(["asset", "assets", "book", "orders", "session", "link"], render);

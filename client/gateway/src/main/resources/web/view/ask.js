@@ -1,0 +1,38 @@
+// The dialog that asks before something is sent.
+
+import { byId, element, setText } from "../base/dom.js";
+import { follow } from "../base/state.js";
+
+const dialog = byId("ask");
+
+/** Resolves with the answer. It does not take a yes while `faultOf` returns a text. */
+export function ask({ title, body, yes, faultOf }) {
+  setText(byId("ask-title"), title);
+  setText(byId("ask-yes"), yes);
+  setText(byId("ask-error"), "");
+  byId("ask-body").replaceChildren(...body);
+  byId("ask-form").onsubmit = (event) => {
+    event.preventDefault();
+    const fault = faultOf?.();
+    setText(byId("ask-error"), fault);
+    if (!fault) dialog.close("yes");
+  };
+  dialog.returnValue = "";
+  dialog.showModal();
+  dialog.querySelector("input")?.select();
+  return new Promise((resolve) => {
+    dialog.onclose = () => dialog.open || resolve(dialog.returnValue === "yes");
+  });
+}
+
+export async function acceptWarnings(title, findings) {
+  const warnings = findings.filter(({ level }) => level === "warning");
+  const body = warnings.map(({ text }) => element("p", { className: "warn" }, text));
+  return body.length === 0 || ask({ title, body, yes: "Send anyway" });
+}
+
+for (const closer of document.querySelectorAll("[data-close]")) {
+  closer.addEventListener("click", () => closer.closest("dialog").close());
+}
+
+follow(["owner"], () => dialog.close());

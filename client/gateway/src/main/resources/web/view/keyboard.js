@@ -1,0 +1,78 @@
+// Shortcuts, and the help that lists them. No shortcut sends an order by itself.
+
+import { byId, element } from "../base/dom.js";
+import { preferences } from "../base/storage.js";
+import { focusTicket } from "../ticket/ticket.js";
+import { focusTable } from "./blotter.js";
+import { chooseInterval, INTERVALS } from "./chart.js";
+import { focusLadder } from "./ladder.js";
+import { showView } from "./layout.js";
+import { skip, togglePlay } from "./player.js";
+import { selectNeighbour } from "./watch.js";
+
+function focus(view, ...selectors) {
+  showView(view);
+  selectors
+    .map((selector) => document.querySelector(selector))
+    .find(Boolean)
+    ?.focus();
+}
+
+// The action gets the index of its key. Keys without an action belong to the element that has the focus.
+const SHORTCUTS = [
+  ["B S", "Ticket: buy, sell", (i) => focusTicket(["BUY", "SELL"][i])],
+  ["↑ ↓", "One tick, lot or row; ten with Shift"],
+  ["Enter", "Send the ticket or the moved line"],
+  ["Esc", "Leave a field, a dialog or a drag"],
+  ["/", "Find an instrument", () => focus("markets", "#search")],
+  ["[ ]", "Previous, next instrument", (i) => selectNeighbour(2 * i - 1)],
+  ["L", "Ladder; Enter takes a price", focusLadder],
+  ["C", "Chart; Tab goes from line to line", () => focus("chart", ".grip:enabled", "#plot")],
+  ["1 2 3 4 5 6 7", "Candles, from a minute to a day", (i) => chooseInterval(INTERVALS[i]), "1 … 7"],
+  ["← → + -", "In the chart: scroll, zoom"],
+  [
+    "O T P M",
+    "Orders, trades, positions, messages",
+    (i) => focusTable(["orders", "fills", "positions", "messages"][i]),
+  ],
+  ["E R W", "In a row: replace, reduce, why"],
+  ["Delete", "Cancel the order of a row or line"],
+  ["X", "Cancel all", () => byId("cancel-all").click()],
+  ["G", "Market control, for operators", () => focus("trade", "#operator button:enabled")],
+  ["K", "Recorded day: play, pause", togglePlay],
+  [", .", "Recorded day: a minute back, on", (i) => skip(i === 0 ? -60 : 60)],
+  ["D", "Dark or light", () => byId("theme").click()],
+  ["?", "This help", () => byId("help").showModal()],
+];
+
+for (const [keys, text, , shown = keys] of SHORTCUTS) {
+  byId("shortcuts").append(element("div", {}, element("dt", {}, element("kbd", {}, shown)), element("dd", {}, text)));
+}
+
+const enabled = byId("use-shortcuts");
+enabled.checked = preferences.get("shortcuts", true);
+enabled.onchange = () => preferences.set("shortcuts", enabled.checked);
+byId("open-help").onclick = () => byId("help").showModal();
+
+/** A key that is held down must not send order after order, nor confirm its own warning. */
+function dropRepeats(event) {
+  if (!event.repeat || !["Enter", "Delete"].includes(event.key)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+function onKey(event) {
+  const isCommand = (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState("AltGraph");
+  if (event.defaultPrevented || isCommand || document.querySelector("dialog[open]")) return;
+  if (event.key === "Escape") event.target.blur();
+  if (!enabled.checked || event.target.matches("select, input:not([type=checkbox], [type=range])")) return;
+  for (const [keys, , action] of SHORTCUTS) {
+    const index = keys.split(" ").indexOf(event.key.toUpperCase());
+    if (!action || index < 0) continue;
+    event.preventDefault();
+    if (!event.repeat) action(index);
+  }
+}
+
+document.addEventListener("keydown", dropRepeats, { capture: true });
+document.addEventListener("keydown", onKey);

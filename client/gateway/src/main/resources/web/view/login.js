@@ -1,0 +1,64 @@
+// Logging in and out. The page keeps no secret: the session is a cookie that scripts cannot read.
+
+import { button, byId, setText } from "../base/dom.js";
+import { follow, isRecorded, state } from "../base/state.js";
+import { request } from "../link/http.js";
+import { problem } from "../link/messages.js";
+import { connect } from "../link/socket.js";
+
+// All tabs share the cookie. One that missed a change would show one user's orders and trade as another.
+const otherTabs = new BroadcastChannel("tallystick.session");
+let wantsUser = true;
+
+export function openLogin() {
+  const { demoUsers } = state.session;
+  byId("demo").hidden = demoUsers.length === 0;
+  byId("demo-users").replaceChildren(
+    ...demoUsers.map(({ participant, roles }) => {
+      const isOperator = roles.includes("market");
+      const text = `${isOperator ? "Run the market" : "Trade"} as ${participant}`;
+      return button(text, () => logIn({ demoUser: participant }), { className: isOperator ? "" : "primary" });
+    }),
+  );
+  if (!byId("login").open) byId("login").showModal();
+}
+
+async function changeSession(method, body) {
+  await request(method, "/session", body);
+  otherTabs.postMessage("changed");
+  await connect();
+}
+
+async function logIn(body) {
+  try {
+    await changeSession("POST", body);
+    byId("token").value = "";
+    setText(byId("login-error"), state.session.user ? "" : "The session was not kept. Allow cookies for this site.");
+  } catch (error) {
+    setText(byId("login-error"), error.message);
+  }
+}
+
+byId("login-form").onsubmit = (event) => {
+  event.preventDefault();
+  logIn({ api_key: byId("token").value.trim() });
+};
+byId("log-in").onclick = openLogin;
+byId("log-out").onclick = () => changeSession("DELETE").catch((error) => problem(error.message, "Still logged in"));
+otherTabs.onmessage = () => connect();
+
+follow(["session"], () => {
+  const { user } = state.session;
+  const hadUser = !byId("log-out").hidden;
+  setText(byId("user"), user?.participant);
+  byId("log-in").hidden = Boolean(user);
+  byId("log-out").hidden = !user;
+  if (user) {
+    byId("login").close();
+  } else if (wantsUser && !isRecorded()) {
+    for (const dialog of document.querySelectorAll("dialog")) dialog.close();
+    setText(byId("login-error"), hadUser ? "Your session has ended. Open orders stay in the market." : "");
+    openLogin();
+  }
+  wantsUser = Boolean(user);
+});

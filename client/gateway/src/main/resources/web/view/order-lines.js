@@ -1,0 +1,178 @@
+// Own orders as lines on the chart: drag one to replace it, close it to cancel it.
+
+import { compare, nearestTick } from "../base/decimal.js";
+import { arrowSteps, button, byId, element, keyedList, onDrag, setText } from "../base/dom.js";
+import { describe, isAlert, sideOf, waitingField, waitingPrice } from "../base/order.js";
+import { draw, may, ordersOf, state } from "../base/state.js";
+import { grouped, toneOfSide, words } from "../base/words.js";
+import { cancel } from "../link/requests.js";
+import { askReplace, replaceChecked } from "../ticket/amend.js";
+import { stepped } from "../ticket/input.js";
+import { LineStyle } from "../vendor/lightweight-charts.js";
+import { chart, freezeScale, prices } from "./chart.js";
+import { colour } from "./layout.js";
+
+const MOST_LINES = 50;
+const SLOP_PX = 4;
+const TAG_PX = 26;
+const TOP_PX = 36;
+
+const lines = new Set();
+
+class OrderLine {
+  /** The price that the trader has moved the line to, until the exchange has answered. */
+  draft;
+  isSending = false;
+  isDragged = false;
+
+  constructor(order) {
+    this.order = order;
+    // Enter and screen readers click without a pointer.
+    this.grip = button("", (event) => event.detail === 0 && this.activate(), { className: "grip" });
+    this.close = button("×", (event) => event.detail < 2 && cancel(this.order), { className: "close" });
+    this.node = element("div", { className: `order-line ${toneOfSide(sideOf(order))}` }, this.grip, this.close);
+    this.stroke = prices.createPriceLine({ price: Number(this.price), lineWidth: 1 });
+    this.grip.onkeydown = (event) => this.onKey(event);
+    this.grip.onblur = () => this.abandon();
+    onDrag(this.node, {
+      start: (event) => this.grab(event),
+      move: (_, distance) => this.drag(distance),
+      drop: (event) => this.drop(event),
+      abort: () => this.abandon(),
+    });
+    lines.add(this);
+  }
+
+  get price() {
+    return this.draft ?? waitingPrice(this.order);
+  }
+
+  /** The market sets the price of a pegged order. */
+  get isMovable() {
+    return may("trade") && this.order.type !== "PEGGED" && !this.isSending;
+  }
+
+  update(order) {
+    // A stop that triggers under the hand is no longer the order that was grabbed.
+    if (waitingField(order) !== waitingField(this.order)) this.abandon();
+    this.order = order;
+    if (order.seq > this.outdatedSeq) this.finish();
+    const kind = order.type === "LIMIT" ? "" : ` ${words(order.type).toLowerCase()}`;
+    this.label = isAlert(order) ? "Alert" : `${words(order.side)} ${grouped(order.openQty)}${kind}`;
+    this.grip.ariaDescription = "Up and down move the order, Enter sends, Delete cancels.";
+    this.close.ariaLabel = `Cancel: ${describe(order)}`;
+    this.grip.disabled = this.close.disabled = !may("trade");
+    Object.assign(this.node.dataset, { moved: Boolean(this.draft), fixed: !this.isMovable });
+    this.stroke.applyOptions({
+      price: Number(this.price),
+      color: colour(toneOfSide(sideOf(order))),
+      lineStyle: order.standing === "ACTIVE" && !this.draft ? LineStyle.Solid : LineStyle.Dashed,
+    });
+  }
+
+  grab(event) {
+    if (event.target === this.close || !this.isMovable) return false;
+    event.preventDefault();
+    this.grip.focus({ preventScroll: true });
+    this.isDragged = true;
+    this.grabbedY = this.y;
+    freezeScale(true);
+    return true;
+  }
+
+  drag(distance) {
+    if (!this.isDragged || (!this.draft && Math.abs(distance) < SLOP_PX)) return;
+    const price = nearestTick(prices.coordinateToPrice(this.grabbedY + distance), state.asset.tickSize);
+    this.draft = stepped("price", price, 0, state.asset);
+    redraw();
+  }
+
+  drop({ clientX: x, clientY: y }) {
+    const { left, right, top, bottom } = byId("plot").getBoundingClientRect();
+    if (this.isDragged && x >= left && x <= right && y >= top && y <= bottom) this.send();
+    else this.abandon();
+  }
+
+  onKey(event) {
+    if (arrowSteps(event) !== 0 && this.isMovable)
+      this.draft = stepped("price", this.price, arrowSteps(event), state.asset);
+    else if (event.key === "Escape" && this.draft) this.abandon();
+    else if (event.key === "Delete") cancel(this.order);
+    else return;
+    event.preventDefault();
+    redraw();
+  }
+
+  activate() {
+    if (this.isSending) return;
+    if (this.draft) this.send();
+    else askReplace(this.order);
+  }
+
+  async send() {
+    if (compare(this.price, waitingPrice(this.order)) === 0) return this.finish();
+    this.isSending = true;
+    const { seq } = this.order;
+    const answer = await replaceChecked(this.order, { [waitingField(this.order)]: this.draft });
+    if (!answer) return this.finish();
+    // The line stays where it was dropped until the socket brings the order's new state.
+    this.outdatedSeq = seq;
+    redraw();
+  }
+
+  abandon() {
+    if (!this.isSending) this.finish();
+  }
+
+  finish() {
+    if (this.isDragged) freezeScale(false);
+    Object.assign(this, { draft: undefined, outdatedSeq: undefined, isSending: false, isDragged: false });
+    redraw();
+  }
+}
+
+/** Puts each tag on its line, or at the edge if that is out of sight. Tags that would overlap stand side by side. */
+function placeTags() {
+  if (lines.size === 0) return;
+  const { width, height } = chart.paneSize();
+  byId("lines").style.setProperty("--axis", `${prices.priceScale().width()}px`);
+  for (const line of lines) {
+    const exact = prices.priceToCoordinate(Number(line.price));
+    line.node.hidden = exact === null;
+    line.y = Math.max(TOP_PX, Math.min(height - TAG_PX / 2, exact));
+    setText(line.grip, `${line.label} ${exact < line.y ? "↑" : exact > line.y ? "↓" : "@"} ${line.price}`);
+  }
+  for (const line of lines) line.width = line.grip.offsetWidth + line.close.offsetWidth + SLOP_PX;
+  const placed = [];
+  for (const line of lines) {
+    if (!line.draft) {
+      line.x = 8;
+      for (const other of placed.filter(({ y }) => Math.abs(y - line.y) < TAG_PX).sort((a, b) => a.x - b.x)) {
+        if (other.x < line.x + line.width) line.x = Math.max(line.x, other.x + other.width);
+      }
+      placed.push(line);
+    }
+    line.node.style.top = `${line.y}px`;
+    line.node.style.paddingLeft = `${Math.min(line.x, width - line.width)}px`;
+  }
+}
+
+const showLines = keyedList(
+  byId("lines"),
+  (order) => order.orderID,
+  (order) => new OrderLine(order),
+);
+const placeSoon = draw([], placeTags);
+
+const redraw = draw(["orders", "asset", "theme", "session"], () => {
+  showLines(ordersOf(state.asset).filter(waitingPrice).slice(-MOST_LINES));
+  for (const line of lines) {
+    if (line.node.isConnected) continue;
+    line.finish();
+    prices.removePriceLine(line.stroke);
+    lines.delete(line);
+  }
+  placeTags();
+});
+
+prices.attachPrimitive({ updateAllViews: placeSoon });

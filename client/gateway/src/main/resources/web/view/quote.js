@@ -1,0 +1,48 @@
+// The selected instrument: its price, day, phase and auction.
+
+import { abs, percentFrom, sign } from "../base/decimal.js";
+import { byId, element, setText } from "../base/dom.js";
+import { draw, isCall, state } from "../base/state.js";
+import { grouped, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
+
+/** The change since the previous close; on the first day, since the open. */
+export function showChange(node, { last, open, previousClose = open }) {
+  const percent = last && previousClose && percentFrom(previousClose, last);
+  setText(node, percent && `${signed(percent)}%`);
+  node.className = `number ${toneOfNumber(percent)}`;
+}
+
+function figures(id, titles) {
+  const cells = titles.map(() => element("dd"));
+  byId(id).append(...titles.map((title, i) => element("div", {}, element("dt", {}, title), cells[i])));
+  return (...values) => {
+    for (const [i, cell] of cells.entries()) setText(cell, values[i] ?? "–");
+  };
+}
+
+const showDay = figures("day", ["Bid", "Ask", "High", "Low", "Volume", "Last auction"]);
+const showAuction = figures("auction", ["Indicative price", "Volume", "Surplus"]);
+
+const surplusText = (surplus = "0") => grouped(abs(surplus)) + [" to sell", "", " to buy"][sign(surplus) + 1];
+
+draw(["asset", "assets", "auction"], () => {
+  const asset = state.asset ?? {};
+  const { indicative, uncross } = state.auction;
+  document.title = asset.ticker ? `${asset.ticker} · Tallystick` : "Tallystick";
+  setText(byId("symbol"), asset.ticker);
+  setText(byId("last"), asset.last);
+  showChange(byId("change"), asset);
+  for (const badge of [byId("phase"), byId("ticket-phase")]) {
+    setText(badge, words(asset.phase));
+    badge.className = `badge push ${toneOfPhase(asset.phase)}`;
+  }
+  // One strip takes the other's place, so nothing below them moves.
+  byId("day").hidden = isCall(asset.phase);
+  byId("auction").hidden = !isCall(asset.phase);
+  showDay(asset.bid, asset.ask, asset.high, asset.low, grouped(asset.volume), uncross?.price);
+  showAuction(
+    indicative?.price ?? "Nothing would trade",
+    grouped(indicative?.volume),
+    surplusText(indicative?.surplus),
+  );
+});

@@ -1,0 +1,74 @@
+// A table whose rows keep their elements and whose columns keep their widths.
+
+import { button, element, keyedList, setText } from "../base/dom.js";
+
+const PAGE_ROWS = 100;
+
+function createRow(columns, actions) {
+  let shown;
+  const cells = columns.map(({ title }) => {
+    const cell = element("td");
+    cell.dataset.title = title;
+    return cell;
+  });
+  // By the second click of a double click, another row may be under the pointer.
+  const buttons = actions.map(({ title, run }) =>
+    button(title, (event) => event.detail < 2 && run(shown), { className: "flat", name: title.toLowerCase() }),
+  );
+  const node = element("tr", { tabIndex: -1 }, ...cells);
+  if (actions.length > 0) node.append(element("td", { className: "actions" }, ...buttons));
+  node.onkeydown = (event) => {
+    const index = actions.findIndex(({ key }) => key === event.key);
+    if (index < 0 || event.ctrlKey || event.metaKey || event.altKey) return;
+    event.preventDefault();
+    buttons[index].click();
+  };
+  const update = (item) => {
+    shown = item;
+    node.className = item.ended ? "ended muted" : "";
+    columns.forEach(({ text, style = "", tone }, i) => {
+      setText(cells[i], text(item));
+      cells[i].className = `${style} ${tone?.(item) ?? ""}`;
+    });
+    actions.forEach(({ title, applies, subject }, i) => {
+      buttons[i].disabled = !applies(item);
+      buttons[i].ariaLabel = `${title}: ${subject(item)}`;
+    });
+  };
+  return { node, update };
+}
+
+function heading({ title, width, style = "" }) {
+  const cell = element("th", { scope: "col", className: style }, title);
+  if (width) cell.style.width = `${width}px`;
+  return cell;
+}
+
+/**
+ * Returns the function that shows items, or a text if there are none.
+ * A column is `{title, text(item), width, style, tone(item)}`.
+ * An action is `{title, key, run(item), applies(item), subject(item)}`.
+ */
+export function createTable(parent, { title, keyOf, columns, actions = [] }) {
+  const headings = columns.map(heading);
+  if (actions.length > 0)
+    headings.push(heading({ title: "Actions", style: "actions", width: 14 + 56 * actions.length }));
+  const body = element("tbody");
+  const showRows = keyedList(body, keyOf, () => createRow(columns, actions));
+  const empty = element("p", { className: "empty" });
+  const more = button("", null, { className: "flat" });
+  const head = element("thead", {}, element("tr", {}, ...headings));
+  parent.append(element("table", { className: "table", ariaLabel: title }, head, body), empty, more);
+  let limit = PAGE_ROWS;
+  return function show(items, emptyText) {
+    showRows(items.slice(0, limit));
+    empty.hidden = items.length > 0;
+    setText(empty, emptyText);
+    more.hidden = items.length <= limit;
+    setText(more, `Show more (${items.length - limit} left)`);
+    more.onclick = () => {
+      limit += PAGE_ROWS;
+      show(items, emptyText);
+    };
+  };
+}
