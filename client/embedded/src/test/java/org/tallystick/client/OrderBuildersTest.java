@@ -10,17 +10,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.client.order.Listing;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.RequestRepeatedDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.SelfTradePrevention;
@@ -37,6 +44,7 @@ class OrderBuildersTest implements SessionListener {
     private final List<String> told = new ArrayList<>();
     private ExchangeConnection connection;
     private ExchangeSession session;
+    private Listing listing;
     private long nowNs = 1;
 
     /** The last trade is at 100; a bid rests at 98, an ask at 104. */
@@ -76,6 +84,63 @@ class OrderBuildersTest implements SessionListener {
                 "1 TRADE 0 stop=101",
                 "2 RESTATED 2 @102 ACTIVATED stop=101",
                 "3 RESTATED 2 TRAILED stop=99 SLEEPING");
+    }
+
+    @Test
+    void shouldWakeDarkOrdersAndAlerts() {
+        order(1).buy(2).when(99).offset(5).send();
+        order(2).sell(2).whenAtOrAbove(110).limit(108).send();
+        session.alert().on(ABC).when(103).note("up").send();
+        session.alert().account(NAMED).on(ABC).whenAtOrBelow(50).note("down").send();
+        session.alert().cancel(2);
+        hear("1 NEW 2 @104 stop=99 SLEEPING", "2 NEW 2 @108 stop=110 SLEEPING", "up SET", "down SET", "down CANCELLED");
+        trade(99);
+        hear(
+                "1 TRIGGERED 2 @104 TRIGGERED stop=99 ELECTED",
+                "1 RESTATED 2 @104 ACTIVATED stop=99",
+                "1 TRADE 0 @104 stop=99",
+                "up TRIGGERED");
+        assertThrows(IllegalArgumentException.class, () -> session.alert().note("\u0141"));
+        assertThrows(IllegalStateException.class, () -> session.alert().on(ABC).send());
+    }
+
+    @Test
+    void shouldResendAndGiveUpAKeyWithItsMessage() {
+        order(1).buy(9).limit(99).send();
+        heard();
+        LongSupplier reduce = () -> session.change(ABC).id(1).reduce(2);
+        LongSupplier buy = () -> order(2).buy(1).limit(99).send();
+        exchange.dropIngress(() -> {
+            session.once(0, 1, 0, reduce);
+            session.once(0, 2, 0, buy);
+        });
+        exchange.newLeader();
+        assertEquals(Set.of("1 RESTATED 7 @99", "2 of 1 given up"), Set.copyOf(heard()));
+        session.once(0, 1, 0, reduce);
+        session.once(0, 2, 0, buy);
+        assertThrows(IllegalStateException.class, () -> session.once(0, 1, 0, order(3)::send));
+        reduce.getAsLong();
+        hear("DUPLICATE_REQUEST", "2 NEW 1 @99", "1 RESTATED 5 @99");
+    }
+
+    @Test
+    void shouldListOrdersOfEveryStandingOverSeveralPages() {
+        List<String> expected = new ArrayList<>();
+        for (int id = 1; id <= 450; id += 3) {
+            order(id).buy(1).limit(90).send();
+            order(id + 1).buy(1).when(90).text("t" + id).send();
+            order(id + 2).buy(1).pegged(PegType.BID, -500).send();
+            expected.addAll(List.of(
+                    id + " ORDER_STATUS 1 @90",
+                    id + 1 + " ORDER_STATUS 1 @90 stop=90 SLEEPING t" + id,
+                    id + 2 + " ORDER_STATUS 1 PARKED"));
+        }
+        heard();
+        listing = session.listing().begin(ListKind.SESSION_ORDERS);
+        long first = listing.requestPage();
+        assertEquals(expected, heard());
+        assertTrue(listing.isComplete());
+        assertEquals(first + 2, session.nextClientSeq());
     }
 
     @Test
@@ -274,6 +339,8 @@ class OrderBuildersTest implements SessionListener {
 
     @Test
     void shouldAllocateNothing() {
+        listing = session.listing();
+        LongSupplier alert = () -> session.alert().on(ABC).when(200).note("far").send();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long[] least = {Long.MAX_VALUE};
         // The first round makes the buffers grow.
@@ -285,9 +352,11 @@ class OrderBuildersTest implements SessionListener {
                 session.order(ABC).sell(1).limit(110).or().stop(90).send();
                 session.order(ABC).buy(1).limit(99).takeProfit(110).stopLoss(90).send();
                 session.change(ABC).text("peg").newText("other").limit(99).replace();
+                session.once(1, 2, 3, alert);
+                listing.begin(ListKind.NOTHING).requestPage();
                 least[0] = Math.min(least[0], threads.getCurrentThreadAllocatedBytes() - before);
             });
-            assertEquals(5, session.unacknowledged());
+            assertEquals(7, session.unacknowledged());
             exchange.newLeader();
             heard();
         }
@@ -338,6 +407,23 @@ class OrderBuildersTest implements SessionListener {
     @Override
     public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
         told.add(reject.origClOrdText() + word(reject.reason()));
+    }
+
+    @Override
+    public void onAlertReport(AlertReportDecoder report) {
+        told.add(report.alert().note() + word(report.status()));
+    }
+
+    @Override
+    public void onRequestRepeated(RequestRepeatedDecoder report) {
+        told.add(report.reason().name());
+    }
+
+    @Override
+    public void onListEnd(ListEndDecoder end) {
+        if (listing.advance(end) && !listing.isComplete()) {
+            listing.requestPage();
+        }
     }
 
     @Override

@@ -14,6 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
@@ -71,6 +73,10 @@ class EngineAllocationTest {
                 .order(1005, Side.SELL, 1003, 100, TimeInForce.FOK)
                 .order(1006, Side.BUY, -5, 1, TimeInForce.DAY)
                 .cancel(1, 1, 77)
+                .keyed(1, 1)
+                .cancel(1, 1, 78)
+                .alert(1, 2, PriceCondition.AT_OR_ABOVE, 1000)
+                .list(ListKind.PARTICIPANT_ORDERS, same -> {})
                 .indicative(2)
                 .uncross(2, ABSENT)
                 .order(1, 2, 1007, Side.BUY, 1000, 10, TimeInForce.DAY)
@@ -89,7 +95,9 @@ class EngineAllocationTest {
             value = ClockMode.class,
             names = {"LOG", "FLOW"})
     void shouldAllocateNothingInTheSteadyState(ClockMode clockMode) {
-        EngineFixture log = new EngineFixture(clockMode).open();
+        EngineFixture log = new EngineFixture(clockMode);
+        log.rulesVersion = 2;
+        log.open();
         log.instrument(2, "XYZ").phase(2, TradingPhase.OPENING_AUCTION);
         for (int i = 0; i < 50; i++) {
             log.order(1, 1, 1 + i, Side.BUY, 900 - i, 10, TimeInForce.GTC);

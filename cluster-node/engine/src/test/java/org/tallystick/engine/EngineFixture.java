@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
+import org.tallystick.codecs.entry.AlertCancelRequestEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
 import org.tallystick.codecs.entry.BlockHashEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
@@ -16,8 +17,10 @@ import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
 import org.tallystick.codecs.entry.HashRequestEncoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionEncoder;
+import org.tallystick.codecs.entry.ListRequestEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
+import org.tallystick.codecs.entry.NewAlertEncoder;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
@@ -25,6 +28,7 @@ import org.tallystick.codecs.entry.OrderMassCancelRequestEncoder;
 import org.tallystick.codecs.entry.OrderReduceRequestEncoder;
 import org.tallystick.codecs.entry.OrderStatusRequestEncoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
+import org.tallystick.codecs.entry.RequestKeyEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
@@ -34,7 +38,9 @@ import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
@@ -81,6 +87,7 @@ final class EngineFixture {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ClockMode clockMode;
     private Sender sender = operator;
+    private long[] nextKey;
     int sessions;
     long position;
     /** Log time; it goes on with every sequenced message, which carries it, too, unless {@link #transactTimeNs} is set. */
@@ -93,6 +100,7 @@ final class EngineFixture {
     long maxAuctionOrders = 1_000_000;
     long ringBytesPerSession = 8192;
     long ringBytesTotal = 1 << 20;
+    int rulesVersion = 1;
     int maxSessions = 100;
     int maxConnections = 100;
 
@@ -187,7 +195,7 @@ final class EngineFixture {
                 .maxSessions(maxSessions)
                 .maxConnections(maxConnections)
                 .shard(3)
-                .rulesVersion(1)
+                .rulesVersion(rulesVersion)
                 .clockMode(clockMode)
                 .operator("OPS");
         change.accept(message);
@@ -393,6 +401,38 @@ final class EngineFixture {
         return send(message.encodedLength());
     }
 
+    /** Gives the next message a request key. */
+    EngineFixture keyed(long key, long bodyHash) {
+        nextKey = new long[] {key, bodyHash};
+        return this;
+    }
+
+    EngineFixture alert(int account, int instrument, PriceCondition condition, long price) {
+        NewAlertEncoder message = new NewAlertEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        message.accountId(account)
+                .instrumentId(instrument)
+                .condition(condition)
+                .price(price)
+                .note("a note");
+        return send(message.encodedLength());
+    }
+
+    EngineFixture cancelAlert(int account, long alertId) {
+        AlertCancelRequestEncoder message = new AlertCancelRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        return send(message.accountId(account).alertId(alertId).encodedLength());
+    }
+
+    /** The first page of a whole list, unless the change says otherwise. */
+    EngineFixture list(ListKind kind, Consumer<ListRequestEncoder> change) {
+        ListRequestEncoder message = new ListRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        message.cursor().fromId(0).fromOrderId(0).seekOrderId(0).endId(0);
+        change.accept(message.list(kind).accountId(Integer.MIN_VALUE).instrumentId(Integer.MIN_VALUE));
+        return send(message.encodedLength());
+    }
+
     EngineFixture massCancel(int account) {
         OrderMassCancelRequestEncoder message =
                 new OrderMassCancelRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -413,6 +453,16 @@ final class EngineFixture {
     }
 
     private EngineFixture send(int bodyLength) {
+        if (nextKey != null) {
+            int end = new RequestKeyEncoder()
+                    .wrapAndApplyHeader(buffer, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength, header)
+                    .keyHigh(ABSENT)
+                    .keyLow(nextKey[0])
+                    .bodyHash(nextKey[1])
+                    .limit();
+            nextKey = null;
+            return send(end - MessageHeaderEncoder.ENCODED_LENGTH);
+        }
         return send(sender.connectionId, bodyLength);
     }
 

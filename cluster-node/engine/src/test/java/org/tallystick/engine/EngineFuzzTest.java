@@ -21,6 +21,8 @@ import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
 import org.tallystick.codecs.snapshot.SnapshotFooterEncoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
@@ -33,6 +35,7 @@ class EngineFuzzTest {
     private static final int WITHOUT_GENESIS = 1;
 
     private static final int CLOCK_OF_THE_LOG = 1 << 1;
+    private static final int SECOND_RULES = 1 << 2;
 
     /** What each input of a log begins with, and how it goes on. */
     private static final int TIMER = 0;
@@ -45,7 +48,7 @@ class EngineFuzzTest {
     private static final int KINDS = 6;
 
     static Stream<byte[]> logs() {
-        return Stream.of(0, WITHOUT_GENESIS, CLOCK_OF_THE_LOG).map(flags -> {
+        return Stream.of(0, WITHOUT_GENESIS, CLOCK_OF_THE_LOG, SECOND_RULES).map(flags -> {
             final ByteBuffer bytes = ByteBuffer.allocate(1 << 16).order(ByteOrder.LITTLE_ENDIAN);
             bytes.put((byte) (int) flags);
             final int kind = flags == WITHOUT_GENESIS ? MESSAGE : MESSAGE_IN_SEQUENCE;
@@ -81,6 +84,7 @@ class EngineFuzzTest {
     private static EngineFixture smallDay(final ClockMode clockMode) {
         final EngineFixture day = new EngineFixture(clockMode);
         day.maxWorkPerStep = 1;
+        day.rulesVersion = clockMode == ClockMode.FLOW ? 2 : 1;
         day.open();
         day.account(2, "second").instrument(2, "XYZ").phase(2, TradingPhase.OPENING_AUCTION);
         day.order(1, Side.BUY, 1000, 10, TimeInForce.DAY);
@@ -108,7 +112,11 @@ class EngineFuzzTest {
         day.cancelWindowNs = 5_000_000_000L;
         day.attach(12, "OPS", "away");
         day.order(10, Side.BUY, 980, 10, TimeInForce.GTC).terminate();
-        return day.as(day.operator);
+        day.as(day.operator)
+                .keyed(1, 2)
+                .alert(1, 1, PriceCondition.FROM_LAST_PRICE, 1100)
+                .cancelAlert(1, 2);
+        return day.list(ListKind.PARTICIPANT_ORDERS, same -> {});
     }
 
     /** Whatever the inputs are, nothing is thrown, and the state survives a snapshot. */
@@ -118,6 +126,7 @@ class EngineFuzzTest {
         final ByteBuffer input = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         final int flags = input.hasRemaining() ? input.get() : 0;
         final EngineFixture day = new EngineFixture((flags & CLOCK_OF_THE_LOG) != 0 ? ClockMode.LOG : ClockMode.FLOW);
+        day.rulesVersion = (flags & SECOND_RULES) != 0 ? 2 : 1;
         if ((flags & WITHOUT_GENESIS) != 0) {
             day.connect(EngineFixture.CONNECTION, "OPS");
         } else {

@@ -1,5 +1,7 @@
 package org.tallystick.engine;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -16,7 +18,7 @@ import org.tallystick.engine.event.RecordedFrames;
  */
 final class EngineScenario {
     private static final Pattern WORDS =
-            Pattern.compile("(?:execType|phase|reason|cancelReason|rejectReason)=([A-Z_]+)");
+            Pattern.compile("(?:execType|status|firstReason|phase|reason|cancelReason|rejectReason)=([A-Z_]+)");
 
     final EngineFixture log;
     final EngineOutput output = new EngineOutput(7);
@@ -89,6 +91,39 @@ final class EngineScenario {
             reportsTold[sessionId]++;
         }
         return reports;
+    }
+
+    /** Forgets the events and reports so far, also those that have left their rings. */
+    void skip() {
+        apply();
+        framesTold = output.frames.size();
+        repliesTold = output.replies.size();
+        for (int id = 1; id <= log.sessions; id++) {
+            reportsTold[id] = engine.nextReportSeq(id) - 1;
+        }
+    }
+
+    /** An engine that starts from a snapshot, at any place of the log, has the same events and state. */
+    void assertSameFromAnySnapshot() {
+        long stateHash = stateHash();
+        EngineOutput before = new EngineOutput(0);
+        for (int cut = 1; cut <= log.log.size(); cut++) {
+            log.log.get(cut - 1).apply(before.engine);
+            EngineOutput after = before.restored(cut);
+            log.log.subList(cut, log.log.size()).forEach(input -> input.apply(after.engine));
+            assertEquals(engine.runningHash(), after.engine.runningHash(), "cut at " + cut);
+            assertEquals(stateHash, after.engine.stateHash(), "cut at " + cut);
+        }
+    }
+
+    /** The values of a field in those events or reports that begin with a name. */
+    static List<String> values(List<String> texts, String name, String field) {
+        Pattern value = Pattern.compile("\\b" + field + "=([^|)]*)");
+        return texts.stream()
+                .filter(text -> text.startsWith(name))
+                .map(text ->
+                        value.matcher(text).results().findFirst().orElseThrow().group(1))
+                .toList();
     }
 
     long stateHash() {

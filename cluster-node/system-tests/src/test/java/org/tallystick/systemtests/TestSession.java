@@ -9,9 +9,11 @@ import java.util.Map;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.entry.AdminReportDecoder;
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
+import org.tallystick.codecs.entry.RequestRepeatedDecoder;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -103,6 +105,16 @@ final class TestSession implements SessionListener {
         count(report.header());
         hashReports++;
         hashEventSeq = report.eventSeq() + 1;
+    }
+
+    @Override
+    public void onAlertReport(AlertReportDecoder report) {
+        count(report.header());
+    }
+
+    @Override
+    public void onRequestRepeated(RequestRepeatedDecoder report) {
+        count(report.header());
     }
 
     @Override

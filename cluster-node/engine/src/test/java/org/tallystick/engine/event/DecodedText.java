@@ -2,6 +2,7 @@ package org.tallystick.engine.event;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.AdminReportDecoder;
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
@@ -10,15 +11,24 @@ import org.tallystick.codecs.entry.EstablishmentRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedSessionDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationResponseDecoder;
 import org.tallystick.codecs.entry.NotAppliedDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.RequestRepeatedDecoder;
 import org.tallystick.codecs.entry.SequenceDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
+import org.tallystick.codecs.events.AlertCancelledDecoder;
+import org.tallystick.codecs.events.AlertSetDecoder;
+import org.tallystick.codecs.events.AlertTriggeredDecoder;
 import org.tallystick.codecs.events.AttachRefusedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
@@ -88,6 +98,9 @@ public final class DecodedText {
                 new MassCancelCompletedDecoder().wrap(buffer, body, length, version);
             case MassCancelRejectedDecoder.TEMPLATE_ID ->
                 new MassCancelRejectedDecoder().wrap(buffer, body, length, version);
+            case AlertSetDecoder.TEMPLATE_ID -> new AlertSetDecoder().wrap(buffer, body, length, version);
+            case AlertCancelledDecoder.TEMPLATE_ID -> new AlertCancelledDecoder().wrap(buffer, body, length, version);
+            case AlertTriggeredDecoder.TEMPLATE_ID -> new AlertTriggeredDecoder().wrap(buffer, body, length, version);
             case TradeDecoder.TEMPLATE_ID -> new TradeDecoder().wrap(buffer, body, length, version);
             case AuctionIndicativeChangedDecoder.TEMPLATE_ID ->
                 new AuctionIndicativeChangedDecoder().wrap(buffer, body, length, version);
@@ -130,6 +143,15 @@ public final class DecodedText {
         int length = header.blockLength();
         int version = header.version();
         return switch (header.templateId()) {
+            case ListedInstrumentDecoder.TEMPLATE_ID ->
+                new ListedInstrumentDecoder().wrap(buffer, body, length, version);
+            case ListedParticipantDecoder.TEMPLATE_ID ->
+                new ListedParticipantDecoder().wrap(buffer, body, length, version);
+            case ListedAccountDecoder.TEMPLATE_ID -> new ListedAccountDecoder().wrap(buffer, body, length, version);
+            case ListedSessionDecoder.TEMPLATE_ID -> new ListedSessionDecoder().wrap(buffer, body, length, version);
+            case ListEndDecoder.TEMPLATE_ID -> new ListEndDecoder().wrap(buffer, body, length, version);
+            case AlertReportDecoder.TEMPLATE_ID -> new AlertReportDecoder().wrap(buffer, body, length, version);
+            case RequestRepeatedDecoder.TEMPLATE_ID -> new RequestRepeatedDecoder().wrap(buffer, body, length, version);
             case ExecutionReportDecoder.TEMPLATE_ID -> new ExecutionReportDecoder().wrap(buffer, body, length, version);
             case OrderCancelRejectDecoder.TEMPLATE_ID ->
                 new OrderCancelRejectDecoder().wrap(buffer, body, length, version);
