@@ -12,6 +12,7 @@ import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
 import org.tallystick.codecs.entry.RequestKeyDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedEncoder;
 import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.FrameEncoder;
@@ -36,15 +37,16 @@ final class KeyedCommands {
         this.events = events;
     }
 
-    /** Whether a valid message has a key that counts. A question changes nothing, and is answered each time. */
+    /** Whether a valid message has a key that counts. A question is answered each time; the empty list asks nothing. */
     static boolean isKeyed(CommandValidator message, DirectBuffer buffer, int offset) {
         return message.requestKeyOffset() > 0 && !isQuestion(message.templateId(), buffer, offset + HEADER_LENGTH);
     }
 
     private static boolean isQuestion(int templateId, DirectBuffer buffer, int body) {
         return switch (templateId) {
-            case ListRequestDecoder.TEMPLATE_ID,
-                    OrderStatusRequestDecoder.TEMPLATE_ID,
+            case ListRequestDecoder.TEMPLATE_ID ->
+                buffer.getByte(body + ListRequestDecoder.listEncodingOffset()) != ListKind.NOTHING.value();
+            case OrderStatusRequestDecoder.TEMPLATE_ID,
                     AuctionIndicativeRequestDecoder.TEMPLATE_ID,
                     HashRequestDecoder.TEMPLATE_ID -> true;
             case OrderChangeRequestDecoder.TEMPLATE_ID ->

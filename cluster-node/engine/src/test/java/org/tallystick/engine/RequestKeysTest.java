@@ -55,6 +55,17 @@ class RequestKeysTest {
     }
 
     @Test
+    void shouldClaimAKeyWithTheEmptyList() {
+        log.keyed(1, 1)
+                .list(ListKind.NOTHING, same -> {})
+                .keyed(1, 1)
+                .list(ListKind.ALERTS, same -> {})
+                .keyed(1, 1)
+                .list(ListKind.NOTHING, same -> {});
+        assertEquals(List.of("ListEnd", "ListEnd", "RequestRepeated DUPLICATE_REQUEST"), scenario.reports(1));
+    }
+
+    @Test
     void shouldRememberARejection() {
         buy(log.phase(1, TradingPhase.HALTED).keyed(1, 1), 100).phase(1, TradingPhase.CONTINUOUS);
         buy(log.as(second).keyed(1, 1), 100);

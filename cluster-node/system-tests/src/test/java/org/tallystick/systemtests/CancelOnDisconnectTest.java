@@ -41,7 +41,7 @@ class CancelOnDisconnectTest {
         driver.close();
     }
 
-    private static SessionConfig session(Duration window) {
+    static SessionConfig session(Duration window) {
         return new SessionConfig(
                 TestClient.OPERATOR,
                 "mortal",

@@ -8,8 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.tallystick.client.ExchangeSession;
-import org.tallystick.client.SessionConfig;
-import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.Side;
 
 /** A dark order, an alert and a request key outlive their client, a start from a snapshot, and the leader. */
@@ -25,8 +23,7 @@ class UnattendedOrdersTest {
         TestCluster cluster = clusters.start(3, how -> how);
         try (TestClient owner = cluster.client()) {
             owner.openMarket();
-            TestSession gone = owner.attach(SessionConfig.of(TestClient.OPERATOR, "gone")
-                    .cancelOnDisconnect(CancelOnDisconnect.BOTH, Duration.ZERO));
+            TestSession gone = owner.attach(CancelOnDisconnectTest.session(Duration.ZERO));
             owner.send("the dark order", () -> darkOrder(gone.session()));
             owner.send(
                     "the alert",

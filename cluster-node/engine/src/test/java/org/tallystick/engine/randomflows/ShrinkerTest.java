@@ -59,8 +59,11 @@ class ShrinkerTest {
 
     @Test
     void shouldShowADifferenceByAsFewRequestsAsItNeeds() throws IOException {
+        // Only plain orders are written as a flow file, and a flow under the first rules trades no others.
         Flow flow = FlowMaker.make(1, 500, false);
-        for (int seed = 2; !differs(flow); seed++) {
+        for (int seed = 2;
+                flow.terms().rulesVersion() > 1 || flow.requests().contains(new Request.Upgrade()) || !differs(flow);
+                seed++) {
             flow = FlowMaker.make(seed, 500, false);
         }
         Flow least = Shrinker.shrink(flow, this::differs);
