@@ -70,7 +70,7 @@ final class ExecutionCopy {
         terms.minQty(ABSENT).trailOffset(ABSENT).pegOffset(ABSENT).pegLimit(ABSENT);
         terms.ocoOrderId(ABSENT).bracketOrderId(ABSENT).selfTradeGroup(OrderTermsEncoder.selfTradeGroupNullValue());
         terms.trailUnit(TrailUnit.NULL_VAL).pegType(PegType.NULL_VAL);
-        terms.selfTradePrevention(SelfTradePrevention.NULL_VAL).standing(Standing.ACTIVE);
+        terms.selfTradePrevention(SelfTradePrevention.NULL_VAL).standing(Standing.NULL_VAL);
         blank = bytes.clone();
     }
 

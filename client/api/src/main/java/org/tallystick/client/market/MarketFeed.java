@@ -152,6 +152,11 @@ public final class MarketFeed implements AutoCloseable {
      */
     public int poll() {
         int work = reader == null ? 0 : reader.poll();
+        noteCaughtUp();
+        return work;
+    }
+
+    private void noteCaughtUp() {
         if (reader != null && reader.isCaughtUp() != isCaughtUp) {
             isCaughtUp = !isCaughtUp;
             if (isCaughtUp) {
@@ -160,7 +165,6 @@ public final class MarketFeed implements AutoCloseable {
                 state.subscribers.onStale();
             }
         }
-        return work;
     }
 
     /**
@@ -197,6 +201,21 @@ public final class MarketFeed implements AutoCloseable {
             idle.idle(poll());
         }
         return true;
+    }
+
+    /**
+     * Reads up to the end of a transaction, and no further.
+     *
+     * @param seq     number of the transaction's last event
+     * @param timeout after which it gives up
+     * @return whether the feed has the event
+     */
+    public boolean pollUntil(long seq, Duration timeout) {
+        if (reader != null) {
+            reader.pollUntil(seq, timeout);
+            noteCaughtUp();
+        }
+        return seq() >= seq;
     }
 
     /** {@return whether it reads from a node, and has all that the node had recorded when the feed came to it} */

@@ -16,6 +16,7 @@ import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.session.Participant;
@@ -78,6 +79,8 @@ final class TwoFirms implements EgressSink {
                 engine.onTimer(0, ++position);
             }
         }
+        operator.massCancel(1, 7, 1, Side.BUY);
+        operator.massCancel(2, 8, 1, null);
     }
 
     static byte[] copy(DirectBuffer buffer, int offset, int length) {
