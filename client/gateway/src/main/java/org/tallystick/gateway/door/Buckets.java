@@ -1,0 +1,43 @@
+package org.tallystick.gateway.door;
+
+import java.util.Map;
+import java.util.LinkedHashMap;
+/** A token bucket for each name. Beyond a bound, the one that was not used for the longest time is forgotten. */
+final class Buckets {
+    private static final int MAX_NAMES = 20_000;
+
+    private record Level(double tokens, long timeMs) {}
+
+    private final Map<String, Level> levels = new LinkedHashMap<>(16, 0.75f, true);
+    private final int perSecond;
+    private final long size;
+    private final Clock clock;
+
+    Buckets(int perSecond, long size, Clock clock) {
+        this.perSecond = perSecond;
+        this.size = size;
+        this.clock = clock;
+    }
+
+    long size() {
+        return size;
+    }
+
+    synchronized double left(String name) {
+        Level level = levels.get(name);
+        return level == null ? size : Math.min(size, level.tokens() + Math.abs(clock.millis() - level.timeMs()) * perSecond / 1000.0);
+    }
+
+    /** {@return whether there was a token to take} */
+    synchronized boolean take(String name) {
+        double tokens = left(name);
+        if (tokens < 1) {
+            return false;
+        }
+        levels.put(name, new Level(tokens - 1, clock.millis()));
+        if (levels.size() > MAX_NAMES) {
+            levels.remove(levels.keySet().iterator().next());
+        }
+        return true;
+    }
+}

@@ -1,0 +1,82 @@
+package org.tallystick.gateway.door;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.io.IOException;
+import javax.crypto.spec.SecretKeySpec;
+import java.nio.file.Files;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.security.GeneralSecurityException;
+import javax.crypto.Mac;
+/** Signed cookies, which hold at all gateways that share a folder. Only a log-out leaves a file there. */
+final class LogIns {
+    static final Duration LIFE = Duration.ofHours(12);
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final int SECRET_BYTES = 32;
+
+    record LogIn(String id, long expiresMs, String credential) {}
+
+    private final SecretKeySpec secret;
+    private final Path ended;
+    private final Clock clock;
+    private final String name;
+
+    LogIns(Path folder, Clock clock) throws IOException {
+        this.clock = clock;
+        ended = folder.resolve("logged-out");
+        Path file = folder.resolve("cookie.secret");
+        Secrets.create(file, Secrets.random(SECRET_BYTES));
+        byte[] bytes = Files.readAllBytes(file);
+        if (bytes.length < SECRET_BYTES) {
+            throw new IOException(file + " is damaged; delete it, and users log in again");
+        }
+        secret = new SecretKeySpec(bytes, ALGORITHM);
+        name = "tally-" + sign("name").substring(0, 8);
+    }
+
+    /** A browser sends a cookie to all ports of a host, so each cluster has a name of its own. */
+    String cookieName() {
+        return name;
+    }
+
+    String begin(String credential) {
+        String text = Secrets.random(12) + "." + (clock.millis() + LIFE.toMillis()) + "." + HexFormat.of().formatHex(credential.getBytes(StandardCharsets.UTF_8));
+        return text + "." + sign(text);
+    }
+
+    /** {@return null where the cookie is not ours, or has ended} */
+    LogIn read(String cookie) {
+        int last = cookie.lastIndexOf('.');
+        if (last < 0 || !Secrets.areEqual(sign(cookie.substring(0, last)), cookie.substring(last + 1))) {
+            return null;
+        }
+        String[] parts = cookie.split("\\.");
+        LogIn logIn = new LogIn(parts[0], Long.parseLong(parts[1]), new String(HexFormat.of().parseHex(parts[2]), StandardCharsets.UTF_8));
+        return holds(logIn) ? logIn : null;
+    }
+
+    boolean holds(LogIn logIn) {
+        return clock.millis() < logIn.expiresMs() && !ended.resolve(logIn.id()).toFile().exists();
+    }
+
+    void end(LogIn logIn) {
+        Secrets.create(ended.resolve(logIn.id()), "");
+        for (File file : Secrets.files(ended)) {
+            if (System.currentTimeMillis() - file.lastModified() > LIFE.toMillis()) {
+                file.delete();
+            }
+        }
+    }
+
+    private String sign(String text) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(secret);
+            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

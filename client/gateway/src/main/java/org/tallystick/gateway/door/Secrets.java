@@ -1,0 +1,71 @@
+package org.tallystick.gateway.door;
+
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.io.File;
+import java.util.List;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.security.GeneralSecurityException;
+import java.nio.file.FileAlreadyExistsException;
+import java.io.UncheckedIOException;
+import java.security.SecureRandom;
+/** Makes, hashes and stores what must not be guessed. */
+public final class Secrets {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private Secrets() {}
+
+    public static byte[] sha256(byte[] bytes) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(bytes);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public static byte[] sha256(String text) {
+        return sha256(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** {@return the first bytes of the text's SHA-256, in hex} */
+    public static String hash(String text, int bytes) {
+        return HexFormat.of().formatHex(sha256(text), 0, bytes);
+    }
+
+    static String random(int bytes) {
+        byte[] random = new byte[bytes];
+        RANDOM.nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    static boolean areEqual(String one, String other) {
+        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Makes a file that only its owner reads, whole or not at all. Of several processes, the first wins. */
+    static void create(Path file, String text) {
+        try {
+            Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), ".", ".draft");
+            try {
+                Files.writeString(draft, text, StandardOpenOption.SYNC);
+                Files.createLink(file, draft);
+            } catch (FileAlreadyExistsException e) {
+                // Its content stands.
+            } finally {
+                Files.delete(draft);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** {@return the finished files of a folder, which need not exist} */
+    static List<File> files(Path folder) {
+        File[] files = folder.toFile().listFiles((in, name) -> !name.startsWith("."));
+        return files == null ? List.of() : List.of(files);
+    }
+}
