@@ -131,6 +131,7 @@
         <validValue name="DISCONNECT">1</validValue>
         <validValue name="TERMINATE">2</validValue>
         <validValue name="BOTH">3</validValue>
+        <validValue name="PARTICIPANT" description="As BOTH, but for the orders of all sessions of the participant" sinceVersion="1">4</validValue>
     </enum>
     <enum name="TerminationReason" encodingType="uint8" description="Why a session ended its attachment">
         <validValue name="FINISHED">1</validValue>

@@ -79,7 +79,7 @@ final class ClientMessages {
             OrdType.DARK,
             TimeInForce.AT_THE_OPENING,
             TimeInForce.AT_THE_CLOSE,
-            InstrumentKind.SPREAD);
+            CancelOnDisconnect.PARTICIPANT, InstrumentKind.SPREAD);
 
     private ClientMessages() {}
 
@@ -99,7 +99,7 @@ final class ClientMessages {
     static List<MessageLayout> of(int version) {
         List<MessageLayout> layouts = new ArrayList<>(List.of(
                 negotiate(),
-                establish(),
+                establish(version),
                 sequence(),
                 sequenceFill(),
                 retransmitRequest(),
@@ -154,7 +154,7 @@ final class ClientMessages {
                 .build(NegotiateDecoder.BLOCK_LENGTH);
     }
 
-    private static MessageLayout establish() {
+    private static MessageLayout establish(int version) {
         return message("Establish", EstablishDecoder.TEMPLATE_ID)
                 .sequence("attachId")
                 .int64("token")
@@ -163,7 +163,7 @@ final class ClientMessages {
                 .id("sessionId")
                 .enumeration(
                         "cancelOnDisconnect",
-                        CancelOnDisconnect.values(),
+                        valuesOf(version, CancelOnDisconnect.values()),
                         CancelOnDisconnect.NULL_VAL,
                         CancelOnDisconnect::value)
                 .build(EstablishDecoder.BLOCK_LENGTH);

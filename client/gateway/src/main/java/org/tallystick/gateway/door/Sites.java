@@ -126,7 +126,7 @@ public final class Sites {
         }
         headers.put("Access-Control-Allow-Origin", origin)
                 .put("Access-Control-Allow-Credentials", "true")
-                .put("Access-Control-Expose-Headers", "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Repeated, Tally-Stale");
+                .put("Access-Control-Expose-Headers", "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Repeated");
         if (request.getMethod().equals("OPTIONS")) {
             headers.put("Access-Control-Allow-Methods", "GET, POST, DELETE")
                     .put("Access-Control-Allow-Headers", "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature")

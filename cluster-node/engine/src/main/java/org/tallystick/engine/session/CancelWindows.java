@@ -1,5 +1,6 @@
 package org.tallystick.engine.session;
 
+import java.util.BitSet;
 import java.util.Arrays;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 
@@ -7,11 +8,14 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 final class CancelWindows {
     private final PatienceClock clock;
     private final SessionEvents events;
-    private final SessionOrders orders;
+    private final SessionOrders orders; private final SessionTable table;
     private Session[] heap = new Session[16];
     private int count;
 
-    CancelWindows(PatienceClock clock, SessionEvents events, SessionOrders orders) {
+/** Participants whose orders all end with this input; empty between two inputs. */
+private final BitSet participants = new BitSet();
+
+    CancelWindows(PatienceClock clock, SessionEvents events, SessionOrders orders, SessionTable table) { this.table = table;
         this.clock = clock;
         this.events = events;
         this.orders = orders;
@@ -19,14 +23,14 @@ final class CancelWindows {
 
     void onConnectionLost(Session session) {
         CancelOnDisconnect mode = session.cancelOnDisconnect;
-        if (mode == CancelOnDisconnect.DISCONNECT || mode == CancelOnDisconnect.BOTH) {
+        if (mode != CancelOnDisconnect.NEVER && mode != CancelOnDisconnect.TERMINATE) {
             start(session);
         }
     }
 
     void onTerminated(Session session) {
         CancelOnDisconnect mode = session.cancelOnDisconnect;
-        if (mode == CancelOnDisconnect.TERMINATE || mode == CancelOnDisconnect.BOTH) {
+        if (mode != CancelOnDisconnect.NEVER && mode != CancelOnDisconnect.DISCONNECT) {
             start(session);
         }
     }
@@ -47,8 +51,17 @@ final class CancelWindows {
 
     private void end(Session session) {
         events.cancelWindowEnded(session);
-        orders.cancelOrdersOf(session.id());
-    }
+        if (session.cancelOnDisconnect == CancelOnDisconnect.PARTICIPANT) { participants.set(session.participantId()); } else { orders.cancelOrdersOf(session.id()); } }
+
+void beginCancels() { cancelParticipants(); orders.beginCancels(); }
+
+/** Walks the sessions once at most, however many windows this input has ended. */
+private void cancelParticipants() {
+for (int id = 1; !participants.isEmpty() && id <= table.count(); id++) {
+if (participants.get(table.get(id).participantId())) { orders.cancelOrdersOf(id); }
+}
+participants.clear();
+}
 
     void onAttached(Session session) {
         if (session.hasCancelWindow()) {
@@ -63,7 +76,7 @@ final class CancelWindows {
             Session session = heap[0];
             remove(session);
             end(session);
-        }
+        } cancelParticipants();
     }
 
     void restart() {

@@ -216,7 +216,7 @@ public final class SessionSnapshotReader {
         int mode = record.cancelOnDisconnectRaw();
         session.cancelWindowNs = record.cancelWindowNs();
         require(
-                mode <= CancelOnDisconnect.BOTH.value()
+                mode <= CancelOnDisconnect.PARTICIPANT.value()
                         && session.cancelWindowNs >= 0
                         && session.cancelWindowNs <= Attachments.MAX_CANCEL_WINDOW_NS,
                 "session %d: its cancel on disconnect cannot be",

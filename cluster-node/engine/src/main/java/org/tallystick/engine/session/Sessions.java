@@ -24,7 +24,6 @@ public final class Sessions {
     private final Attachments attachments;
     private final PatienceClock clock;
     private final CancelWindows windows;
-    private final SessionOrders orders;
     private final RingBudget budget;
 
     public Sessions(
@@ -44,8 +43,7 @@ public final class Sessions {
         this.egress = egress;
         this.clock = clock;
         this.budget = budget;
-        this.orders = orders;
-        this.windows = new CancelWindows(clock, events, orders);
+        this.windows = new CancelWindows(clock, events, orders, table);
         this.attachments = new Attachments(participants, connections, table, events, replies, egress, windows);
     }
 
@@ -181,14 +179,14 @@ public final class Sessions {
         Session session = attached(connectionId, sessionId, token, TerminateDecoder.TEMPLATE_ID);
         if (session != null) {
             attachments.terminate(session);
-            orders.beginCancels();
+            windows.beginCancels();
         }
     }
 
     /** A connection was closed: all its sessions are detached, in order of their numbers. */
     public void onClose(long connectionId) {
         attachments.onClose(connectionId);
-        orders.beginCancels();
+        windows.beginCancels();
     }
 
     /** The timer fired: at most so many windows that are over end. Whoever calls this lets the cancels begin. */
@@ -203,7 +201,7 @@ public final class Sessions {
     public void onFlowTime() {
         if (windows.count() > 0) {
             windows.endThoseOver(Long.MAX_VALUE);
-            orders.beginCancels();
+            windows.beginCancels();
         }
     }
 
