@@ -79,7 +79,8 @@ final class ClientMessages {
             OrdType.DARK,
             TimeInForce.AT_THE_OPENING,
             TimeInForce.AT_THE_CLOSE,
-            CancelOnDisconnect.PARTICIPANT, InstrumentKind.SPREAD);
+            CancelOnDisconnect.PARTICIPANT,
+            InstrumentKind.SPREAD);
 
     private ClientMessages() {}
 

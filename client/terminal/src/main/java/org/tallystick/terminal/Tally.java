@@ -23,6 +23,7 @@ import org.tallystick.terminal.console.UsageErrors;
 import org.tallystick.terminal.flow.DemoCommand;
 import org.tallystick.terminal.flow.FlowCommand;
 import org.tallystick.terminal.log.LogCommand;
+import org.tallystick.terminal.web.GatewayCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -42,6 +43,7 @@ import picocli.CommandLine.TypeConversionException;
             ClusterCommand.class,
             DemoCommand.class,
             FlowCommand.class,
+            GatewayCommand.class,
             LogCommand.class,
             NodeCommand.class
         },

@@ -1,20 +1,21 @@
 package org.tallystick.gateway.door;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import java.io.File;
 import java.io.IOException;
-import org.tallystick.gateway.http.ApiJson;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import org.tallystick.codecs.MessageLimits;
-import java.util.Comparator;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
-import java.util.concurrent.ConcurrentHashMap;
 import java.time.Instant;
-import java.io.File;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.gateway.http.ApiJson;
+
 /** The API tokens of the gateways that share a folder. Each is a file with its hash, and holds while that file exists. */
 public final class ApiTokens {
     /** The roles that mean something at a gateway. */
@@ -24,7 +25,8 @@ public final class ApiTokens {
     private static final int SECRET_BYTES = 24;
 
     /** What is kept of a token. */
-    public record Grant(String id, String participant, List<String> roles, String label, String created, String sha256) {}
+    public record Grant(
+            String id, String participant, List<String> roles, String label, String created, String sha256) {}
 
     private final Path folder;
     private final Map<String, Grant> known = new ConcurrentHashMap<>();
@@ -42,7 +44,13 @@ public final class ApiTokens {
             throw new IllegalArgumentException("a token has roles among " + ROLES + ", not " + roles);
         }
         String token = "tally_" + Secrets.random(SECRET_BYTES);
-        Grant grant = new Grant(idOf(token), participant, roles, label, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), Secrets.hash(token, 32));
+        Grant grant = new Grant(
+                idOf(token),
+                participant,
+                roles,
+                label,
+                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                Secrets.hash(token, 32));
         Secrets.create(folder.resolve(grant.id()), new String(ApiJson.bytes(grant), StandardCharsets.UTF_8));
         return token;
     }
@@ -53,8 +61,11 @@ public final class ApiTokens {
     }
 
     public List<Grant> list() {
-        return Secrets.files(folder).stream().map(file -> byId(file.getName())).filter(Objects::nonNull)
-                .sorted(Comparator.comparing(Grant::created).thenComparing(Grant::id)).toList();
+        return Secrets.files(folder).stream()
+                .map(file -> byId(file.getName()))
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(Grant::created).thenComparing(Grant::id))
+                .toList();
     }
 
     /** {@return whether there was a token of this id} */
@@ -80,7 +91,10 @@ public final class ApiTokens {
 
     private static Grant read(File file) {
         try {
-            return ApiJson.MAPPER.readerFor(Grant.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).readValue(file);
+            return ApiJson.MAPPER
+                    .readerFor(Grant.class)
+                    .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                    .readValue(file);
         } catch (IOException e) {
             // Revoked this moment, or damaged: it lets nobody in.
             return null;

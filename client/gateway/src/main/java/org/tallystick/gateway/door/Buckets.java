@@ -1,7 +1,9 @@
 package org.tallystick.gateway.door;
 
-import java.util.Map;
+import java.time.Clock;
 import java.util.LinkedHashMap;
+import java.util.Map;
+
 /** A token bucket for each name. Beyond a bound, the one that was not used for the longest time is forgotten. */
 final class Buckets {
     private static final int MAX_NAMES = 20_000;
@@ -25,7 +27,9 @@ final class Buckets {
 
     synchronized double left(String name) {
         Level level = levels.get(name);
-        return level == null ? size : Math.min(size, level.tokens() + Math.abs(clock.millis() - level.timeMs()) * perSecond / 1000.0);
+        return level == null
+                ? size
+                : Math.min(size, level.tokens() + Math.abs(clock.millis() - level.timeMs()) * perSecond / 1000.0);
     }
 
     /** {@return whether there was a token to take} */

@@ -1,15 +1,17 @@
 package org.tallystick.gateway.door;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.io.IOException;
-import javax.crypto.spec.SecretKeySpec;
-import java.nio.file.Files;
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HexFormat;
 import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
 /** Signed cookies, which hold at all gateways that share a folder. Only a log-out leaves a file there. */
 final class LogIns {
     static final Duration LIFE = Duration.ofHours(12);
@@ -42,7 +44,8 @@ final class LogIns {
     }
 
     String begin(String credential) {
-        String text = Secrets.random(12) + "." + (clock.millis() + LIFE.toMillis()) + "." + HexFormat.of().formatHex(credential.getBytes(StandardCharsets.UTF_8));
+        String text = Secrets.random(12) + "." + (clock.millis() + LIFE.toMillis()) + "."
+                + HexFormat.of().formatHex(credential.getBytes(StandardCharsets.UTF_8));
         return text + "." + sign(text);
     }
 
@@ -53,12 +56,16 @@ final class LogIns {
             return null;
         }
         String[] parts = cookie.split("\\.");
-        LogIn logIn = new LogIn(parts[0], Long.parseLong(parts[1]), new String(HexFormat.of().parseHex(parts[2]), StandardCharsets.UTF_8));
+        LogIn logIn = new LogIn(
+                parts[0],
+                Long.parseLong(parts[1]),
+                new String(HexFormat.of().parseHex(parts[2]), StandardCharsets.UTF_8));
         return holds(logIn) ? logIn : null;
     }
 
     boolean holds(LogIn logIn) {
-        return clock.millis() < logIn.expiresMs() && !ended.resolve(logIn.id()).toFile().exists();
+        return clock.millis() < logIn.expiresMs()
+                && !ended.resolve(logIn.id()).toFile().exists();
     }
 
     void end(LogIn logIn) {

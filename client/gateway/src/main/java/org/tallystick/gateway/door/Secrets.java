@@ -1,18 +1,19 @@
 package org.tallystick.gateway.door;
 
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.io.File;
-import java.util.List;
-import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.nio.file.Path;
-import java.util.HexFormat;
-import java.security.GeneralSecurityException;
-import java.nio.file.FileAlreadyExistsException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+
 /** Makes, hashes and stores what must not be guessed. */
 public final class Secrets {
     private static final SecureRandom RANDOM = new SecureRandom();

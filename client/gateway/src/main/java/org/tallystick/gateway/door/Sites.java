@@ -1,26 +1,27 @@
 package org.tallystick.gateway.door;
 
-import java.util.Locale;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Collectors;
-import java.net.URLEncoder;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.Objects;
-import java.net.URLDecoder;
-import org.eclipse.jetty.http.HttpHeader;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import java.util.List;
-import org.eclipse.jetty.server.Request;
-import org.tallystick.gateway.http.Routes;
 import java.io.File;
 import java.net.URI;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.http.HttpFields;
-import org.tallystick.gateway.http.ApiException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.Routes;
+
 /** The addresses of this gateway and its peers: the only ones that a browser may come from, and that the page may call. */
 public final class Sites {
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?");
@@ -45,7 +46,8 @@ public final class Sites {
     /** {@return scheme, host and port, as a browser writes them} */
     public static URI origin(String url) {
         String text = url.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
-        if (!text.matches("https?://([a-z0-9.-]+|\\[[0-9a-f:]+])(:\\d{1,5})?") || URI.create(text).getHost() == null) {
+        if (!text.matches("https?://([a-z0-9.-]+|\\[[0-9a-f:]+])(:\\d{1,5})?")
+                || URI.create(text).getHost() == null) {
             throw new IllegalArgumentException("'" + url + "' is no address like https://gw1.example.com:8443");
         }
         return URI.create(text.replaceFirst(text.startsWith("https") ? ":443$" : ":80$", ""));
@@ -74,8 +76,14 @@ public final class Sites {
                 // No gateway wrote this file.
             }
         }
-        peers = Stream.concat(named.stream(), ages.keySet().stream().sorted(Comparator.comparing(ages::get)).limit(MAX_FOUND))
-                .filter(peer -> !peer.equals(own)).distinct().toList();
+        peers = Stream.concat(
+                        named.stream(),
+                        ages.keySet().stream()
+                                .sorted(Comparator.comparing(ages::get))
+                                .limit(MAX_FOUND))
+                .filter(peer -> !peer.equals(own))
+                .distinct()
+                .toList();
     }
 
     /** {@return the other gateways, as the sender of a request should call them} */
@@ -99,13 +107,23 @@ public final class Sites {
     }
 
     void check(Request request, Response response) {
-        HttpFields.Mutable headers = response.getHeaders().put("X-Content-Type-Options", "nosniff").put(HttpHeader.VARY, "Origin");
+        HttpFields.Mutable headers =
+                response.getHeaders().put("X-Content-Type-Options", "nosniff").put(HttpHeader.VARY, "Origin");
         String host = host(request);
-        if (!isLoopback(host) && !host.equals(own.getHost()) && named.stream().noneMatch(peer -> host.equals(peer.getHost()))) {
-            throw new ApiException(403, "BAD_HOST", "this gateway does not answer to the name " + ApiException.quote(host) + "; --url gives it a name", "Host");
+        if (!isLoopback(host)
+                && !host.equals(own.getHost())
+                && named.stream().noneMatch(peer -> host.equals(peer.getHost()))) {
+            throw new ApiException(
+                    403,
+                    "BAD_HOST",
+                    "this gateway does not answer to the name " + ApiException.quote(host) + "; --url gives it a name",
+                    "Host");
         }
         String origin = request.getHeaders().get(HttpHeader.ORIGIN);
-        if (origin != null && !origin.equals(own.toString()) && !origin.equalsIgnoreCase(own.getScheme() + "://" + request.getHeaders().get(HttpHeader.HOST))) {
+        if (origin != null
+                && !origin.equals(own.toString())
+                && !origin.equalsIgnoreCase(
+                        own.getScheme() + "://" + request.getHeaders().get(HttpHeader.HOST))) {
             allowPeer(origin, request, headers);
         }
         if (String.valueOf(request.getHttpURI().getPath()).startsWith(Routes.PREFIX)) {
@@ -113,23 +131,37 @@ public final class Sites {
             return;
         }
         // A policy has no way to write an IPv6 address.
-        String others = peers(request).stream().filter(peer -> !peer.contains("[")).map(peer -> " " + peer + " ws" + peer.substring("http".length())).collect(Collectors.joining());
-        headers.put("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'" + others
-                        + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
+        String others = peers(request).stream()
+                .filter(peer -> !peer.contains("["))
+                .map(peer -> " " + peer + " ws" + peer.substring("http".length()))
+                .collect(Collectors.joining());
+        headers.put(
+                        "Content-Security-Policy",
+                        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'"
+                                + others + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
                 .put("Referrer-Policy", "strict-origin")
                 .put("Cross-Origin-Resource-Policy", "same-origin");
     }
 
     private void allowPeer(String origin, Request request, HttpFields.Mutable headers) {
-        if (peers.stream().noneMatch(peer -> origin.equals(spell(peer, request))) && !peers(request).contains(origin)) {
-            throw new ApiException(403, "BAD_ORIGIN", "pages of " + ApiException.quote(origin) + " may not call this gateway; --peer allows a site", "Origin");
+        if (peers.stream().noneMatch(peer -> origin.equals(spell(peer, request)))
+                && !peers(request).contains(origin)) {
+            throw new ApiException(
+                    403,
+                    "BAD_ORIGIN",
+                    "pages of " + ApiException.quote(origin) + " may not call this gateway; --peer allows a site",
+                    "Origin");
         }
         headers.put("Access-Control-Allow-Origin", origin)
                 .put("Access-Control-Allow-Credentials", "true")
-                .put("Access-Control-Expose-Headers", "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Repeated");
+                .put(
+                        "Access-Control-Expose-Headers",
+                        "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Next, Tally-Repeated");
         if (request.getMethod().equals("OPTIONS")) {
             headers.put("Access-Control-Allow-Methods", "GET, POST, DELETE")
-                    .put("Access-Control-Allow-Headers", "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature")
+                    .put(
+                            "Access-Control-Allow-Headers",
+                            "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature")
                     .put("Access-Control-Max-Age", "600");
         }
     }

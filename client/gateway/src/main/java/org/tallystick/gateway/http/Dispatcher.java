@@ -133,7 +133,7 @@ public final class Dispatcher extends Handler.Abstract {
         switch (status) {
             case 401 -> headers.put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
             case 408, 413 -> headers.put(HttpHeader.CONNECTION, "close");
-            case 503 -> headers.put(HttpHeader.RETRY_AFTER, "1");
+            case 429, 503 -> headers.put(HttpHeader.RETRY_AFTER, "1");
             default -> {}
         }
         response.write(true, ByteBuffer.wrap(bytes), callback);

@@ -22,6 +22,7 @@ public final class Route {
     private final Action action;
     private boolean isLocal;
     private boolean isCancel;
+    private boolean isOnce;
 
     Route(String method, String path, Access access, Action action) {
         this.method = method;
@@ -41,6 +42,16 @@ public final class Route {
     public Route cancels() {
         isCancel = true;
         return this;
+    }
+
+    /** Has an effect and no request key of its own, so the door refuses the replay of a signed request. */
+    public Route once() {
+        isOnce = true;
+        return this;
+    }
+
+    public boolean isOnce() {
+        return isOnce;
     }
 
     public boolean isLocal() {

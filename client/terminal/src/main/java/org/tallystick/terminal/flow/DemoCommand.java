@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +32,7 @@ import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.web.WebDemo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -73,11 +75,31 @@ public final class DemoCommand extends TallyCommand {
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to this file.")
     private Path json;
 
+    @Option(names = "--web", description = "Instead, run a market with the trading page and the HTTP API until Ctrl-C.")
+    private boolean web;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Port of --web; default: 8080, or any if that is taken.")
+    private Integer port;
+
     /** The day at one durability level: at full speed, which warms up what the paced run then measures, and paced. */
     private record Measured(String level, RunSummary fast, RunSummary paced) {}
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws Exception {
+        check(web || port == null, "--port goes with --web");
+        if (web) {
+            for (String option : List.of("--count", "--rate", "--durability", "--out", "--json")) {
+                check(
+                        !spec().commandLine().getParseResult().hasMatchedOption(option),
+                        option + " does not go with --web");
+            }
+            check(port == null || port >= 0 && port <= 65_535, "--port " + port + ": expected 0 to 65535");
+            WebDemo demo = new WebDemo(port, seed, this::sayAll, this::warn);
+            return untilCtrlC(demo::stop, Duration.ofSeconds(20), demo);
+        }
         check(rate >= 1, "--rate must be 1 or more but was " + rate);
         FlowGenerator generator = checked("", () -> new FlowGenerator(FlowProfile.AUCTION_DAY, count, seed));
         Files.createDirectories(out);

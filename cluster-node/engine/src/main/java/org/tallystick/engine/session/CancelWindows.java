@@ -1,21 +1,23 @@
 package org.tallystick.engine.session;
 
-import java.util.BitSet;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 
 /** The cancel-on-disconnect windows that are running, a heap by end and session number. */
 final class CancelWindows {
     private final PatienceClock clock;
     private final SessionEvents events;
-    private final SessionOrders orders; private final SessionTable table;
+    private final SessionOrders orders;
+    private final SessionTable table;
     private Session[] heap = new Session[16];
     private int count;
 
-/** Participants whose orders all end with this input; empty between two inputs. */
-private final BitSet participants = new BitSet();
+    /** Participants whose orders all end with this input; empty between two inputs. */
+    private final BitSet participants = new BitSet();
 
-    CancelWindows(PatienceClock clock, SessionEvents events, SessionOrders orders, SessionTable table) { this.table = table;
+    CancelWindows(PatienceClock clock, SessionEvents events, SessionOrders orders, SessionTable table) {
+        this.table = table;
         this.clock = clock;
         this.events = events;
         this.orders = orders;
@@ -51,17 +53,27 @@ private final BitSet participants = new BitSet();
 
     private void end(Session session) {
         events.cancelWindowEnded(session);
-        if (session.cancelOnDisconnect == CancelOnDisconnect.PARTICIPANT) { participants.set(session.participantId()); } else { orders.cancelOrdersOf(session.id()); } }
+        if (session.cancelOnDisconnect == CancelOnDisconnect.PARTICIPANT) {
+            participants.set(session.participantId());
+        } else {
+            orders.cancelOrdersOf(session.id());
+        }
+    }
 
-void beginCancels() { cancelParticipants(); orders.beginCancels(); }
+    void beginCancels() {
+        cancelParticipants();
+        orders.beginCancels();
+    }
 
-/** Walks the sessions once at most, however many windows this input has ended. */
-private void cancelParticipants() {
-for (int id = 1; !participants.isEmpty() && id <= table.count(); id++) {
-if (participants.get(table.get(id).participantId())) { orders.cancelOrdersOf(id); }
-}
-participants.clear();
-}
+    /** Walks the sessions once at most, however many windows this input has ended. */
+    private void cancelParticipants() {
+        for (int id = 1; !participants.isEmpty() && id <= table.count(); id++) {
+            if (participants.get(table.get(id).participantId())) {
+                orders.cancelOrdersOf(id);
+            }
+        }
+        participants.clear();
+    }
 
     void onAttached(Session session) {
         if (session.hasCancelWindow()) {
@@ -76,7 +88,8 @@ participants.clear();
             Session session = heap[0];
             remove(session);
             end(session);
-        } cancelParticipants();
+        }
+        cancelParticipants();
     }
 
     void restart() {

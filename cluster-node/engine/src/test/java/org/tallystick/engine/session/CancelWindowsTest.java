@@ -47,7 +47,13 @@ class CancelWindowsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NEVER, false, false", "DISCONNECT, true, false", "TERMINATE, false, true", "BOTH, true, true", "PARTICIPANT, true, true"})
+    @CsvSource({
+        "NEVER, false, false",
+        "DISCONNECT, true, false",
+        "TERMINATE, false, true",
+        "BOTH, true, true",
+        "PARTICIPANT, true, true"
+    })
     void shouldBeginAsTheTermsSay(CancelOnDisconnect mode, boolean atClose, boolean atTerminate) {
         attach(1, 10, mode, SECOND);
         layer.sessions.terminate(10, 1, 7);
@@ -75,19 +81,19 @@ class CancelWindowsTest {
 
     @Test
     void shouldCancelAllSessionsOfTheParticipantAlsoAfterASnapshot() {
-attach(1, 11, CancelOnDisconnect.NEVER, 0);
-attach(2, 10, CancelOnDisconnect.PARTICIPANT, SECOND);
-layer.open(12, "bob");
-layer.sessions.negotiate(12, 1, 7, "bob", "other");
-assertEquals("other", layer.sessions.get(3).name());
-layer.sessions.terminate(10, 2, 7);
-layer = SessionLayer.restored(layer.snapshot());
-fire(1);
-assertEquals(List.of("event cancelWindowEnded 2", "cancel orders of 1", "cancel orders of 2"), said());
-}
+        attach(1, 11, CancelOnDisconnect.NEVER, 0);
+        attach(2, 10, CancelOnDisconnect.PARTICIPANT, SECOND);
+        layer.open(12, "bob");
+        layer.sessions.negotiate(12, 1, 7, "bob", "other");
+        assertEquals("other", layer.sessions.get(3).name());
+        layer.sessions.terminate(10, 2, 7);
+        layer = SessionLayer.restored(layer.snapshot());
+        fire(1);
+        assertEquals(List.of("event cancelWindowEnded 2", "cancel orders of 1", "cancel orders of 2"), said());
+    }
 
-@Test
-void shouldCancelAtOnceWhereThereIsNoWindow() {
+    @Test
+    void shouldCancelAtOnceWhereThereIsNoWindow() {
         attach(1, 10, CancelOnDisconnect.BOTH, 0);
         attach(2, 10, CancelOnDisconnect.BOTH, 0);
         layer.sessions.onClose(10);

@@ -1,0 +1,221 @@
+package org.tallystick.gateway;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.gateway.door.Sites;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.socket.SocketLimits;
+
+/**
+ * How a gateway is run.
+ *
+ * @param exchange       the exchange, with the gateway's own key; null for a recorded day
+ * @param principal      participant of that key
+ * @param recorded       a node's folder to play; null for a live exchange
+ * @param folder         tokens, the secret of cookies, peers and stores; the gateways of a cluster share it
+ * @param host           address to listen on
+ * @param port           port to listen on; 0 for any
+ * @param url            the address that users call; null where host and port say it
+ * @param peers          other gateways, beside those found in the folder
+ * @param cookieDomain   domain that has the hosts of all gateways; null for one host
+ * @param tls            key and certificate; null for plain HTTP
+ * @param allowPlain     whether plain HTTP may leave the machine
+ * @param rateLimit      requests a second of one key or token
+ * @param maxConnections connections, WebSockets included
+ * @param timeout        how long a request waits for the exchange
+ * @param demoUsers      participants, with roles, as whom anybody may log in
+ * @param clock          time of signatures, cookies and limits
+ * @param log            takes what an operator should know
+ * @param window         trades and reports that stay in memory
+ * @param socketLimits   bounds of the WebSocket
+ */
+public record GatewayConfig(
+        ExchangeEndpoint exchange,
+        String principal,
+        Path recorded,
+        Path folder,
+        String host,
+        int port,
+        URI url,
+        List<URI> peers,
+        String cookieDomain,
+        SSLContext tls,
+        boolean allowPlain,
+        int rateLimit,
+        int maxConnections,
+        Duration timeout,
+        Map<String, List<String>> demoUsers,
+        Clock clock,
+        Consumer<String> log,
+        int window,
+        SocketLimits socketLimits) {
+    /** Refuses what would open the exchange wider than was asked for. */
+    public GatewayConfig {
+        require(port >= 0 && port <= 65_535, "--port " + port + ": expected 0 to 65535");
+        require(rateLimit > 0, "--rate-limit " + rateLimit + ": expected 1 or more");
+        require(maxConnections > 0, "--max-connections " + maxConnections + ": expected 1 or more");
+        require(timeout.toMillis() > 0 && timeout.toSeconds() <= 60, "--answer-timeout: expected 1ms to 60s");
+        require(
+                Sites.isLoopback(host) || tls != null || allowPlain,
+                "--bind " + host
+                        + " is not loopback, so tokens would cross the network in plain text: give --tls-keystore, or --allow-plain-http behind a proxy with TLS");
+        require(
+                url != null || !host.matches("[0.:\\[\\]]*"),
+                "--bind " + host + " needs --url, the address that users call");
+        require(
+                demoUsers.isEmpty() || Sites.isLoopback(host) && url == null,
+                "demo users need no secret, so they are for loopback only");
+        require(
+                cookieDomain == null || url != null && ("." + url.getHost()).endsWith("." + cookieDomain),
+                "--cookie-domain " + cookieDomain + " must be the end of the host in --url");
+    }
+
+    public static Builder of(ExchangeEndpoint exchange, String principal, Path folder) {
+        return new Builder(exchange, principal, null, folder);
+    }
+
+    public static Builder ofRecorded(Path node, Path folder) {
+        return new Builder(null, null, node, folder);
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+
+    /** Has the defaults. */
+    public static final class Builder {
+        private final ExchangeEndpoint exchange;
+        private final String principal;
+        private final Path recorded;
+        private final Path folder;
+        private String host = "127.0.0.1";
+        private int port = 8080;
+        private URI url;
+        private List<URI> peers = List.of();
+        private String cookieDomain;
+        private SSLContext tls;
+        private boolean allowPlain;
+        private int rateLimit = 2500;
+        private int maxConnections = 4096;
+        private Duration timeout = Duration.ofSeconds(5);
+        private Map<String, List<String>> demoUsers = Map.of();
+        private Clock clock = Clock.systemUTC();
+        private Consumer<String> log = System.err::println;
+        private int window = MarketState.WINDOW;
+        private SocketLimits socketLimits = SocketLimits.DEFAULT;
+
+        private Builder(ExchangeEndpoint exchange, String principal, Path recorded, Path folder) {
+            this.exchange = exchange;
+            this.principal = principal;
+            this.recorded = recorded;
+            this.folder = folder;
+        }
+
+        public Builder host(String value) {
+            host = value;
+            return this;
+        }
+
+        public Builder port(int value) {
+            port = value;
+            return this;
+        }
+
+        public Builder url(URI value) {
+            url = value;
+            return this;
+        }
+
+        public Builder peers(List<URI> value) {
+            peers = value;
+            return this;
+        }
+
+        public Builder cookieDomain(String value) {
+            cookieDomain = value;
+            return this;
+        }
+
+        public Builder tls(SSLContext value) {
+            tls = value;
+            return this;
+        }
+
+        public Builder allowPlain(boolean value) {
+            allowPlain = value;
+            return this;
+        }
+
+        public Builder rateLimit(int value) {
+            rateLimit = value;
+            return this;
+        }
+
+        public Builder maxConnections(int value) {
+            maxConnections = value;
+            return this;
+        }
+
+        public Builder timeout(Duration value) {
+            timeout = value;
+            return this;
+        }
+
+        public Builder demoUsers(Map<String, List<String>> value) {
+            demoUsers = value;
+            return this;
+        }
+
+        public Builder clock(Clock value) {
+            clock = value;
+            return this;
+        }
+
+        public Builder log(Consumer<String> value) {
+            log = value;
+            return this;
+        }
+
+        public Builder window(int value) {
+            window = value;
+            return this;
+        }
+
+        public Builder socketLimits(SocketLimits value) {
+            socketLimits = value;
+            return this;
+        }
+
+        public GatewayConfig build() {
+            return new GatewayConfig(
+                    exchange,
+                    principal,
+                    recorded,
+                    folder,
+                    host,
+                    port,
+                    url,
+                    peers,
+                    cookieDomain,
+                    tls,
+                    allowPlain,
+                    rateLimit,
+                    maxConnections,
+                    timeout,
+                    demoUsers,
+                    clock,
+                    log,
+                    window,
+                    socketLimits);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package org.tallystick.gateway;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.URI;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.AbstractConnectionFactory;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.tallystick.gateway.door.Sites;
+import org.tallystick.gateway.http.Dispatcher;
+
+/** Jetty, with a bound on threads, connections and silence. It takes its port at once, and requests when it is started. */
+final class WebServer implements AutoCloseable {
+    private static final int MAX_THREADS = 64;
+    private static final long IDLE_TIMEOUT_MS = 120_000;
+
+    private final Server server;
+    private final ServerConnector connector;
+    private final GracefulHandler requests = new GracefulHandler();
+    private final GatewayConfig config;
+
+    WebServer(GatewayConfig config) {
+        this.config = config;
+        QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 4);
+        threads.setName("gateway-http");
+        threads.setDaemon(true);
+        server = new Server(threads);
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        // Tickers and client ids may have any printable character. Routes split the path before they decode it.
+        http.setUriCompliance(UriCompliance.DEFAULT.with(
+                "ids",
+                UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,
+                UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
+                UriCompliance.Violation.AMBIGUOUS_PATH_SEGMENT,
+                UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
+        // Else a token could be taken for the last one of its connection that differs only in case.
+        http.setHeaderCacheCaseSensitive(true);
+        SslContextFactory.Server tls = null;
+        if (config.tls() != null) {
+            tls = new SslContextFactory.Server();
+            tls.setSslContext(config.tls());
+            http.addCustomizer(new SecureRequestCustomizer(false));
+        }
+        connector = new ServerConnector(
+                server, 1, 1, AbstractConnectionFactory.getFactories(tls, new HttpConnectionFactory(http)));
+        connector.setHost(config.host());
+        connector.setPort(config.port());
+        connector.setIdleTimeout(IDLE_TIMEOUT_MS);
+        connector.setAcceptQueueSize(1024);
+        server.addConnector(connector);
+        NetworkConnectionLimit limit = new NetworkConnectionLimit(config.maxConnections(), server);
+        // At the bound, silent connections make room sooner.
+        limit.setEndPointIdleTimeout(2 * config.timeout().toMillis());
+        server.addBean(limit);
+        server.setErrorHandler(Dispatcher::handleError);
+        try {
+            connector.open();
+        } catch (IOException e) {
+            String why = e.getCause() instanceof BindException cause ? cause.getMessage() : "no such address";
+            throw new IllegalStateException(
+                    "cannot listen on " + config.host() + ":" + config.port() + ": " + why
+                            + ". Choose another port with --port, or any free one with --port 0",
+                    e);
+        }
+    }
+
+    Server jetty() {
+        return server;
+    }
+
+    URI address() {
+        String host = config.host().matches("[^\\[]*:.*") ? "[" + config.host() + "]" : config.host();
+        return config.url() != null
+                ? config.url()
+                : Sites.origin((config.tls() == null ? "http://" : "https://") + host + ":" + connector.getLocalPort());
+    }
+
+    void start(Handler handler) throws Exception {
+        requests.setHandler(handler);
+        server.setHandler(requests);
+        server.start();
+    }
+
+    /** Refuses new requests, and waits for the answers to those under way. */
+    void drain() {
+        if (server.isStarted()) {
+            requests.shutdown()
+                    .copy()
+                    .completeOnTimeout(null, config.timeout().toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(server::stop, connector);
+    }
+}

@@ -1,0 +1,151 @@
+package org.tallystick.gateway.door;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.Admission;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.Route;
+
+/** Finds out who is behind a request, and holds him to his roles and limits. */
+public final class Door implements Admission {
+    private static final long PAUSE_AFTER_FAILURES_MS = 100;
+
+    /** What the door asks of the exchange's log. */
+    public interface Log {
+        /** For a gateway without a cluster. */
+        Log NONE = new Log() {};
+
+        /** {@return done when the gateway has seen all that was committed before this call} */
+        default CompletableFuture<Void> catchUp() {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        /** {@return whether no gateway has seen this signed request before} */
+        default CompletableFuture<Boolean> isFirst(String participant, String signed) {
+            return CompletableFuture.completedFuture(false);
+        }
+    }
+
+    private final Sites sites;
+    private final Identities identities;
+    private final Log log;
+    private final Buckets requests;
+    private final Buckets failures;
+
+    public Door(GatewayConfig config, Sites sites, Identities identities, Log log) {
+        this.sites = sites;
+        this.identities = identities;
+        this.log = log;
+        requests = new Buckets(config.rateLimit(), 2L * config.rateLimit(), config.clock());
+        failures = new Buckets(1, 10, config.clock());
+    }
+
+    @Override
+    public void checkSite(Request request, Response response) {
+        sites.check(request, response);
+    }
+
+    @Override
+    public CompletableFuture<Caller> admit(Call call) {
+        if (log == Log.NONE && call.route().isCommand()) {
+            throw new ApiException(403, "READ_ONLY", "this gateway shows a recorded day, and takes no orders");
+        }
+        CompletableFuture<Caller> admitted;
+        try {
+            admitted = pass(call, identities.claim(call));
+        } catch (ApiException e) {
+            admitted = CompletableFuture.failedFuture(new CompletionException(e));
+        }
+        return admitted.exceptionallyCompose(failure -> refuse(call, failure));
+    }
+
+    private CompletableFuture<Caller> pass(Call call, Identities.Claim claim) {
+        // Only the log knows whether a key holds at this moment, or of a participant that was just defined.
+        if (claim.needsLog()) {
+            return log.catchUp()
+                    .thenComposeAsync(
+                            now -> unrepeated(call, allow(call, claim.prove())),
+                            call.request().getContext());
+        }
+        Caller caller = allow(call, claim.prove());
+        boolean reads = !call.route().isLocal() && !call.route().isCommand();
+        return reads ? log.catchUp().thenApply(now -> caller) : CompletableFuture.completedFuture(caller);
+    }
+
+    private Caller allow(Call call, Caller caller) {
+        Route route = call.route();
+        String bucket = caller == null ? Request.getRemoteAddr(call.request()) : caller.credential();
+        boolean passes = caller != null && route.isCancel() || requests.take(bucket);
+        call.response().getHeaders().put("RateLimit-Limit", requests.size()).put("RateLimit-Remaining", (long)
+                requests.left(bucket));
+        if (!passes) {
+            throw new ApiException(
+                    429,
+                    "RATE_LIMITED",
+                    "more than " + requests.size() / 2
+                            + " requests a second; nothing was done, and cancels still pass");
+        }
+        if (caller == null && route.access() != Access.PUBLIC) {
+            throw new ApiException(
+                    401,
+                    "UNAUTHENTICATED",
+                    "log in, sign the request, or send a token as api_key or as Authorization: Bearer");
+        }
+        if (caller != null
+                && !caller.may(route.access())
+                && !(route.isCancel() && caller.roles().contains("risk"))) {
+            throw new ApiException(
+                    403,
+                    "MISSING_ROLE",
+                    "this needs the role " + route.access().role() + ", and " + caller.credential() + " has "
+                            + caller.roles());
+        }
+        return caller;
+    }
+
+    /** A signed request that changes something, or opens a socket, passes once among all gateways. */
+    private CompletableFuture<Caller> unrepeated(Call call, Caller caller) {
+        boolean hasEffect = call.route().isOnce() || call.header("Upgrade") != null;
+        if (!hasEffect || !SignedRequest.isSigned(call)) {
+            return CompletableFuture.completedFuture(caller);
+        }
+        return log.isFirst(caller.participant(), SignedRequest.identity(call, caller))
+                .thenApply(isFirst -> {
+                    if (!isFirst) {
+                        throw new ApiException(
+                                401,
+                                "REPLAYED",
+                                "this signed request was made before; sign it again with a new timestamp");
+                    }
+                    return caller;
+                });
+    }
+
+    /** Slows down an address that keeps failing. A right credential still passes, so nobody locks his neighbour out. */
+    private CompletableFuture<Caller> refuse(Call call, Throwable failure) {
+        boolean isWrong = failure.getCause() instanceof ApiException error
+                && error.status() == 401
+                && !error.code().equals("UNAUTHENTICATED");
+        if (!isWrong || failures.take(Request.getRemoteAddr(call.request()))) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        ApiException refusal = new ApiException(
+                429,
+                "TOO_MANY_FAILURES",
+                "too many failed log-ins from this address; the last: "
+                        + failure.getCause().getMessage());
+        CompletableFuture<Caller> later = new CompletableFuture<>();
+        call.request()
+                .getComponents()
+                .getScheduler()
+                .schedule(() -> later.completeExceptionally(refusal), PAUSE_AFTER_FAILURES_MS, TimeUnit.MILLISECONDS);
+        return later;
+    }
+}

@@ -1,0 +1,89 @@
+package org.tallystick.gateway.door;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import org.eclipse.jetty.http.HttpHeader;
+import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.Party;
+
+/** Log-in, log-out, and what a page must know first: who it is, and which other gateways there are. */
+public record SessionRoutes(GatewayConfig config, MarketState market, Identities identities, Sites sites) {
+    public void addTo(Routes routes) {
+        routes.get("/session", Access.PUBLIC, call -> describe(call, call.caller(), identities.logIn(call)))
+                .local();
+        routes.post("/session", Access.PUBLIC, this::logIn).local().once();
+        routes.add("DELETE", "/session", Access.PUBLIC, this::logOut).local();
+    }
+
+    private Object logIn(Call call) {
+        String demoUser = call.param("demoUser");
+        if (demoUser != null && !config.demoUsers().containsKey(demoUser)) {
+            throw new ApiException(
+                    401, "UNAUTHENTICATED", "there is no demo user " + ApiException.quote(demoUser), "demoUser");
+        }
+        // A cookie does not buy the next one, or it would never expire.
+        if (demoUser == null && !SignedRequest.isSigned(call) && Identities.token(call) == null) {
+            throw new ApiException(
+                    401, "UNAUTHENTICATED", "to log in, send a token as api_key, or sign the request", "api_key");
+        }
+        String cookie =
+                identities.logIns().begin(demoUser == null ? call.caller().credential() : Identities.DEMO + demoUser);
+        setCookie(call, cookie, LogIns.LIFE);
+        LogIns.LogIn logIn = identities.logIns().read(cookie);
+        return describe(call, identities.caller(logIn), logIn);
+    }
+
+    private Object logOut(Call call) {
+        LogIns.LogIn logIn = identities.logIn(call);
+        if (logIn != null) {
+            identities.logIns().end(logIn);
+        }
+        setCookie(call, "", Duration.ZERO);
+        return describe(call, null, null);
+    }
+
+    private void setCookie(Call call, String value, Duration life) {
+        call.response()
+                .getHeaders()
+                .add(
+                        HttpHeader.SET_COOKIE,
+                        identities.logIns().cookieName() + "=" + value + "; Path=" + Routes.PREFIX + "; Max-Age="
+                                + life.toSeconds() + "; HttpOnly; SameSite=Strict"
+                                + (sites.isSecure() ? "; Secure" : "")
+                                + (config.cookieDomain() == null ? "" : "; Domain=" + config.cookieDomain()));
+    }
+
+    private ObjectNode describe(Call call, Caller caller, LogIns.LogIn logIn) {
+        ObjectNode answer = ApiJson.object().putNull("user");
+        Party party = caller == null ? null : market.participant(caller.participantId());
+        if (party != null) {
+            ObjectNode user = answer.putObject("user")
+                    .put("participant", party.name())
+                    .put("participantID", party.id())
+                    .putPOJO("roles", caller.roles());
+            ArrayNode accounts = user.putArray("accounts");
+            party.accounts()
+                    .forEach(account ->
+                            accounts.addObject().put("accountID", account.id()).put("name", account.name()));
+            if (logIn != null) {
+                user.put("expires", Instant.ofEpochMilli(logIn.expiresMs()).toString());
+            }
+        }
+        ArrayNode demoUsers = answer.putArray("demoUsers");
+        config.demoUsers()
+                .forEach((name, roles) ->
+                        demoUsers.addObject().put("participant", name).putPOJO("roles", roles));
+        return answer.putPOJO("peers", sites.peers(call.request()))
+                .put("mode", config.exchange() == null ? "recorded" : "live")
+                .put("timeMs", config.clock().millis());
+    }
+}

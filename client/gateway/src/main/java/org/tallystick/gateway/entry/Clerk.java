@@ -1,0 +1,190 @@
+package org.tallystick.gateway.entry;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.door.SignedRequest;
+import org.tallystick.gateway.history.History;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Route;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.MarketRoutes;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.OrderInfo;
+import org.tallystick.gateway.market.OwnTransaction;
+import org.tallystick.gateway.market.Party;
+
+/** What all routes of orders and alerts do: find what a request names, have it applied once, and read its outcome from the events. */
+public record Clerk(ExchangeLink link, CommandTrail trail, MarketState market, History history) {
+    /** Adds all routes of this package. Without a link, the door lets no command through to them. */
+    public void addTo(Routes routes) {
+        new OrderRoutes(this).addTo(routes);
+        new LookupRoutes(this).addTo(routes);
+        new AlertRoutes(this).addTo(routes);
+        new ControlRoutes(this).addTo(routes);
+    }
+
+    /** A command does not wait for a barrier, unless it names something that this gateway has not heard of yet. */
+    Route.Action command(Function<Call, CompletableFuture<?>> action) {
+        return call -> {
+            try {
+                return action.apply(call);
+            } catch (ApiException e) {
+                if (e.status() != 404) {
+                    throw e;
+                }
+                return link.catchUp()
+                        .thenComposeAsync(
+                                now -> action.apply(call), call.request().getContext());
+            }
+        };
+    }
+
+    /** {@return the asset of the path; null where the route has none} */
+    Asset asset(Call call) {
+        return call.path("assetID") == null ? null : MarketRoutes.asset(market, call.path("assetID"));
+    }
+
+    /** {@return the caller's account that the request names, or else all of them, the oldest first} */
+    List<Integer> accounts(Call call, Fields fields) {
+        String name = fields.text("account");
+        List<Party.Holding> own =
+                market.participant(call.caller().participantId()).accounts();
+        if (name == null) {
+            return own.stream().map(Party.Holding::id).toList();
+        }
+        boolean isName = !fields.name("account").equals("accountID")
+                && own.stream().anyMatch(account -> account.name().equals(name));
+        return own.stream()
+                .filter(account -> name.equals(isName ? account.name() : Integer.toString(account.id())))
+                .findFirst()
+                .map(account -> List.of(account.id()))
+                .orElseThrow(() -> new ApiException(
+                        404,
+                        "UNKNOWN_ACCOUNT",
+                        call.caller().participant() + " has no account " + ApiException.quote(name),
+                        fields.name("account")));
+    }
+
+    int account(Call call, Fields fields) {
+        List<Integer> accounts = accounts(call, fields);
+        if (accounts.isEmpty()) {
+            throw new ApiException(
+                    404,
+                    "UNKNOWN_ACCOUNT",
+                    call.caller().participant() + " has no account yet; tally account add defines one",
+                    "account");
+        }
+        return fields.means("account", accounts.get(0));
+    }
+
+    /** {@return the order of the path; another's is as unknown as one that never was} */
+    OrderInfo order(Call call) {
+        Asset asset = asset(call);
+        long id = Call.wholeNumber("orderID", call.path("orderID"), 0, Long.MAX_VALUE);
+        return found(history.order(call.caller().participantId(), id), asset, call, "orderID");
+    }
+
+    static OrderInfo found(OrderInfo order, Asset asset, Call call, String field) {
+        if (order == null || asset != null && order.asset().id() != asset.id()) {
+            throw new ApiException(
+                    404,
+                    "UNKNOWN_ORDER",
+                    call.caller().participant() + " has no order " + ApiException.quote(call.path(field))
+                            + (asset == null ? "" : " in " + asset.ticker()),
+                    field);
+        }
+        return order;
+    }
+
+    /** {@return what the transaction of a message about an order or alert did, or that of the first with its key} */
+    CompletableFuture<OwnTransaction> apply(
+            Call call, Fields fields, String idField, ToLongFunction<ExchangeSession> message) {
+        Errand.Kind kind = call.route().isCancel() ? Errand.Kind.CANCEL : Errand.Kind.ORDER;
+        return send(call, fields, idField, 0, kind, message)
+                .thenApplyAsync(
+                        receipt -> outcome(call, receipt), call.request().getContext());
+    }
+
+    /** Sends one part of a request whose fields have been read. Its key is the id in {@code idField}, or else the signature. */
+    CompletableFuture<Errand.Receipt> send(
+            Call call,
+            Fields fields,
+            String idField,
+            int part,
+            Errand.Kind kind,
+            ToLongFunction<ExchangeSession> message) {
+        String id = fields.id(idField);
+        fields.end();
+        String key = id != null
+                ? idField + " " + id
+                : SignedRequest.isSigned(call) ? SignedRequest.identity(call, call.caller()) : null;
+        Asset asset = asset(call);
+        ToLongFunction<ExchangeSession> once = key == null
+                ? message
+                : RequestIdentity.of(
+                                part + key, call.route().path() + (asset == null ? 0 : asset.id()) + fields.meaning())
+                        .around(message);
+        return link.send(new Errand(call.caller().participant(), kind, once)).thenApply(receipt -> {
+            if (receipt.reason() == RejectReason.REQUEST_KEY_REUSED) {
+                RejectReason code =
+                        idField.equals("clientOrderID") ? RejectReason.DUPLICATE_CL_ORD_ID : receipt.reason();
+                throw new ApiException(
+                        409,
+                        code.name(),
+                        "another request had the id '" + id + "'; a new request needs a new id",
+                        fields.name(idField));
+            }
+            if (receipt.isRepeated()) {
+                synchronized (call) {
+                    call.response().getHeaders().put("Tally-Repeated", "true");
+                }
+            }
+            return receipt;
+        });
+    }
+
+    OwnTransaction outcome(Call call, Errand.Receipt receipt) {
+        try {
+            return history.transaction(
+                    call.caller().participantId(),
+                    receipt.isRepeated() ? receipt.number() : trail.firstEventOf(receipt.logPosition()));
+        } catch (ApiException e) {
+            // The store's 503 would say that nothing was done.
+            throw Errand.statusUnknown();
+        }
+    }
+
+    /** Throws where the exchange has refused a request that is no new order. */
+    static void requireApplied(OwnTransaction done, Fields fields, Asset asset, Function<OrderField, String> names) {
+        for (EventRow row : done.others()) {
+            if (row.table() == ExportTable.REJECTIONS) {
+                throw refusal(row, fields, asset, names);
+            }
+        }
+    }
+
+    static ApiException refusal(EventRow rejection, Fields fields, Asset asset, Function<OrderField, String> names) {
+        RejectReason reason = RejectReason.valueOf(rejection.text("reason"));
+        OrderField field = Rejections.fieldOf(reason, rejection.text("reject_field"));
+        String name = field != null
+                ? names.apply(field)
+                : switch (reason) {
+                    case STALE_FILLED_QUANTITY -> "filledQty";
+                    case UNKNOWN_ORDER -> "orderID";
+                    case UNKNOWN_ALERT -> "alertID";
+                    default -> null;
+                };
+        ApiException error = Rejections.of(reason, name, fields, asset);
+        error.body().put("seq", rejection.seq());
+        return error;
+    }
+}

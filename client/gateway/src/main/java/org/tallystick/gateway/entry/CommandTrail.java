@@ -1,0 +1,62 @@
+package org.tallystick.gateway.entry;
+
+import java.util.BitSet;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.SessionCreatedDecoder;
+
+/** Leads from the log position in a report to the events of that command, for the last commands of all gateways. */
+public final class CommandTrail implements EventHandler {
+    private static final int LENGTH = 1 << 16;
+
+    private final EventHandler next;
+    private final BitSet ofGateways = new BitSet();
+    private final long[] positions = new long[LENGTH];
+    private final long[] seqs = new long[LENGTH];
+    private long count;
+    private volatile long engineTimeNs;
+
+    /** Passes every event on to the next handler. */
+    public CommandTrail(EventHandler next) {
+        this.next = next;
+    }
+
+    @Override
+    public void onBegin(FrameHeaderDecoder header) {
+        engineTimeNs = header.engineTime();
+        if (header.causeSessionId() > 0 && ofGateways.get(header.causeSessionId())) {
+            add(header.logPosition(), header.firstSeq());
+        }
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (templateId == SessionCreatedDecoder.TEMPLATE_ID) {
+            SessionCreatedDecoder session =
+                    new SessionCreatedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            ofGateways.set(session.sessionId(), session.name().startsWith(ExchangeLink.SESSION_PREFIX));
+        }
+        next.onEvent(seq, topic, templateId, buffer, offset, length);
+    }
+
+    /** With the clock mode FLOW, a command must carry a time. This one leaves the clock to the flow. */
+    long engineTimeNs() {
+        return engineTimeNs;
+    }
+
+    private synchronized void add(long position, long seq) {
+        positions[(int) (count % LENGTH)] = position;
+        seqs[(int) (count++ % LENGTH)] = seq;
+    }
+
+    synchronized long firstEventOf(long logPosition) {
+        for (long i = count - 1; i >= Math.max(0, count - LENGTH); i--) {
+            if (positions[(int) (i % LENGTH)] == logPosition) {
+                return seqs[(int) (i % LENGTH)];
+            }
+        }
+        throw Errand.statusUnknown();
+    }
+}

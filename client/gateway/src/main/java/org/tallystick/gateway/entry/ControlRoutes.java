@@ -1,0 +1,131 @@
+package org.tallystick.gateway.entry;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.OwnTransaction;
+
+/** What concerns many orders: a participant's mass cancel and dead man's switch, an operator's phases and uncross. */
+record ControlRoutes(Clerk clerk) {
+    void addTo(Routes routes) {
+        for (String path : List.of("/orders/cancelAll", "/assets/{assetID}/orders/cancelAll")) {
+            // After a barrier, so that it misses no account.
+            routes.post(
+                            path,
+                            Access.TRADE,
+                            call -> clerk.link()
+                                    .catchUp()
+                                    .thenComposeAsync(
+                                            now -> cancelAll(call),
+                                            call.request().getContext()))
+                    .cancels();
+        }
+        routes.post("/orders/cancelAfter", Access.TRADE, this::cancelAfter)
+                .cancels()
+                .once();
+        routes.post("/assets/{assetID}/admin/phase", Access.MARKET, clerk.command(this::phase));
+        routes.post(
+                "/assets/{assetID}/admin/halt",
+                Access.MARKET,
+                clerk.command(call -> setPhase(call, Fields.of(call), TradingPhase.HALTED)));
+        routes.post("/assets/{assetID}/admin/uncross", Access.MARKET, clerk.command(this::uncross));
+    }
+
+    private CompletableFuture<?> cancelAll(Call call) {
+        Asset asset = clerk.asset(call);
+        Fields fields = Fields.of(call);
+        Side side = fields.word("side", Side.class, null);
+        List<Integer> accounts = clerk.accounts(call, fields);
+        CompletableFuture<Long> sum = CompletableFuture.completedFuture(0L);
+        for (int account : accounts) {
+            // The report may come from the timer, without a clientSeq, so the id of the mass cancel carries that.
+            CompletableFuture<Errand.Receipt> sent = clerk.send(
+                    call,
+                    fields,
+                    "requestID",
+                    account,
+                    Errand.Kind.MASS_CANCEL,
+                    session -> session.massCancel(
+                            account,
+                            session.nextClientSeq(),
+                            asset == null ? ExchangeCommands.NO_ID : asset.id(),
+                            side));
+            sum = sum.thenCombine(
+                    sent,
+                    (orders, receipt) -> Rejections.check(receipt).isRepeated() ? orders : orders + receipt.number());
+        }
+        return sum.thenApplyAsync(
+                orders -> Map.of("cancelled", orders), call.request().getContext());
+    }
+
+    private CompletableFuture<?> cancelAfter(Call call) {
+        Fields fields = Fields.of(call);
+        fields.require("timeout");
+        long seconds = fields.whole("timeout", 0, TimeUnit.NANOSECONDS.toSeconds(MessageLimits.MAX_CANCEL_WINDOW_NS));
+        fields.end();
+        return clerk.link()
+                .cancelAfter(call.caller().participant(), Duration.ofSeconds(seconds))
+                .thenApplyAsync(
+                        set -> Map.of("timeout", seconds), call.request().getContext());
+    }
+
+    private CompletableFuture<?> phase(Call call) {
+        Fields fields = Fields.of(call);
+        fields.require("phase");
+        return setPhase(call, fields, fields.word("phase", TradingPhase.class, null));
+    }
+
+    private CompletableFuture<?> setPhase(Call call, Fields fields, TradingPhase phase) {
+        Asset asset = clerk.asset(call);
+        return clerk.send(
+                        call,
+                        fields,
+                        "requestID",
+                        0,
+                        Errand.Kind.PHASE,
+                        session -> session.tradingPhase(asset.id(), phase))
+                .thenApply(Rejections::check)
+                .thenApplyAsync(
+                        receipt -> asset.named().put("phase", phase.name()),
+                        call.request().getContext());
+    }
+
+    private CompletableFuture<?> uncross(Call call) {
+        Asset asset = clerk.asset(call);
+        Fields fields = Fields.of(call);
+        long price = fields.price("price", asset);
+        return clerk.send(
+                        call,
+                        fields,
+                        "requestID",
+                        0,
+                        Errand.Kind.UNCROSS,
+                        session -> session.uncross(asset.id(), price))
+                .thenApplyAsync(
+                        receipt -> {
+                            OwnTransaction done = clerk.outcome(call, receipt);
+                            Clerk.requireApplied(done, fields, asset, field -> "price");
+                            EventRow auction = done.others().stream()
+                                    .filter(row -> row.table() == ExportTable.AUCTIONS)
+                                    .findFirst()
+                                    .orElseThrow();
+                            return asset.named()
+                                    .put("price", asset.price(auction.number("price")))
+                                    .put("volume", asset.quantity(auction.number("volume")))
+                                    .put("seq", auction.seq());
+                        },
+                        call.request().getContext());
+    }
+}

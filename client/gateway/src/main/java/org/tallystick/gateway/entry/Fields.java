@@ -1,0 +1,240 @@
+package org.tallystick.gateway.entry;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.market.Asset;
+
+/** Reads the fields of a request strictly. Every refusal names its field, and a field that nobody reads is refused. */
+final class Fields {
+    static final long ABSENT = ExchangeCommands.ABSENT;
+    private static final int MAX_EXPONENT = 100;
+    private static final Map<String, String> OTHER_NAMES = Map.of(
+            "limit",
+            "price",
+            "timeInForce",
+            "time_in_force",
+            "clientOrderID",
+            "clientId",
+            "requestID",
+            "requestId",
+            "account",
+            "accountID");
+
+    private final ObjectNode values;
+    private final String prefix;
+    private final Set<String> known = new LinkedHashSet<>();
+    private final Map<String, Object> meaning;
+
+    private Fields(ObjectNode values, String prefix, Map<String, Object> meaning) {
+        this.values = values;
+        this.prefix = prefix;
+        this.meaning = meaning;
+    }
+
+    /** {@return the fields of body and query together} */
+    static Fields of(Call call) {
+        ObjectNode values = ApiJson.object().setAll(call.body());
+        values.remove("api_key");
+        call.query().forEach((name, value) -> {
+            if (values.has(name)) {
+                throw ApiException.badValue(name, name + " stands in the query and in the body");
+            }
+            values.put(name, value);
+        });
+        return new Fields(values, "", new TreeMap<>());
+    }
+
+    /** {@return equal text for requests that differ only in the order and spelling of their fields} */
+    String meaning() {
+        return new String(ApiJson.bytes(meaning), StandardCharsets.UTF_8);
+    }
+
+    <T> T means(String name, T value) {
+        meaning.put(prefix + name, value.toString());
+        return value;
+    }
+
+    /** {@return the field as the request spells it} */
+    String name(String name) {
+        String other = OTHER_NAMES.get(name);
+        return prefix + (other != null && values.hasNonNull(other) ? other : name);
+    }
+
+    /** {@return the value of a field such as {@code stopLoss.limit}, for a message} */
+    String asSent(String path) {
+        JsonNode value = values.at("/" + path.replace('.', '/'));
+        return value.isBigDecimal() ? value.decimalValue().toPlainString() : value.asText(null);
+    }
+
+    boolean has(String name) {
+        return value(name) != null;
+    }
+
+    void require(String name) {
+        if (!has(name)) {
+            throw refusal("MISSING_FIELD", name, "is missing");
+        }
+    }
+
+    void forbid(String name, String why) {
+        if (has(name)) {
+            throw refusal("FIELD_NOT_ALLOWED", name, why);
+        }
+    }
+
+    private JsonNode value(String name) {
+        known.add(name);
+        String other = OTHER_NAMES.get(name);
+        if (other != null && values.hasNonNull(other)) {
+            if (values.hasNonNull(name)) {
+                throw refusal("BAD_VALUE", name, "is another name of " + name + ": give one of them");
+            }
+            return values.get(other);
+        }
+        return values.hasNonNull(name) ? values.get(name) : null;
+    }
+
+    String text(String name) {
+        JsonNode value = value(name);
+        if (value == null) {
+            return null;
+        }
+        if (!value.isTextual() && !value.isNumber()) {
+            throw refusal("BAD_VALUE", name, "must be a string or a number");
+        }
+        boolean isPlain =
+                value.isBigDecimal() && Math.abs((long) value.decimalValue().scale()) < MAX_EXPONENT;
+        return isPlain ? value.decimalValue().toPlainString() : value.asText();
+    }
+
+    String ascii(String name, int maxLength) {
+        String text = text(name);
+        if (text != null
+                && (text.isEmpty() || text.length() > maxLength || text.chars().anyMatch(c -> c < ' ' || c > '~'))) {
+            throw refusal("BAD_TEXT", name, "must have 1 to " + maxLength + " printable ASCII characters");
+        }
+        return text == null ? null : means(name, text);
+    }
+
+    String id(String name) {
+        return ascii(name, MessageLimits.MAX_CL_ORD_TEXT_LENGTH);
+    }
+
+    long price(String name, Asset asset) {
+        return decimal(name, asset.priceDecimals(), "PRICE_OFF_TICK", asset.tickSize());
+    }
+
+    long quantity(String name, Asset asset) {
+        return decimal(name, asset.qtyDecimals(), "QUANTITY_OFF_LOT", asset.lotSize());
+    }
+
+    long decimal(String name, int decimals, String tooFine, long step) {
+        String text = text(name);
+        if (text == null) {
+            return ABSENT;
+        }
+        long value = DecimalText.parse(text, decimals);
+        if (value == DecimalText.TOO_MANY_DECIMALS) {
+            throw refusal(
+                    tooFine,
+                    name,
+                    ApiException.quote(text) + " is no multiple of " + DecimalText.toString(step, decimals));
+        }
+        if (!DecimalText.isNumber(value)) {
+            throw refusal(
+                    "BAD_VALUE",
+                    name,
+                    ApiException.quote(text)
+                            + (value == DecimalText.TOO_LARGE ? " is too large" : " is no decimal number"));
+        }
+        return means(name, value);
+    }
+
+    long whole(String name, long least, long most) {
+        return has(name) ? means(name, Call.wholeNumber(name(name), text(name), least, most)) : ABSENT;
+    }
+
+    long timeNs(String name) {
+        try {
+            return has(name)
+                    ? means(
+                            name,
+                            Duration.between(
+                                            Instant.EPOCH,
+                                            OffsetDateTime.parse(text(name)).toInstant())
+                                    .toNanos())
+                    : ABSENT;
+        } catch (DateTimeException | ArithmeticException e) {
+            throw refusal("BAD_VALUE", name, ApiException.quote(text(name)) + " is no time like 2030-01-31T17:00:00Z");
+        }
+    }
+
+    boolean flag(String name) {
+        if (has(name) && !value(name).isBoolean()) {
+            throw refusal("BAD_VALUE", name, "must be true or false");
+        }
+        return has(name) && value(name).booleanValue() && means(name, true);
+    }
+
+    <E extends Enum<E>> E word(String name, Class<E> type, E otherwise) {
+        String text = text(name);
+        if (text == null) {
+            return otherwise;
+        }
+        StringJoiner words = new StringJoiner(", ");
+        for (E value : type.getEnumConstants()) {
+            if (!value.name().equals("NULL_VAL") && !value.name().equals("SBE_UNKNOWN")) {
+                if (value.name().equalsIgnoreCase(text.replace('-', '_'))) {
+                    return value == otherwise ? value : means(name, value);
+                }
+                words.add(value.name());
+            }
+        }
+        throw refusal(
+                "BAD_ENUM",
+                name,
+                ApiException.quote(text) + " is none of " + words.toString().toLowerCase(Locale.ROOT));
+    }
+
+    Fields object(String name) {
+        if (value(name) instanceof ObjectNode object) {
+            return new Fields(object, prefix + name + ".", meaning);
+        }
+        throw refusal("BAD_VALUE", name, "must be an object with the fields of an order");
+    }
+
+    /** Refuses what was not read: a misspelt term must not make another order. */
+    void end() {
+        values.fieldNames().forEachRemaining(name -> {
+            if (!known.contains(name) && known.stream().noneMatch(read -> name.equals(OTHER_NAMES.get(read)))) {
+                throw new ApiException(
+                        400,
+                        "UNKNOWN_FIELD",
+                        "there is no field " + ApiException.quote(prefix + name) + "; this request takes "
+                                + (known.isEmpty() ? "none" : String.join(", ", known)),
+                        prefix + name);
+            }
+        });
+    }
+
+    ApiException refusal(String code, String name, String fault) {
+        return new ApiException(400, code, name(name) + " " + fault, name(name));
+    }
+}

@@ -1,0 +1,60 @@
+package org.tallystick.gateway.entry;
+
+import java.util.List;
+import java.util.Set;
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.OrderInfo;
+
+/** The caller's open orders, and any of his orders by either id. */
+record LookupRoutes(Clerk clerk) {
+    private static final int MAX_LISTED = 10_000;
+
+    void addTo(Routes routes) {
+        for (String orders : List.of("/orders/", "/assets/{assetID}/orders/")) {
+            routes.get(orders + "open", Access.VIEW, this::open);
+            routes.get(orders + "{orderID}", Access.VIEW, call -> describe(clerk.order(call)));
+            routes.get(orders + "by-client-id/{clientOrderID}", Access.VIEW, this::named);
+        }
+    }
+
+    private Object open(Call call) {
+        Asset asset = clerk.asset(call);
+        Fields fields = Fields.of(call);
+        Set<Integer> accounts = Set.copyOf(clerk.accounts(call, fields));
+        long after = fields.whole("after", 0, Long.MAX_VALUE);
+        int limit = fields.has("limit") ? (int) fields.whole("limit", 1, MAX_LISTED) : MAX_LISTED;
+        fields.end();
+        MarketState market = clerk.market();
+        List<OrderInfo> orders = market.read(() -> {
+            call.response().getHeaders().put("Tally-Seq", market.seq());
+            return market.openOrders(
+                    call.caller().participantId(),
+                    after,
+                    limit + 1,
+                    order -> accounts.contains(order.accountId())
+                            && (asset == null || order.asset().id() == asset.id()));
+        });
+        if (orders.size() > limit) {
+            call.response().getHeaders().put("Tally-Next", orders.get(limit - 1).orderId());
+        }
+        // One tree at a time, while they are written.
+        return orders.stream().limit(limit).map(OrderInfo::json).iterator();
+    }
+
+    private Object named(Call call) {
+        Fields fields = Fields.of(call);
+        int account = fields.has("account") ? clerk.account(call, fields) : 0;
+        fields.end();
+        OrderInfo order =
+                clerk.history().orderByClientId(call.caller().participantId(), account, call.path("clientOrderID"));
+        return describe(Clerk.found(order, clerk.asset(call), call, "clientOrderID"));
+    }
+
+    private Object describe(OrderInfo order) {
+        return OrderRoutes.describe(order, clerk.history().fills(order));
+    }
+}

@@ -1,0 +1,163 @@
+package org.tallystick.gateway.entry;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.OrderInfo;
+import org.tallystick.gateway.market.OwnFill;
+import org.tallystick.gateway.market.OwnTransaction;
+
+/** Makes, replaces, reduces and cancels one order. */
+record OrderRoutes(Clerk clerk) {
+    private static final String ORDERS = "/assets/{assetID}/orders/";
+
+    void addTo(Routes routes) {
+        routes.post(ORDERS + "makeOrder", Access.TRADE, clerk.command(this::make));
+        routes.post(ORDERS + "replaceOrder/{orderID}", Access.TRADE, clerk.command(this::replace));
+        routes.post(ORDERS + "reduceOrder/{orderID}", Access.TRADE, clerk.command(this::reduce));
+        for (String method : List.of("POST", "DELETE")) {
+            routes.add(method, ORDERS + "cancelOrder/{orderID}", Access.TRADE, clerk.command(this::cancel))
+                    .cancels();
+        }
+    }
+
+    private CompletableFuture<?> make(Call call) {
+        Asset asset = clerk.asset(call);
+        Fields fields = Fields.of(call);
+        List<OrderForm> forms = OrderForm.read(fields, asset);
+        int account = clerk.account(call, fields);
+        return clerk.apply(
+                        call,
+                        fields,
+                        "clientOrderID",
+                        session ->
+                                OrderForm.send(forms, session.order(asset.id()).account(account), asset))
+                .thenApply(done -> made(done, forms, fields, asset));
+    }
+
+    private static ObjectNode made(OwnTransaction done, List<OrderForm> forms, Fields fields, Asset asset) {
+        Clerk.requireApplied(done, fields, asset, forms.get(0)::field);
+        // The transaction may have touched older orders of the participant, too.
+        List<OrderInfo> made = done.orders().stream()
+                .sorted(Comparator.comparingLong(order -> order.entry().seq()))
+                .skip(done.orders().size() - forms.size())
+                .toList();
+        for (int i = 0; i < made.size(); i++) {
+            if (made.get(i).isRejected() && !made.get(i).reason().equals(RejectReason.LINKED_ORDER_REJECTED.name())) {
+                throw Clerk.refusal(made.get(i).entry(), fields, asset, forms.get(i)::field);
+            }
+        }
+        OrderInfo order = made.get(0);
+        if (forms.get(0).takesAnyPrice()
+                && order.trades() == 0
+                && CancelReason.MARKET_REMAINDER.name().equals(order.reason())) {
+            ApiException empty = new ApiException(
+                    409,
+                    "EMPTY_BOOK",
+                    "nobody " + (order.isBuy() ? "sells " : "buys ") + asset.ticker()
+                            + " now, so the market order was cancelled");
+            empty.body().put("seq", done.seq()).set("order", describe(order, done));
+            throw empty;
+        }
+        ObjectNode answer = describe(order, done);
+        made.stream()
+                .skip(1)
+                .forEach(linked -> answer.withArrayProperty("linked").add(describe(linked, done)));
+        return answer;
+    }
+
+    private CompletableFuture<?> cancel(Call call) {
+        return change(call, Fields.of(call), clerk.order(call), "requestID", ChangeBuilder::cancel);
+    }
+
+    private CompletableFuture<?> reduce(Call call) {
+        OrderInfo order = clerk.order(call);
+        Fields fields = Fields.of(call);
+        fields.require("qty");
+        long quantity = fields.quantity("qty", order.asset());
+        return change(call, fields, order, "requestID", change -> change.reduce(quantity));
+    }
+
+    private CompletableFuture<?> replace(Call call) {
+        OrderInfo order = clerk.order(call);
+        Fields fields = Fields.of(call);
+        boolean isOpen = fields.has("openQty");
+        fields.forbid(
+                isOpen ? "qty" : "filledQty",
+                "does not fit: give the total as qty, or openQty with the filledQty that you assume");
+        long quantity = fields.quantity(nameOf(OrderField.ORDER_QTY, fields), order.asset());
+        long filled = fields.quantity("filledQty", order.asset());
+        long limit = fields.price("limit", order.asset());
+        long stop = fields.price(nameOf(OrderField.STOP_PX, fields), order.asset());
+        String name = fields.id("clientOrderID");
+        String idField = fields.has("requestID") ? "requestID" : "clientOrderID";
+        fields.end();
+        if (name == null && LongStream.of(quantity, limit, stop).allMatch(value -> value == Fields.ABSENT)) {
+            throw fields.refusal(
+                    "MISSING_FIELD", "limit", "or stopPrice, qty, openQty or clientOrderID must say what changes");
+        }
+        return change(
+                call,
+                fields,
+                order,
+                idField,
+                change -> (isOpen ? change.open(quantity) : change.total(quantity))
+                        .assumeFilled(filled)
+                        .limit(limit)
+                        .stop(stop)
+                        .newText(name == null ? "" : name)
+                        .replace());
+    }
+
+    private CompletableFuture<?> change(
+            Call call, Fields fields, OrderInfo order, String idField, ToLongFunction<ChangeBuilder> request) {
+        long id = fields.means("orderID", order.orderId());
+        return clerk.apply(
+                        call,
+                        fields,
+                        idField,
+                        session ->
+                                request.applyAsLong(session.change(order.asset().id())
+                                        .account(order.accountId())
+                                        .orderId(id)))
+                .thenApply(done -> {
+                    Clerk.requireApplied(done, fields, order.asset(), field -> fields.name(nameOf(field, fields)));
+                    return describe(
+                            done.orders().stream()
+                                    .filter(after -> after.orderId() == id)
+                                    .findFirst()
+                                    .orElseThrow(),
+                            done);
+                });
+    }
+
+    private static String nameOf(OrderField field, Fields fields) {
+        String other = field == OrderField.ORDER_QTY ? "openQty" : field == OrderField.STOP_PX ? "triggerPrice" : null;
+        return other != null && fields.has(other) ? other : Rejections.nameOf(field);
+    }
+
+    private static ObjectNode describe(OrderInfo order, OwnTransaction done) {
+        return describe(order, done.fills());
+    }
+
+    /** {@return an order with those of the fills that are its own} */
+    static ObjectNode describe(OrderInfo order, List<OwnFill> fills) {
+        ObjectNode json = order.json();
+        ArrayNode own = json.putArray("fills");
+        fills.stream().filter(fill -> fill.orderId() == order.orderId()).forEach(fill -> own.add(fill.json()));
+        return json;
+    }
+}

@@ -1,0 +1,92 @@
+package org.tallystick.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.Routes;
+
+/** A user of one gateway, for tests. Paths lie below {@code /api/v1}; bodies may have {@code '} for {@code "}. */
+public record WebClient(URI address, Map<String, String> headers) {
+    public static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** What a gateway said. */
+    public record Answer(int status, JsonNode json, HttpHeaders headers) {
+        public JsonNode ok() {
+            assertEquals(200, status, json::toString);
+            return json;
+        }
+
+        /** {@return values of a good answer, by paths such as {@code fills/0/qty}, with blanks between them} */
+        public String text(String... paths) {
+            return Stream.of(paths).map(path -> ok().at("/" + path).asText()).collect(Collectors.joining(" "));
+        }
+
+        /** {@return status, code and field} */
+        public String error() {
+            return (status + " " + json.path("code").asText() + " "
+                            + json.path("field").asText(""))
+                    .strip();
+        }
+
+        public String header(String name) {
+            return headers.firstValue(name).orElse(null);
+        }
+    }
+
+    public WebClient(URI address) {
+        this(address, Map.of());
+    }
+
+    public WebClient at(URI other) {
+        return new WebClient(other, headers);
+    }
+
+    public WebClient with(String name, String value) {
+        Map<String, String> more = new HashMap<>(headers);
+        more.put(name, value);
+        return new WebClient(address, more);
+    }
+
+    public WebClient bearing(String token) {
+        return with("Authorization", "Bearer " + token);
+    }
+
+    public Answer get(String path) {
+        return send("GET", path, "").join();
+    }
+
+    public Answer post(String path, String body) {
+        return send("POST", path, body).join();
+    }
+
+    public CompletableFuture<Answer> send(String method, String path, String body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + Routes.PREFIX + path))
+                .timeout(Duration.ofMinutes(2))
+                .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        headers.forEach(request::header);
+        return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .thenApply(response -> {
+                    try {
+                        return new Answer(
+                                response.statusCode(), ApiJson.MAPPER.readTree(response.body()), response.headers());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+    }
+}

@@ -1,0 +1,240 @@
+package org.tallystick.terminal.web;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TradingPhase;
+
+/**
+ * The other side of the demo's market: it quotes around a price that wanders, takes, and calls auctions. The exchange runs on
+ * the time in the crowd's commands, so the market can have a past of three weeks before it goes on in the present.
+ */
+final class DemoCrowd implements SessionListener, AutoCloseable {
+    static final String OPERATOR = "OPERATOR";
+    private static final List<String> PARTICIPANTS = List.of(OPERATOR, "ALICE", "BOB", "CROWD");
+    private static final int MAKERS = 4;
+    private static final int TAKERS = 5;
+    private static final int ROLE_TRADER = 1;
+    private static final int QUOTES = 80;
+    private static final int STEPS_OF_A_CYCLE = 600;
+    private static final int STEPS_OF_A_CALL = 250;
+    private static final Duration PAST = Duration.ofDays(21);
+
+    private static final class Stock {
+        final int id;
+        final long tick;
+        final long lot;
+        final long anchor;
+        final Set<Long> quotes = new LinkedHashSet<>();
+        double ticks;
+        TradingPhase phase = TradingPhase.CONTINUOUS;
+
+        Stock(int id, long tick, long lot, long price) {
+            this.id = id;
+            this.tick = tick;
+            this.lot = lot;
+            anchor = price / tick;
+            ticks = anchor;
+        }
+    }
+
+    private final List<Stock> stocks = new ArrayList<>();
+    private final Random random;
+    private final IdleStrategy idle;
+    private final ExchangeConnection connection;
+    private final ExchangeSession operator;
+    private final ExchangeSession crowd;
+    private long nowMs = System.currentTimeMillis() - PAST.toMillis();
+    private long lastId;
+    private long steps;
+    private long events;
+
+    DemoCrowd(ExchangeEndpoint exchange, long seed) {
+        random = new Random(seed);
+        idle = exchange.idleStrategy();
+        connection = exchange.connect(OPERATOR, new ConnectionListener() {});
+        while (connection.sendGenesis(GenesisParameters.of(System.currentTimeMillis(), ClockMode.FLOW, OPERATOR)) < 0) {
+            idle.idle(connection.poll());
+        }
+        operator = connection.openSession(SessionConfig.of(OPERATOR, "demo"), this);
+        for (String name : PARTICIPANTS) {
+            int id = PARTICIPANTS.indexOf(name) + 1;
+            if (id > 1) {
+                send(operator, session -> session.defineParticipant(id, name, ROLE_TRADER));
+            }
+            send(operator, session -> session.defineAccount(id, id, "main"));
+        }
+        send(operator, session -> session.defineAccount(TAKERS, MAKERS, "takers"));
+        list("ABC", "ABC Industries", 0, new Stock(1, 1, 10, 50_00));
+        list("XYZ", "XYZ Shipping", 0, new Stock(2, 5, 5, 182_50));
+        list("GOLD", "Gold, in ounces", 3, new Stock(3, 50, 125, 2400_00));
+        list("AUCT", "An auction every minute", 0, new Stock(4, 1, 10, 25_00));
+        crowd = connection.openSession(SessionConfig.of("CROWD", "demo"), this);
+        tradeThePast();
+        for (int i = 0; i < QUOTES; i++) {
+            stocks.forEach(this::quote);
+        }
+        while (crowd.unacknowledged() > 0) {
+            idle.idle(connection.poll());
+        }
+    }
+
+    private void list(String symbol, String name, int qtyDecimals, Stock stock) {
+        stocks.add(stock);
+        send(
+                operator,
+                session -> session.defineInstrument(
+                        stock.id, symbol, name, InstrumentKind.SPOT, 2, stock.tick, qtyDecimals, 1, 1, 1_000_000));
+        send(operator, session -> session.tradingPhase(stock.id, TradingPhase.CONTINUOUS));
+    }
+
+    /** The older, the fewer trades: each size of candle has some in each of its last hundred. */
+    private void tradeThePast() {
+        for (long ageMs = PAST.toMillis(); ageMs > 0; ageMs = System.currentTimeMillis() - nowMs) {
+            long pauseMs = Math.max(15_000, ageMs / 200);
+            for (Stock stock : stocks) {
+                wander(stock, pauseMs / 1000.0);
+                long quantity = size(stock) * (pauseMs / 5_000);
+                Side side = anySide();
+                order(stock, MAKERS, side, 0, Math.min(quantity, 1_000_000));
+                order(stock, TAKERS, side == Side.BUY ? Side.SELL : Side.BUY, 0, Math.min(quantity, 1_000_000));
+            }
+            nowMs += pauseMs;
+        }
+        nowMs = System.currentTimeMillis();
+    }
+
+    /** Does a tenth of a second of trading. Only the stock with the auctions ever has its phase set. */
+    void step() {
+        while (connection.poll() > 0) {
+            idle.reset();
+        }
+        nowMs = System.currentTimeMillis();
+        Stock stock = stocks.get((int) (steps % stocks.size()));
+        if (stock.phase != TradingPhase.HALTED && stock.phase != TradingPhase.CLOSED) {
+            wander(stock, 0.4);
+            do {
+                quote(stock);
+            } while (random.nextInt(QUOTES) > stock.quotes.size() + QUOTES / 4);
+            if (stock.phase == TradingPhase.CONTINUOUS && random.nextInt(4) == 0) {
+                order(stock, TAKERS, anySide(), -3, size(stock));
+            }
+        } else {
+            // The clock must go on while nothing trades.
+            send(crowd, session -> session.indicative(stock.id));
+        }
+        Stock called = stocks.get(stocks.size() - 1);
+        if (steps % STEPS_OF_A_CYCLE == 0 && called.phase == TradingPhase.CONTINUOUS) {
+            send(operator, session -> session.tradingPhase(called.id, TradingPhase.OPENING_AUCTION));
+        } else if (steps % STEPS_OF_A_CYCLE == STEPS_OF_A_CALL && called.phase == TradingPhase.OPENING_AUCTION) {
+            send(operator, session -> session.uncross(called.id, ExchangeCommands.ABSENT));
+            send(operator, session -> session.tradingPhase(called.id, TradingPhase.CONTINUOUS));
+        }
+        if (steps++ % 5 == 0) {
+            send(
+                    operator,
+                    session -> session.listing().begin(ListKind.INSTRUMENTS).requestPage());
+        }
+    }
+
+    long events() {
+        return events;
+    }
+
+    private void wander(Stock stock, double seconds) {
+        stock.ticks +=
+                0.6 * random.nextGaussian() * Math.sqrt(seconds) + (stock.anchor - stock.ticks) * seconds / 200_000;
+    }
+
+    private void quote(Stock stock) {
+        int nearest = stock.phase == TradingPhase.CONTINUOUS ? 1 : -4;
+        order(stock, MAKERS, anySide(), nearest + (int) Math.abs(9 * random.nextGaussian()), 2 * size(stock));
+        stock.quotes.add(lastId);
+        if (stock.quotes.size() > QUOTES) {
+            long oldest = stock.quotes.iterator().next();
+            stock.quotes.remove(oldest);
+            send(crowd, session -> session.cancel(MAKERS, oldest, ExchangeCommands.ABSENT, stock.id));
+        }
+    }
+
+    private void order(Stock stock, int account, Side side, int ticksAway, long quantity) {
+        long price = stock.tick * (Math.round(stock.ticks) + (side == Side.BUY ? -ticksAway : ticksAway));
+        long id = ++lastId;
+        send(
+                crowd,
+                session -> session.newOrder(
+                        account,
+                        id,
+                        stock.id,
+                        side,
+                        OrdType.LIMIT,
+                        account == MAKERS ? TimeInForce.DAY : TimeInForce.IOC,
+                        price,
+                        quantity,
+                        0));
+    }
+
+    private Side anySide() {
+        return random.nextBoolean() ? Side.BUY : Side.SELL;
+    }
+
+    private long size(Stock stock) {
+        return stock.lot * (1 + (long) (4 * random.nextExponential()));
+    }
+
+    private void send(ExchangeSession session, ToLongFunction<ExchangeSession> message) {
+        session.transactTimeNs(TimeUnit.MILLISECONDS.toNanos(nowMs));
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (message.applyAsLong(session) < 0) {
+            if (session.isEnded() || System.nanoTime() - deadlineNs > 0) {
+                throw new IllegalStateException("the demo's exchange takes no more commands");
+            }
+            idle.idle(connection.poll());
+        }
+    }
+
+    @Override
+    public void onExecutionReport(ExecutionReportDecoder report) {
+        if (report.leavesQty() == 0) {
+            stocks.get(report.instrumentId() - 1).quotes.remove(report.clOrdId());
+        }
+    }
+
+    @Override
+    public void onListedInstrument(ListedInstrumentDecoder report) {
+        stocks.get(report.instrumentId() - 1).phase = report.phase();
+    }
+
+    @Override
+    public void onListEnd(ListEndDecoder report) {
+        events = report.eventSeq();
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

@@ -1,0 +1,204 @@
+package org.tallystick.terminal.web;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.agrona.IoUtil;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.gateway.Gateway;
+import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.door.Sites;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tally gateway}: runs one gateway until Ctrl-C. */
+@Command(
+        name = "gateway",
+        subcommands = TokenCommand.class,
+        description = {
+            "Serves the trading page, the HTTP API and the WebSocket.",
+            "Any number of gateways run beside each other, and each may be killed at any moment."
+        },
+        footer = {
+            "  tally gateway --cluster target/c3",
+            "  tally gateway token new ALICE --cluster target/c3",
+            "  tally gateway --recorded target/c3/node-0"
+        },
+        exitCodeList = {"0:stopped", "1:it could not start, or could not go on"})
+public final class GatewayCommand extends TallyCommand {
+    static final String FOLDER = "gateway";
+    private static final String PASSWORD = "TALLY_TLS_PASSWORD";
+
+    @Mixin
+    private ConnectionOptions connection;
+
+    @Option(
+            names = "--recorded",
+            paramLabel = "NODE_DIR",
+            description = "Or play the day in a node's folder, read-only.")
+    private Path recorded;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description =
+                    "Tokens, log-ins and history; default: 'gateway' in the cluster's folder, for a recorded day a temporary one.")
+    private Path data;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "0 for any free one; default: ${DEFAULT-VALUE}.")
+    private int port = 8080;
+
+    @Option(names = "--bind", paramLabel = "HOST", description = "Address to listen on; default: ${DEFAULT-VALUE}.")
+    private String host = "127.0.0.1";
+
+    @Option(names = "--url", paramLabel = "URL", description = "The address that users call, if it is another.")
+    private String url;
+
+    @Option(
+            names = "--peer",
+            paramLabel = "URL",
+            split = ",",
+            description = "Another gateway that the page may go on with. Those with the same --data find each other.")
+    private List<String> peers = List.of();
+
+    @Option(
+            names = "--cookie-domain",
+            paramLabel = "DOMAIN",
+            description = "Lets a log-in hold at peers on other hosts of this domain.")
+    private String cookieDomain;
+
+    @Option(
+            names = "--tls-keystore",
+            paramLabel = "FILE",
+            description = "Key and certificate as PKCS #12; the password is in " + PASSWORD + ".")
+    private Path keyStore;
+
+    @Option(names = "--allow-plain-http", description = "Listen beyond loopback without TLS, as behind a proxy.")
+    private boolean allowPlain;
+
+    @Option(
+            names = "--rate-limit",
+            paramLabel = "N",
+            description = "Requests a second of one key or token; default: ${DEFAULT-VALUE}.")
+    private int rateLimit = 2500;
+
+    @Option(
+            names = "--max-connections",
+            paramLabel = "N",
+            description = "Further ones wait; default: ${DEFAULT-VALUE}.")
+    private int maxConnections = 4096;
+
+    @Option(
+            names = "--answer-timeout",
+            paramLabel = "TIME",
+            defaultValue = "5s",
+            description = "How long a request waits for the exchange; default: ${DEFAULT-VALUE}.")
+    private Duration timeout;
+
+    private final CompletableFuture<Void> stop = new CompletableFuture<>();
+    private SSLContext tls;
+
+    @Override
+    public Integer call() throws Exception {
+        tls = keyStore == null ? null : readKeyStore();
+        // Wrong options are told before anything is reached.
+        configure(GatewayConfig.ofRecorded(recorded, data));
+        return untilCtrlC(
+                () -> stop.complete(null),
+                timeout.plusSeconds(10),
+                recorded == null ? this::serveLive : this::serveRecorded);
+    }
+
+    private int serveLive() {
+        RemoteExchange.Builder way = connection.builder();
+        check(data != null || connection.folder() != null, "--members needs --data, a folder for tokens and history");
+        try (RemoteExchange exchange = way.open()) {
+            if (connection.ensureGenesis(exchange)) {
+                say(
+                        "The exchange was empty, and has its genesis now. 'tally instrument add' gives it something to trade.");
+            }
+            String principal = connection.participant(exchange);
+            return serve(
+                    GatewayConfig.of(
+                            exchange,
+                            principal,
+                            data != null ? data : connection.folder().resolve(FOLDER)),
+                    "with a key file, or with a token from: tally gateway token new " + principal
+                            + (data != null ? " --data " + data : " --cluster " + connection.folder()));
+        }
+    }
+
+    private int serveRecorded() throws IOException {
+        check(!connection.isGiven(), "--recorded needs no cluster and no key");
+        Path folder = data != null ? data : Files.createTempDirectory("tally-gateway-");
+        try {
+            return serve(
+                    GatewayConfig.ofRecorded(recorded, folder),
+                    "to see a participant's orders: tally gateway token new PARTICIPANT --data " + folder);
+        } finally {
+            if (data == null) {
+                IoUtil.delete(folder.toFile(), true);
+            }
+        }
+    }
+
+    private int serve(GatewayConfig.Builder config, String logIn) {
+        try (Gateway gateway = Gateway.launch(configure(config))) {
+            say(
+                    "Trading page  %s/%nHTTP API      %1$s/api/v1/openapi.json%nLog in        %s%nCtrl-C stops the gateway.",
+                    gateway.address(), logIn);
+            CompletableFuture.anyOf(stop, gateway.ended()).join();
+        } catch (CompletionException e) {
+            throw new IllegalStateException(e.getCause().getMessage(), e);
+        }
+        say("The gateway has stopped.%s", recorded == null ? " Orders stay in the market." : "");
+        return Tally.DONE;
+    }
+
+    private GatewayConfig configure(GatewayConfig.Builder config) {
+        config.host(host)
+                .port(port)
+                .url(url == null ? null : checked("--url: ", () -> Sites.origin(url)))
+                .peers(checked(
+                        "--peer: ", () -> peers.stream().map(Sites::origin).toList()))
+                .cookieDomain(cookieDomain)
+                .tls(tls)
+                .allowPlain(allowPlain)
+                .rateLimit(rateLimit)
+                .maxConnections(maxConnections)
+                .timeout(timeout)
+                .log(news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news));
+        return checked("", config::build);
+    }
+
+    private SSLContext readKeyStore() throws IOException {
+        byte[] bytes = Files.readAllBytes(keyStore);
+        char[] password = System.getenv().getOrDefault(PASSWORD, "").toCharArray();
+        try {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(new ByteArrayInputStream(bytes), password);
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, password);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), null, null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IOException(keyStore + " is no PKCS #12 file, or " + PASSWORD + " is not its password", e);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package org.tallystick.terminal.web;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.IoUtil;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.gateway.Gateway;
+import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.node.Durability;
+import org.tallystick.terminal.Tally;
+
+/** {@code tally demo --web}: an exchange, a gateway and a crowd of traders in this process, in a temporary folder. */
+public final class WebDemo implements Callable<Integer> {
+    private static final int USUAL_PORT = 8080;
+    private static final long STEP_MS = 100;
+
+    /** Then the demo starts afresh, which bounds its disk. The crowd alone needs some ten hours for them. */
+    private static final long MAX_EVENTS = 1_000_000;
+
+    private static final List<String> TRADER = List.of("view", "trade");
+
+    private final long seed;
+    private final Consumer<List<String>> out;
+    private final Consumer<String> log;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final long maxEvents;
+    private int port;
+
+    /** Without a port, it takes the usual one, or else any. */
+    public WebDemo(Integer port, long seed, Consumer<List<String>> out, Consumer<String> log) {
+        this(port == null ? freePort() : port, seed, MAX_EVENTS, out, log);
+    }
+
+    WebDemo(int port, long seed, long maxEvents, Consumer<List<String>> out, Consumer<String> log) {
+        this.port = port;
+        this.seed = seed;
+        this.maxEvents = maxEvents;
+        this.out = out;
+        this.log = log;
+    }
+
+    private static int freePort() {
+        try (ServerSocket socket = new ServerSocket(USUAL_PORT, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    public void stop() {
+        stopped.countDown();
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Path folder = Files.createTempDirectory("tally-demo-");
+        try {
+            String token = new ApiTokens(folder).create("ALICE", TRADER, "demo");
+            while (stopped.getCount() > 0) {
+                run(folder, token);
+            }
+        } catch (RuntimeException e) {
+            // At Ctrl-C the embedded exchange stops by itself, under the feet of its clients.
+            if (!stopped.await(STEP_MS, TimeUnit.MILLISECONDS)) {
+                throw e;
+            }
+        } finally {
+            IoUtil.delete(folder.toFile(), true);
+        }
+        out.accept(List.of("The demo has ended, and its data is deleted."));
+        return Tally.DONE;
+    }
+
+    private void run(Path folder, String token) throws InterruptedException {
+        Map<String, List<String>> users =
+                new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, DemoCrowd.OPERATOR, ApiTokens.ROLES));
+        try (EmbeddedExchange exchange =
+                EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY))) {
+            ExchangeEndpoint admin = exchange.withKey(exchange.developmentKey());
+            try (DemoCrowd crowd = new DemoCrowd(admin, seed);
+                    Gateway gateway = Gateway.launch(GatewayConfig.of(admin, DemoCrowd.OPERATOR, folder)
+                            .port(port)
+                            .demoUsers(users)
+                            .log(log)
+                            .build())) {
+                port = gateway.address().getPort();
+                out.accept(List.of(
+                        "Trading page  " + gateway.address() + "/",
+                        "",
+                        "Open it, and log in with one click as ALICE, BOB or OPERATOR. Or trade as ALICE from a shell:",
+                        "",
+                        "  curl " + gateway.address()
+                                + "/api/v1/assets/ABC/orders/makeOrder -d '{\"side\":\"buy\",\"type\":\"market\",\"qty\":10,\"api_key\":\""
+                                + token + "\"}'",
+                        "",
+                        "AUCT has an auction every minute. Ctrl-C ends the demo."));
+                CompletableFuture<Void> ended = gateway.ended();
+                while (!stopped.await(STEP_MS, TimeUnit.MILLISECONDS)) {
+                    // Throws what has stopped the gateway.
+                    ended.getNow(null);
+                    crowd.step();
+                    if (crowd.events() >= maxEvents) {
+                        out.accept(List.of(
+                                "", "The demo has reached its bound of " + maxEvents + " events, and starts afresh."));
+                        return;
+                    }
+                }
+            }
+        }
+    }
+}
