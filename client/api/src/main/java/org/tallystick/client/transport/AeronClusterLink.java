@@ -31,6 +31,9 @@ public final class AeronClusterLink implements ClusterLink {
 
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** After so long Aeron's publication has noticed a dead leader, and Aeron waits for the next one by itself. */
+    private static final long PUBLICATION_TIMEOUT_S = 5;
+
     private final ConnectionConfig config;
     private final Listener listener;
     private final Egress egress = new Egress();
@@ -47,6 +50,8 @@ public final class AeronClusterLink implements ClusterLink {
     private long delayNs;
     private long attemptNs;
     private long keepAliveDeadlineNs;
+    private boolean hasAsked;
+    private int unansweredSeconds;
 
     public AeronClusterLink(ConnectionConfig config, Listener listener) {
         this.config = config;
@@ -85,11 +90,33 @@ public final class AeronClusterLink implements ClusterLink {
             keepAliveDeadlineNs = nowNs + KEEP_ALIVE_NS;
             try {
                 cluster.sendKeepAlive();
+                checkAnswers(nowNs);
             } catch (AeronException e) {
                 lose(nowNs, failure(e));
             }
         }
         return 0;
+    }
+
+    /**
+     * Nodes that restart quickly take the old connection's messages and drop them, and Aeron notices only after its image
+     * timeout. Sessions ask every second, so silence shows it sooner. A pause of the client counts as one second.
+     */
+    private void checkAnswers(long nowNs) {
+        unansweredSeconds += hasAsked ? 1 : 0;
+        hasAsked = false;
+        if (unansweredSeconds
+                        > Math.max(
+                                PUBLICATION_TIMEOUT_S, config.newLeaderTimeout().toSeconds())
+                && config.ingressEndpoints() != null
+                && cluster.ingressPublication().isConnected()) {
+            lose(nowNs, "the exchange takes messages and has answered none for " + unansweredSeconds + " s");
+        }
+    }
+
+    private void onAnswer() {
+        hasAsked = false;
+        unansweredSeconds = 0;
     }
 
     private int attempt(long nowNs) {
@@ -152,6 +179,7 @@ public final class AeronClusterLink implements ClusterLink {
         hasBeenConnected = true;
         connectionId = cluster.clusterSessionId();
         keepAliveDeadlineNs = nowNs + KEEP_ALIVE_NS;
+        onAnswer();
         listener.onConnected(connectionId);
         return 1;
     }
@@ -220,6 +248,7 @@ public final class AeronClusterLink implements ClusterLink {
         }
         long result = cluster.offer(buffer, offset, length);
         if (result > 0) {
+            hasAsked = true;
             return result;
         }
         return result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION
@@ -254,6 +283,7 @@ public final class AeronClusterLink implements ClusterLink {
         @Override
         public void onMessage(
                 long clusterSessionId, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
+            onAnswer();
             listener.onMessage(buffer, offset, length);
         }
 
@@ -274,6 +304,7 @@ public final class AeronClusterLink implements ClusterLink {
         @Override
         public void onNewLeader(
                 long clusterSessionId, long leadershipTermId, int leaderMemberId, String ingressEndpoints) {
+            onAnswer();
             listener.onNewLeader(leaderMemberId);
         }
     }

@@ -38,6 +38,9 @@ public final class ClusterSoak {
     /** Time within which the first order after the restart must be answered. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(5);
 
+    /** A client may wait so long for a leader before it connects anew, however quick the restart is. */
+    private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(12);
+
     /** What a message takes on the disk of each node, in its log and its event stream. */
     private static final long MESSAGE_BYTES = 400;
 
@@ -244,19 +247,21 @@ public final class ClusterSoak {
 
     private void restart(LocalCluster cluster, MarketClient client) throws IOException {
         stage = "starting all nodes anew";
-        CompletableFuture<Void> restart = CompletableFuture.runAsync(() -> {
+        CompletableFuture<Long> restart = CompletableFuture.supplyAsync(() -> {
             cluster.close();
+            long nowNs = System.nanoTime();
             cluster.startMissing();
             cluster.awaitReady(TIMEOUT);
+            return nowNs;
         });
         while (!restart.isDone()) {
             client.poll();
         }
-        restart.join();
+        long stoppedNs = restart.join();
         long readyNs = System.nanoTime();
         send(client, 1, "an order is answered after the restart");
         firstAnswer = Duration.ofNanos(System.nanoTime() - readyNs);
-        if (firstAnswer.compareTo(FIRST_ANSWER) > 0) {
+        if (firstAnswer.compareTo(FIRST_ANSWER) > 0 && System.nanoTime() - stoppedNs > CLIENT_PATIENCE.toNanos()) {
             doubts.add("the first order after the restart was answered after " + firstAnswer.toMillis() + " ms, not "
                     + FIRST_ANSWER.toMillis());
         }

@@ -50,11 +50,8 @@ final class ClusterSoakCommandTest {
                 "--set=snapshotInterval=2s");
 
         List<String> lines = out.toString().lines().toList();
-        // A client needs up to 15 s to notice a quick restart of all nodes. No other doubt is allowed.
-        boolean isLate = out.toString().contains("doubt: the first order after the restart was answered after ");
-        String verdict = isLate ? "verdict: NOT as promised, 1 doubts" : "verdict: nothing lost, nothing twice, ";
-        assertTrue(lines.get(lines.size() - 1).startsWith(verdict), out::toString);
-        assertEquals(isLate ? Tally.FAILED : Tally.DONE, exitCode, out::toString);
+        assertTrue(lines.get(lines.size() - 1).startsWith("verdict: nothing lost, nothing twice, "), out::toString);
+        assertEquals(Tally.DONE, exitCode, out::toString);
         assertTrue(
                 lines.stream().anyMatch(line -> line.matches("\\d kills: all nodes took part after .*")),
                 out::toString);
