@@ -40,6 +40,7 @@ final class FeedState implements EventHandler {
     final BookChanges changes = new BookChanges();
     final MarketReplica market = new MarketReplica(true, changes);
     final Map<String, ReplicaBook> bySymbol = new HashMap<>();
+    String suffix = "";
     final Names names = new Names();
     final Positions positions = new Positions();
     final DropCopy dropCopy = new DropCopy(names, transaction);
@@ -168,6 +169,7 @@ final class FeedState implements EventHandler {
             case InstrumentDefinedDecoder.TEMPLATE_ID -> {
                 instrument.wrapAndApplyHeader(buffer, offset, header);
                 ReplicaBook book = market.book(instrument.instrumentId());
+                book.shownSymbol = book.symbol + suffix;
                 bySymbol.put(book.symbol, book);
                 subscribers.onInstrument(book);
             }

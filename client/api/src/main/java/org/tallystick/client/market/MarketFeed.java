@@ -107,6 +107,18 @@ public final class MarketFeed implements AutoCloseable {
         return this;
     }
 
+    /**
+     * Tells the books of several exchanges apart. The feed's own calls still take the bare symbol.
+     *
+     * @param suffix what {@link ReplicaBook#symbol} adds, such as ".XTAL"
+     * @return this
+     */
+    public MarketFeed qualify(String suffix) {
+        state.suffix = suffix;
+        state.bySymbol.values().forEach(book -> book.shownSymbol = book.symbol + suffix);
+        return this;
+    }
+
     /** {@return where another source, such as a recording, puts all its events; those that the feed has are skipped} */
     public EventHandler input() {
         return state;

@@ -14,6 +14,7 @@ import org.tallystick.codecs.types.TradingPhase;
 public final class ReplicaBook {
     final int instrumentId;
     final String symbol;
+    String shownSymbol;
     final int priceDecimals;
     final int qtyDecimals;
     private final String description;
@@ -44,6 +45,7 @@ public final class ReplicaBook {
     ReplicaBook(InstrumentDefinedDecoder event, boolean ordered, BookChanges journal) {
         this.instrumentId = event.instrumentId();
         this.symbol = event.symbol();
+        this.shownSymbol = symbol;
         this.priceDecimals = event.priceDecimals();
         this.qtyDecimals = event.qtyDecimals();
         this.description = event.description();
@@ -124,7 +126,7 @@ public final class ReplicaBook {
 
     /** {@return the symbol of the instrument, printable ASCII} */
     public String symbol() {
-        return symbol;
+        return shownSymbol;
     }
 
     /** {@return the decimals of its prices, 0 to 18} */

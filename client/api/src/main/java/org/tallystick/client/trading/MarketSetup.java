@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -17,6 +18,7 @@ import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.AdminReportDecoder;
@@ -47,6 +49,7 @@ public final class MarketSetup implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_QUANTITY = 1_000_000_000_000_000L;
+    private static final int MAX_ATTEMPTS = 100;
     private static final int TRADER_ROLE = 1;
 
     private final ExchangeEndpoint exchange;
@@ -59,6 +62,7 @@ public final class MarketSetup implements AutoCloseable {
     private final Map<String, Integer> ids = new HashMap<>();
 
     private ExchangeSession session;
+    private SessionLease lease;
     private Listing listing;
     private RejectReason answer;
 
@@ -76,7 +80,7 @@ public final class MarketSetup implements AutoCloseable {
                         ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, "OPERATOR"));
     }
 
-    /** With a genesis of your own, whose operator it acts as. It uses his session "setup": one set-up at a time. */
+    /** With a genesis of your own, whose operator it acts as. */
     public static MarketSetup on(ExchangeEndpoint exchange, GenesisParameters genesis) {
         MarketSetup setup = new MarketSetup(exchange, genesis.operator());
         try {
@@ -95,7 +99,8 @@ public final class MarketSetup implements AutoCloseable {
                 askedNs[0] = System.nanoTime();
             }
         });
-        session = connection.openSession(SessionConfig.of(genesis.operator(), "setup"), answers);
+        lease = exchange.leaseSession("setup");
+        session = connection.openSession(SessionConfig.of(genesis.operator(), lease.name()), answers);
         // Ignored with the clock of the log; it leaves the clock of a flow where it is.
         session.transactTimeNs(0);
         listing = session.listing();
@@ -109,14 +114,13 @@ public final class MarketSetup implements AutoCloseable {
 
     /** An instrument in continuous trading. Tick and lot are in the smallest unit of their decimals. */
     public MarketSetup instrument(String symbol, int priceDecimals, long tick, int qtyDecimals, long lot) {
-        if (!read(ListKind.INSTRUMENTS).containsKey(checked(symbol))) {
-            int id = freeId();
-            long maxQty = MAX_QUANTITY - MAX_QUANTITY % Math.max(1, lot);
-            ask(
-                    "the instrument " + symbol,
-                    () -> session.defineInstrument(
-                            id, symbol, "", InstrumentKind.SPOT, priceDecimals, tick, qtyDecimals, lot, lot, maxQty));
-            ask("the opening of " + symbol, () -> session.tradingPhase(id, TradingPhase.CONTINUOUS));
+        long maxQty = MAX_QUANTITY - MAX_QUANTITY % Math.max(1, lot);
+        if (define(
+                ListKind.INSTRUMENTS,
+                checked(symbol),
+                id -> session.defineInstrument(
+                        id, symbol, "", InstrumentKind.SPOT, priceDecimals, tick, qtyDecimals, lot, lot, maxQty))) {
+            ask("the opening of " + symbol, () -> session.tradingPhase(ids.get(symbol), TradingPhase.CONTINUOUS));
         }
         return this;
     }
@@ -135,15 +139,11 @@ public final class MarketSetup implements AutoCloseable {
 
     /** A participant that may trade, with these accounts. Without any, a new participant gets the account "main". */
     public MarketSetup participant(String name, String... accounts) {
-        boolean isNew = !read(ListKind.PARTICIPANTS).containsKey(checked(name));
-        int id = isNew ? freeId() : ids.get(name);
-        if (isNew) {
-            ask("the participant " + name, () -> session.defineParticipant(id, name, TRADER_ROLE));
-        }
+        boolean isNew =
+                define(ListKind.PARTICIPANTS, checked(name), id -> session.defineParticipant(id, name, TRADER_ROLE));
+        int owner = ids.get(name);
         for (String account : isNew && accounts.length == 0 ? new String[] {"main"} : accounts) {
-            if (!read(ListKind.ACCOUNTS).containsKey(id + "/" + checked(account))) {
-                ask("the account " + account, () -> session.defineAccount(freeId(), id, account));
-            }
+            define(ListKind.ACCOUNTS, owner + "/" + checked(account), id -> session.defineAccount(id, owner, account));
         }
         return this;
     }
@@ -166,6 +166,8 @@ public final class MarketSetup implements AutoCloseable {
     public void close() {
         try (connection) {
             CloseHelper.closeAll(traders);
+        } finally {
+            CloseHelper.close(lease);
         }
     }
 
@@ -184,10 +186,23 @@ public final class MarketSetup implements AutoCloseable {
         return ids.get(symbol);
     }
 
-    private int freeId() {
-        BitSet taken = new BitSet();
-        ids.values().forEach(taken::set);
-        return taken.nextClearBit(1);
+    /** Defines what is missing, with a free id, and returns whether it did. Another program may take the id first. */
+    private boolean define(ListKind kind, String name, IntToLongFunction definition) {
+        for (int attempt = 1; !read(kind).containsKey(name); attempt++) {
+            BitSet taken = new BitSet();
+            ids.values().forEach(taken::set);
+            int id = taken.nextClearBit(1);
+            try {
+                ask("the definition of " + name, () -> definition.applyAsLong(id));
+                ids.put(name, id);
+                return true;
+            } catch (TradingException e) {
+                if (e.reason() != RejectReason.DUPLICATE_ID || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+        return false;
     }
 
     private Map<String, Integer> read(ListKind kind) {
@@ -214,8 +229,7 @@ public final class MarketSetup implements AutoCloseable {
         answer = null;
         while (answer == null) {
             if (session != null && session.isEnded()) {
-                throw new TradingException(
-                        "no answer about " + what + ": the session has ended; does another set-up run?");
+                throw new TradingException("no answer about " + what + ": the session has ended");
             }
             if (System.nanoTime() - startNs > TIMEOUT_NS) {
                 throw new TradingException("no answer about " + what + ": is the exchange running?");

@@ -6,7 +6,9 @@ import org.tallystick.codecs.types.ChangeKind;
 
 /** A pooled message, from the call that makes it to its answer: new orders, a change of one, or an alert. */
 final class PendingRequest {
-    final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+    /** Grows only for a pair or a bracket. */
+    final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(256);
+
     int length;
 
     /** Of the first new order, whose legs have the next ids; of the order to change; or of the request for an alert. */

@@ -1,7 +1,6 @@
 package org.tallystick.client.trading;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -14,16 +13,23 @@ final class PolledFuture<T> extends CompletableFuture<T> {
         this.trader = trader;
     }
 
+    /** Has failed, for a result of a builder that names no dialog. */
+    static <T> CompletableFuture<T> ofResult(Trader trader, long result) {
+        CompletableFuture<T> future = trader.newFuture();
+        future.completeExceptionally(TradingException.ofResult(result));
+        return future;
+    }
+
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
         return new PolledFuture<>(trader);
     }
 
-    /** Unlike that of other futures, it ends with an interrupt. */
+    /** Unlike that of other futures, it ends like {@link Trader#await}: a stage may wait for something that nobody polls. */
     @Override
     public T join() {
-        if (mustPoll() && !trader.pollUntil(this::isDone, Long.MAX_VALUE)) {
-            throw new CompletionException(new InterruptedException());
+        if (mustPoll()) {
+            trader.await(this::isDone);
         }
         return super.join();
     }

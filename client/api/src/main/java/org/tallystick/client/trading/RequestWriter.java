@@ -83,7 +83,7 @@ final class RequestWriter extends ExchangeCommands {
     /** 0 where a request is taken now. */
     @Override
     protected long refusal() {
-        if (venue.failure() != null) {
+        if (venue.failure() != null || venue.trader.isClosed) {
             return ExchangeSession.CLOSED;
         }
         if (!venue.takesRequests()) {

@@ -42,6 +42,7 @@ public sealed class Trader implements AutoCloseable permits Router {
     final Callbacks callbacks;
     final Map<Long, CompletableFuture<PriceAlert>> alertFutures = new HashMap<>();
     VenueSession[] venues = {};
+    boolean isClosed;
 
     /** For the orders that are being sent. */
     DialogListener orderListener;
@@ -53,7 +54,6 @@ public sealed class Trader implements AutoCloseable permits Router {
     private volatile Thread thread;
     private boolean isPolling;
     private boolean isCloseDue;
-    private boolean isClosed;
 
     Trader(TraderListener listener) {
         callbacks = new Callbacks(listener);
@@ -199,13 +199,13 @@ public sealed class Trader implements AutoCloseable permits Router {
      */
     public final CompletableFuture<Dialog> answered(long id) {
         OrderDialog order = venueOf(id).dialogs.get(id);
-        return order == null ? failed(id) : order.answered(this);
+        return order == null ? PolledFuture.ofResult(this, id) : order.answered(this);
     }
 
     /** Completes with the end of an order, a rejection included. Fails if the session ends first. */
     public final CompletableFuture<Dialog> ended(long id) {
         OrderDialog order = venueOf(id).dialogs.get(id);
-        return order == null ? failed(id) : order.ended(this);
+        return order == null ? PolledFuture.ofResult(this, id) : order.ended(this);
     }
 
     /** The dialog with this id; null if it is unknown or forgotten. */
@@ -382,13 +382,9 @@ public sealed class Trader implements AutoCloseable permits Router {
     }
 
     private CompletableFuture<PriceAlert> alertAnswered(long requestId) {
-        return requestId < 0 ? failed(requestId) : alertFutures.computeIfAbsent(requestId, id -> newFuture());
-    }
-
-    private <T> CompletableFuture<T> failed(long result) {
-        CompletableFuture<T> future = newFuture();
-        future.completeExceptionally(TradingException.ofResult(result));
-        return future;
+        return requestId < 0
+                ? PolledFuture.ofResult(this, requestId)
+                : alertFutures.computeIfAbsent(requestId, id -> newFuture());
     }
 
     VenueSession venueOf(String name) {

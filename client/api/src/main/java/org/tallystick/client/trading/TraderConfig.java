@@ -69,7 +69,7 @@ public final class TraderConfig {
         return with(copy -> copy.maxEnded = dialogs);
     }
 
-    /** How long {@code connect} and {@code await} wait; by default 30 s. */
+    /** How long {@code connect}, {@code await} and {@code join} wait; by default 30 s. */
     public TraderConfig timeout(Duration limit) {
         requirePositive("timeout in ms", limit.toMillis());
         return with(copy -> copy.timeout = limit);

@@ -50,7 +50,7 @@ final class VenueBooks {
 
     private void start() {
         if (feed == null && !isClosed) {
-            feed = new MarketFeed().connect(endpoint.eventStreamConfig());
+            feed = new MarketFeed().qualify(suffix).connect(endpoint.eventStreamConfig());
         }
     }
 
