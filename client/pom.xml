@@ -19,6 +19,7 @@
     <module>embedded</module>
     <module>flow</module>
     <module>gateway</module>
+    <module>examples</module>
     <module>terminal</module>
   </modules>
 </project>
