@@ -37,7 +37,7 @@ public final class FlowGenerator {
 
     private final long count;
     private final Instruments instruments;
-    private final Trader[] traders;
+    private final SimulatedTrader[] traders;
 
     /** Makes the rows of {@link FlowProfile#ALL_TYPES} in place of the traders; else null. */
     private final AllTypesDay allTypes;
@@ -60,12 +60,12 @@ public final class FlowGenerator {
         }
         this.count = count;
         this.random = new SplitMix64(seed);
-        Trader.IdSource ids = new Trader.IdSource(random, profile == FlowProfile.RANDOM_IDS);
+        SimulatedTrader.IdSource ids = new SimulatedTrader.IdSource(random, profile == FlowProfile.RANDOM_IDS);
         this.instruments = new Instruments(
                 Arrays.stream(shapes).map(MarketShape::instrument).toList());
-        this.traders = new Trader[profile == FlowProfile.ALL_TYPES ? 0 : shapes.length];
+        this.traders = new SimulatedTrader[profile == FlowProfile.ALL_TYPES ? 0 : shapes.length];
         for (int i = 0; i < traders.length; i++) {
-            traders[i] = new Trader(shapes[i], i, count, random, ids);
+            traders[i] = new SimulatedTrader(shapes[i], i, count, random, ids);
         }
         this.schedule = profile.isWholeDay()
                 ? DaySchedule.auctionDay(shapes.length, count)
@@ -116,7 +116,7 @@ public final class FlowGenerator {
         } else if (scripted == null) {
             trader().trade(row);
         } else {
-            Trader trader = traders[scripted.instrument()];
+            SimulatedTrader trader = traders[scripted.instrument()];
             if (scripted.phase() == null) {
                 trader.uncross(row);
             } else {
@@ -161,11 +161,11 @@ public final class FlowGenerator {
     }
 
     /** Whose row is next; little happens in an instrument that is halted. */
-    private Trader trader() {
+    private SimulatedTrader trader() {
         if (traders.length == 1) {
             return traders[0];
         }
-        Trader drawn = traders[random.below(traders.length)];
+        SimulatedTrader drawn = traders[random.below(traders.length)];
         while (drawn.phase() == TradingPhase.HALTED && !random.oneIn(8)) {
             drawn = traders[random.below(traders.length)];
         }

@@ -12,7 +12,7 @@ import org.tallystick.flow.InstrumentSpec;
  * @param half distance from the fair price, in ticks, at which there are half as many orders
  * @param walkEvery the fair price makes a step of one tick every so many rows
  * @param fall how many ticks the market falls, and rises again; 0: it does neither
- * @param weights shares of each {@link Trader.Deed}, of 1000
+ * @param weights shares of each {@link SimulatedTrader.Deed}, of 1000
  */
 record MarketShape(
         InstrumentSpec instrument,

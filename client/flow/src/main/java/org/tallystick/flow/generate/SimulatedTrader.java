@@ -11,7 +11,7 @@ import org.tallystick.flow.FlowRow;
 /**
  * Everybody who trades one instrument: makes one row at a time and follows in a model what the exchange makes of it.
  */
-final class Trader {
+final class SimulatedTrader {
     /** Rows of one fall and rise of a crashing market, in continuous trading. */
     private static final long CRASH_PERIOD = 200_000;
     /** Ticks that a crashing market falls at once. */
@@ -37,7 +37,7 @@ final class Trader {
     private boolean isBuilt;
 
     /** A flow of {@code count} rows in all has this instrument at index {@code instrument}. */
-    Trader(MarketShape shape, int instrument, long count, SplitMix64 random, IdSource ids) {
+    SimulatedTrader(MarketShape shape, int instrument, long count, SplitMix64 random, IdSource ids) {
         this.shape = shape;
         this.instrument = instrument;
         this.random = random;
