@@ -1,0 +1,133 @@
+package org.tallystick.gateway.streams;
+
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import org.tallystick.flow.run.EngineSession;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.client.EventHandler;
+import org.tallystick.gateway.history.EventSource;
+import org.tallystick.engine.market.Exchange;
+import org.tallystick.flow.generate.FlowGenerator;
+import org.tallystick.flow.run.FlowGenesis;
+import org.tallystick.flow.generate.FlowProfile;
+import org.tallystick.flow.FlowRow;
+import org.tallystick.client.FrameReader;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.session.Participant;
+import org.tallystick.flow.run.RowSender;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TradingPhase;
+import org.agrona.concurrent.UnsafeBuffer;
+/** An engine alone that runs a generated day of all order types, and the frames of its events. */
+final class EngineDay {
+    static final List<String> TICKERS = List.of("ELM", "FIR");
+
+    final List<byte[]> frames = Collections.synchronizedList(new ArrayList<>());
+    final EngineSession session = new EngineSession((buffer, offset, length) -> {
+        byte[] frame = new byte[length];
+        buffer.getBytes(offset, frame);
+        frames.add(frame);
+    });
+    private final FlowGenerator generator;
+    private final RowSender sender = new RowSender(session);
+    private final FlowRow row = new FlowRow();
+    private long lastId = 1L << 40;
+
+    EngineDay(int rows, long seed) {
+        generator = new FlowGenerator(FlowProfile.ALL_TYPES, rows, seed);
+        session.open(FlowGenesis.parameters(0));
+        session.transactTimeNs(0);
+        session.defineParticipant(2, "OTHER", Participant.TRADER);
+        for (int i = 0; i < TICKERS.size(); i++) {
+            sender.define(generator.instruments(), i);
+        }
+        for (int i = 0; i < generator.accounts().count(); i++) {
+            sender.defineAccount(i + 1, generator.accounts().name(i));
+        }
+    }
+
+    /** ELM trades, with an empty book, for orders that a test makes. */
+    static EngineDay empty() {
+        EngineDay day = new EngineDay(100, 0);
+        day.at("2026-01-30T10:00:00Z").session.tradingPhase(1, TradingPhase.CONTINUOUS);
+        return day;
+    }
+
+    EngineDay at(String time) {
+        session.transactTimeNs(EngineTime.parse(time));
+        return this;
+    }
+
+    OrderBuilder buy(long quantity) {
+        return session.order(1).account(2).id(++lastId).buy(quantity);
+    }
+
+    OrderBuilder sell(long quantity) {
+        return session.order(1).account(3).id(++lastId).sell(quantity);
+    }
+
+    void trade(long quantity, long price) {
+        sell(quantity).limit(price).send();
+        buy(quantity).limit(price).send();
+    }
+
+    /** Runs rows; false at the end of the day. */
+    boolean run(int rows) {
+        for (int i = 0; i < rows; i++) {
+            if (!generator.next(row)) {
+                return false;
+            }
+            session.transactTimeNs(row.timeNs);
+            if (RowSender.isSent(row)) {
+                sender.sendTimed(row);
+            }
+        }
+        return true;
+    }
+
+    long seq() {
+        return session.engine().eventSeq();
+    }
+
+    /** What the engine's book displays, by priority: {@code bids PRICE QUANTITY} in units. */
+    List<String> displayed(String ticker) {
+        Orders orders = session.engine().orders();
+        return live(ticker).filter(order -> orders.terms().standing(order) == Standing.ACTIVE)
+                .mapToObj(order -> (orders.isBuy(order) ? "bids " : "asks ") + orders.price(order) + " " + orders.terms().displayedQty(order)).toList();
+    }
+
+    /** All live orders of the engine by id: {@code OPEN FILLED STANDING}. */
+    Map<Long, String> openOrders() {
+        Orders orders = session.engine().orders();
+        return TICKERS.stream().flatMap(ticker -> live(ticker).boxed()).collect(Collectors.toMap(orders::orderId,
+                order -> orders.leavesQty(order) + " " + orders.cumQty(order) + " " + orders.terms().standing(order)));
+    }
+
+    private IntStream live(String ticker) {
+        Exchange exchange = session.engine().venue().exchange();
+        IntStream.Builder orders = IntStream.builder();
+        exchange.forEachOrder(exchange.instruments().get(TICKERS.indexOf(ticker) + 1), orders::add);
+        return orders.build();
+    }
+
+    EventSource source(EventHandler handler) {
+        FrameReader reader = new FrameReader(handler);
+        AtomicInteger read = new AtomicInteger();
+        return new EventSource(() -> {
+            if (read.get() == frames.size()) {
+                return 0;
+            }
+            byte[] frame = frames.get(read.getAndIncrement());
+            reader.onFrame(new UnsafeBuffer(frame), 0, frame.length);
+            handler.onCheckpoint(new Checkpoint(read.get(), reader.nextSeq(), reader.runningHash()));
+            return 1;
+        }, () -> true, () -> {});
+    }
+}

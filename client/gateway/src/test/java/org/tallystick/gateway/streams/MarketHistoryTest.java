@@ -1,0 +1,133 @@
+package org.tallystick.gateway.streams;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.nio.file.Files;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.gateway.market.OrderInfo;
+import org.tallystick.gateway.market.OwnFill;
+import org.tallystick.gateway.market.OwnTransaction;
+import java.nio.file.Path;
+import org.tallystick.gateway.socket.SocketLimits;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tallystick.gateway.streams.Watcher.fields;
+
+class MarketHistoryTest {
+    private static final String DATA = "/assets/ELM/data/";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void shouldTellFromTheStoreWhatTheSocketTold() throws Exception {
+        EngineDay day = new EngineDay(2_000, 3);
+        try (StreamServer live = new StreamServer(day); StreamServer stored = new StreamServer(day, 2, SocketLimits.DEFAULT).withHistory(folder)) {
+            Watcher watcher = live.watch("FLOW").subscribe(ChannelsTest.ALL);
+            day.run(2_000);
+            live.catchUp().awaitDelivery(watcher);
+            stored.catchUp();
+            assertEquals(watcher.list("trades ELM"), pages(stored, DATA + "trades?limit=70", "trades", "before"));
+            assertEquals(watcher.list("fills"), pages(stored, "/fills?limit=150", "fills", "after"));
+            assertEquals(watcher.list("candles ELM 15m"), pages(stored, DATA + "priceHistory?timescale=15m&limit=9", "candles", "before"));
+            List<JsonNode> ended = watcher.list("reports").stream().map(report -> report.get("order")).filter(order -> !order.has("standing")).toList();
+            assertEquals(ended, pages(stored, "/orders/ended?limit=400", "orders", "before"));
+
+            Map<String, JsonNode> ofEachKind = new TreeMap<>();
+            watcher.list("reports").forEach(report -> ofEachKind.putIfAbsent(fields(List.of(report), "event order/reason"), report));
+            for (JsonNode report : ofEachKind.values()) {
+                long seq = report.get("seq").asLong();
+                assertEquals(text(live.market.transaction(1, seq)), text(stored.history.transaction(1, seq)));
+                OrderInfo order = live.market.order(report.at("/order/orderID").asLong());
+                if (order != null) {
+                    assertEquals(order.json(), stored.history.orderByClOrdId(1, order.accountId(), order.clOrdId()).json());
+                    assertEquals(order.trades(), stored.history.fills(order).size());
+                    JsonNode step = stored.get("/orders/" + order.orderId() + "/why?limit=1&before=" + (seq + 1)).at("/steps/0");
+                    assertEquals(report.get("event"), step.get("event"));
+                    assertFalse(step.get("text").asText().matches(".*\\b(none|null)\\b.*") || step.get("rules").isEmpty(), step::toString);
+                }
+            }
+            assertEquals("UNKNOWN_ORDER", stored.get("/orders/" + Collections.max(watcher.orders.keySet()) + "/why", "OTHER").get("code").asText());
+        }
+    }
+
+    private static String text(OwnTransaction own) {
+        return own.seq() + " " + own.orders().stream().map(OrderInfo::json).toList() + own.fills().stream().map(OwnFill::json).toList() + own.others().size();
+    }
+
+    private static List<JsonNode> pages(StreamServer server, String path, String field, String direction) {
+        boolean isForward = direction.equals("after");
+        List<JsonNode> all = new ArrayList<>();
+        for (String cursor = isForward ? "&after=0" : ""; cursor != null; ) {
+            JsonNode page = server.get(path + cursor);
+            assertTrue(page.has(field), () -> page + " " + server.log);
+            all.addAll(isForward ? all.size() : 0, page.get(field).valueStream().toList());
+            cursor = page.has("next") ? "&" + direction + "=" + page.get("next").asText() : null;
+        }
+        return all;
+    }
+
+    @Test
+    void shouldAnswerPricesAndBooksByDayWeekAndMonth() throws Exception {
+        EngineDay day = EngineDay.empty();
+        try (StreamServer server = new StreamServer(day).withHistory(folder)) {
+            assertEquals("1 ELM 0.01, 2 FIR 0.005", fields(server.get("/assets/all"), "assetID ticker tickSize"));
+            assertEquals(server.get("/assets/2"), server.get("/assets/FIR"));
+            assertEquals("EMPTY_BOOK -, EMPTY_BOOK -, BAD_VALUE timescale, BAD_VALUE limit, BAD_VALUE from", fields(
+                    Stream.of("marketPrice", "BASpread", "priceHistory?timescale=yearly", "trades?limit=1001", "LOBHistory?from=today").map(path -> server.get(DATA + path)).toList(), "code field"));
+            day.buy(5).limit(9_00).send();
+            day.sell(7).limit(20_01).send();
+            assertEquals("11.01 14.505 5", fields(List.of(server.catchUp().get(DATA + "BASpread")), "spread mid bidVolume"));
+            assertEquals("14.505 MID", fields(List.of(server.get(DATA + "marketPrice")), "price source"));
+            day.at("2026-01-31T23:59:59.999999999Z").trade(1, 11_00);
+            day.at("2026-02-01T00:00:00Z").trade(2, 10_00);
+            day.buy(1).limit(9_00).send();
+            day.at("2026-02-02T00:00:00Z").trade(4, 12_00);
+            day.buy(1).limit(9_00).send();
+            assertEquals("12.00 10.00", fields(List.of(server.catchUp().get("/assets/ELM")), "last previousClose"));
+            assertEquals("9.00 3 7", fields(server.get(DATA + "LOBSnapshot").get("bids"), "price orders volume"));
+            Map.of("daily", "01-31 11.00 11.00 1, 02-01 10.00 10.00 2, 02-02 12.00 12.00 4; 01-30 5, 01-31 5, 02-01 6, 02-02 7",
+                    "weekly", "01-26 11.00 10.00 3, 02-02 12.00 12.00 4; 01-26 6, 02-02 7",
+                    "monthly", "01-01 11.00 11.00 1, 02-01 10.00 12.00 6; 01-01 5, 02-01 7").forEach((scale, expected) -> assertEquals(expected,
+                    (fields(server.get(DATA + "priceHistory?timescale=" + scale).get("candles"), "time open close volume") + "; "
+                    + fields(pages(server, DATA + "LOBHistory?limit=1&timescale=" + scale, "books", "before"), "time bids/0/volume")).replaceAll("2026-|T00:00:00Z", "")));
+            assertEquals("2", fields(server.get(DATA + "trades?from=2026-02-01T01:00:00+01:00&until=2026-02-02T00:00:00Z").get("trades"), "qty"));
+        }
+    }
+
+    @Test
+    void shouldContinueItsOwnStoreAndRebuildAnyOther() throws Exception {
+        EngineDay day = EngineDay.empty();
+        day.trade(1, 10_00);
+        Path killed = Files.createDirectory(folder.resolve("killed"));
+        try (StreamServer server = new StreamServer(day).withHistory(folder)) {
+            assertEquals(1, server.get(DATA + "trades").get("trades").size());
+            for (String name : List.of("history-0.duckdb", "history-0.duckdb.wal")) {
+                Files.copy(folder.resolve(name), killed.resolve(name));
+            }
+        }
+        day.trade(2, 10_00);
+        assertStarts(day, killed, "1, 2", "[]");
+
+        EngineDay other = EngineDay.empty();
+        other.trade(3, 10_00);
+        assertStarts(other, killed, "3", "more than the stream");
+        assertStarts(day, killed, "1, 2", "another history");
+        Files.writeString(killed.resolve("history-0.duckdb"), "no database");
+        assertStarts(other, killed, "3", "is rebuilt");
+    }
+
+    private static void assertStarts(EngineDay day, Path store, String trades, String logged) throws Exception {
+        try (StreamServer server = new StreamServer(day).withHistory(store)) {
+            assertEquals(trades, fields(server.get(DATA + "trades").path("trades"), "qty"), server.log::toString);
+            assertTrue(server.log.toString().contains(logged), server.log::toString);
+        }
+    }
+}

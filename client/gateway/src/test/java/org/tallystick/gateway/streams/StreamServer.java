@@ -1,0 +1,101 @@
+package org.tallystick.gateway.streams;
+
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.Admission;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Caller;
+import org.agrona.CloseHelper;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.tallystick.gateway.http.Dispatcher;
+import org.tallystick.gateway.history.EventSource;
+import org.tallystick.gateway.history.History;
+import org.tallystick.gateway.history.HistoryRoutes;
+import org.tallystick.gateway.history.HistoryStore;
+import java.net.InetSocketAddress;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.tallystick.gateway.market.MarketRoutes;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.Party;
+import java.nio.file.Path;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.socket.SocketHub;
+import org.tallystick.gateway.socket.SocketLimits;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.eclipse.jetty.server.Server;
+
+/** The market, history and sockets of a gateway over an engine alone. It gets events only when the test says so. */
+final class StreamServer implements AutoCloseable, Admission {
+    final MarketState market;
+    final List<String> log = new CopyOnWriteArrayList<>();
+    final SocketHub hub;
+    History history;
+    private final Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
+    private final Routes routes = new Routes();
+    private final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
+    private final EngineDay day;
+    private final EventSource events;
+    private HistoryStore store;
+
+    StreamServer(EngineDay day) throws Exception {
+        this(day, MarketState.WINDOW, SocketLimits.DEFAULT);
+    }
+
+    StreamServer(EngineDay day, int window, SocketLimits limits) throws Exception {
+        this.day = day;
+        market = new MarketState(window);
+        events = day.source(market.input((seq, topic, templateId, buffer, offset, length) -> {}));
+        catchUp();
+        hub = new SocketHub(market, null, limits, failures::add);
+        MarketRoutes.add(routes, market);
+        routes.get("/ws", Access.PUBLIC, hub::upgrade);
+        server.setHandler(new Dispatcher(routes, this, System.err::println));
+        server.start();
+    }
+
+    StreamServer withHistory(Path folder) {
+        store = new HistoryStore(folder, day::source, log::add);
+        history = new History(market, store);
+        HistoryRoutes.add(routes, market, store);
+        return this;
+    }
+
+    StreamServer catchUp() {
+        while (events.poll().getAsInt() > 0) {
+            // Until it has all frames.
+        }
+        return this;
+    }
+
+    /** The token is the participant's name; null for the public. */
+    Watcher watch(String participant) {
+        return new Watcher(server.getURI(), participant);
+    }
+
+    JsonNode get(String path) {
+        return get(path, "FLOW");
+    }
+
+    JsonNode get(String path, String participant) {
+        return Watcher.get(server.getURI(), participant, path);
+    }
+
+    @Override
+    public void checkSite(Request request, Response response) {}
+
+    @Override
+    public CompletableFuture<Caller> admit(Call call) {
+        String token = call.header("Authorization");
+        Party user = token == null ? null : market.participant(token.substring("Bearer ".length()));
+        return CompletableFuture.completedFuture(user == null ? null : new Caller(user.name(), user.id(), List.of("view"), token, () -> true));
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(hub, server::stop, store);
+        assertEquals(List.of(), failures);
+    }
+}
