@@ -32,7 +32,7 @@ public final class ExpiringOrders extends OneBook {
             Terms terms = order(number);
             OrderBuilder order = to.order(INSTRUMENT).account(ACCOUNT).id(1 + number).limit(terms.price);
             order = terms.isBuy ? order.buy(QUANTITY) : order.sell(QUANTITY);
-            return (terms.expiryNs == 0 ? order.ioc() : order.gtd(terms.expiryNs)).send();
+            return (terms.expiryNs == 0 ? order.immediateOrCancel() : order.goodTill(terms.expiryNs)).send();
         };
     }
 }

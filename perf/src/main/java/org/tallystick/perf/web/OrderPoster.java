@@ -24,7 +24,7 @@ public final class OrderPoster implements Peer {
 
     private final Selector selector = Selector.open();
     private final List<Lane> lanes = new ArrayList<>();
-    private final String head;
+    private final InetSocketAddress gateway; private final String head;
     private Answers answers;
     private long sent;
     private String refusal;

@@ -96,7 +96,8 @@ final class MarketModel {
                 onOrder(orders.onEvent(row.number("sell_order_id"), row));
             }
             case INSTRUMENTS, PHASES -> touch(row).onPhase(row);
-            case AUCTIONS -> touch(row).onAuction(row);
+            case ALERTS -> portfolios.get(row.id("participant_id")).onAlert(new AlertInfo(assetOf(row), row));
+case AUCTIONS -> touch(row).onAuction(row);
             default -> {
                 if (OrderInfo.isRejection(row)) {
                     portfolios.get(row.id("participant_id")).onOrder(OrderInfo.entered(assetOf(row), row));

@@ -49,7 +49,7 @@ public record OwnTransaction(
                     ids.add(row.number("order_id"));
                 } else if (OrderInfo.isRejection(row)) {
                     rejected.add(OrderInfo.entered(market.assetOf(row), row));
-                } else if (table.name().equals("ALERTS")) {
+                } else if (table == ExportTable.ALERTS) {
                     own.alerts.add(new AlertInfo(market.assetOf(row), row));
                 } else {
                     own.others.add(row);

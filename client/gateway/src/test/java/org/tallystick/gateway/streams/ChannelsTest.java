@@ -97,7 +97,7 @@ class ChannelsTest {
             assertFalse(fields(stranger.sync().messages, "type").contains("update"));
             assertEquals("10.05 AT_OR_ABOVE <b>up</b>", fields(server.watch("FLOW").subscribe("reports").messages.get(2).get("alerts"), "triggerPrice direction note"));
 
-            day.sell(777).limit(10_05).iceberg(10).send();
+            day.sell(777).limit(10_05).display(10).send();
             server.catchUp().awaitDelivery(stranger);
             JsonNode slice = stranger.list("orders ELM").get(0);
             day.buy(13).market().send();

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.streams.Watcher.fields;
 
+import java.net.Socket;
 import java.net.http.WebSocketHandshakeException;
 import java.util.concurrent.CompletionException;
 
@@ -82,7 +83,7 @@ class SocketBoundsTest {
     @Test
     void shouldCloseASilentClient() throws Exception {
         try (StreamServer server = new StreamServer(day, 100, new SocketLimits(9, 1 << 20, LONG, Duration.ofMillis(300), LONG));
-                java.net.Socket silent = new java.net.Socket("127.0.0.1", server.address().getPort())) {
+                Socket silent = new Socket("127.0.0.1", server.address().getPort())) {
             silent.setSoTimeout(60_000);
             silent.getOutputStream().write(("GET /api/v1/ws HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
                     + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
@@ -141,8 +142,8 @@ class SocketBoundsTest {
             assertEquals(503, ((WebSocketHandshakeException) refusal).getResponse().statusCode());
             second.socket.sendClose(1000, "");
             assertEquals("1000 ", second.closed());
-            first.await("heartbeat");
-            assertEquals("hello", fields(first.sync() == null ? null : server.watch(null).messages, "type"));
+            day.trade(1, 10_00); server.catchUp(); first.through(day.seq()).sync();
+            assertEquals("hello", fields(server.watch(null).messages, "type"));
         }
     }
 }

@@ -1,5 +1,9 @@
 package org.tallystick.gateway.streams;
 
+import org.tallystick.gateway.market.ChannelKind;
+import java.util.Locale;
+import org.tallystick.archive.store.Timescale;
+import java.net.URI;
 import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.Admission;
 import org.tallystick.gateway.http.Call;
@@ -75,7 +79,20 @@ final class StreamServer implements AutoCloseable, Admission {
         return new Watcher(server.getURI(), participant);
     }
 
-    JsonNode get(String path) {
+    URI address() { return server.getURI(); }
+
+/** Waits until a reader has the last change of each of its channels, which is sooner than the next heartbeat. */
+void awaitDelivery(Watcher watcher) {
+ Party user = market.participant(watcher.messages.get(0).path("participant").asText("FLOW"));
+ for (String name : watcher.seqs.keySet()) {
+  String[] words = (name + " ELM 1m").split(" ");
+  ChannelKind kind = ChannelKind.valueOf(words[0].toUpperCase(Locale.ROOT));
+  long seq = market.read(() -> kind.of(market, market.asset(words[1]), Timescale.named(words[2]), user.id()).seq());
+  if (watcher.seqs.get(name) < seq) { watcher.until(message -> watcher.seqs.get(name) >= seq); }
+ }
+}
+
+JsonNode get(String path) {
         return get(path, "FLOW");
     }
 

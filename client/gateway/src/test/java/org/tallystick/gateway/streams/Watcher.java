@@ -48,13 +48,13 @@ final class Watcher implements WebSocket.Listener {
     WebSocket socket;
     private final BlockingQueue<String> arrived = new LinkedBlockingQueue<>();
     private final StringBuilder parts = new StringBuilder();
-    private final String token;
+    
     private volatile boolean isReading = true;
 
     Watcher(URI gateway, String token) {
-        this.token = token;
+        
         WebSocket.Builder builder = HTTP.newWebSocketBuilder();
-        socket = (token == null ? builder : builder.header("Authorization", "Bearer " + this.token))
+        socket = (token == null ? builder : builder.header("Authorization", "Bearer " + token))
                 .buildAsync(URI.create("ws://" + gateway.getAuthority() + "/api/v1/ws"), this).join();
         await("hello");
     }
