@@ -162,7 +162,7 @@
       </dependency>
       <dependency>
         <groupId>org.eclipse.jetty.websocket</groupId>
-        <artifactId>jetty-websocket-jetty-server</artifactId>
+        <artifactId>jetty-websocket-core-server</artifactId>
         <version>${jetty.version}</version>
       </dependency>
       <dependency>

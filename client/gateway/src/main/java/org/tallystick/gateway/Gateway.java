@@ -89,7 +89,8 @@ public final class Gateway implements AutoCloseable {
         new Clerk(link, trail, market, new History(market, store)).addTo(routes);
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
-        SocketHub sockets = own(new SocketHub(market, day, config.socketLimits(), ended::completeExceptionally));
+        SocketHub sockets =
+                own(new SocketHub(market, day, config.socketLimits(), config.log(), ended::completeExceptionally));
         routes.get("/ws", Access.PUBLIC, sockets::upgrade);
 
         server.start(new Dispatcher(

@@ -1,28 +1,29 @@
 package org.tallystick.perf.cluster;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.HdrHistogram.Histogram;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.flow.run.MarketClient;
 import org.tallystick.gateway.door.ApiTokens;
-import org.tallystick.perf.web.Audience;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.perf.mix.ExpiringOrders;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import java.time.Duration;
-import org.tallystick.perf.mix.ExpiringOrders;
-import org.tallystick.perf.web.GatewayProcess;
-import java.io.IOException;
-import org.agrona.concurrent.IdleStrategy;
-import java.net.InetSocketAddress;
-import java.util.List;
-import org.tallystick.node.local.LocalCluster;
-import org.tallystick.flow.run.MarketClient;
 import org.tallystick.perf.rig.OpenLoop;
-import org.tallystick.perf.web.OrderPoster;
-import java.nio.file.Path;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
-import org.HdrHistogram.Histogram;
+import org.tallystick.perf.web.Audience;
+import org.tallystick.perf.web.GatewayProcess;
+import org.tallystick.perf.web.OrderPoster;
 
 /** The same orders by POST and by the binary client, in turns, while a gateway serves many readers and one stuck one. */
-public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp, Duration steady, String mainClass) implements Benchmark {
+public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp, Duration steady, String mainClass)
+        implements Benchmark {
     private static final String POST = BenchRun.EXCHANGE + " by POST";
     private static final String BINARY = BenchRun.EXCHANGE + " by the binary client";
     private static final Duration GRACE = Duration.ofSeconds(30);
@@ -31,17 +32,23 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         Path data = folder.resolve("gateway");
         String token = new ApiTokens(data).create(MarketClient.PARTICIPANT, List.of("view", "trade"), "benchmark");
-        try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster")).build());
+        try (LocalCluster cluster = LocalCluster.start(
+                        terms.config(folder.resolve("cluster")).build());
                 ExpiringOrders mix = new ExpiringOrders();
                 ExchangeClient binary = ExchangeClient.open(cluster, mix)) {
             terms.describe(notes, cluster);
             notes.remark(mix.describe());
-            notes.remark("%,d readers of book and trades check every sequence, 1 in %d also checksums and trade ids; one more is stuck", readers, Audience.CHECKS_ONE_IN);
-            notes.remark("POST with a token and a client id on %d connections; one gateway with %s", OrderPoster.CONNECTIONS, String.join(" ", GatewayProcess.FLAGS));
+            notes.remark(
+                    "%,d readers of book and trades check every sequence, 1 in %d also checksums and trade ids; one more is stuck",
+                    readers, Audience.CHECKS_ONE_IN);
+            notes.remark(
+                    "POST with a token and a client id on %d connections; one gateway with %s",
+                    OrderPoster.CONNECTIONS, String.join(" ", GatewayProcess.FLAGS));
             binary.begin(null, 0);
             listener.onProgress("starting the gateway", "", 0, 0);
             try (GatewayProcess gateway = new GatewayProcess(mainClass, cluster.folder(), data)) {
-                InetSocketAddress address = new InetSocketAddress(gateway.address().getHost(), gateway.address().getPort());
+                InetSocketAddress address = new InetSocketAddress(
+                        gateway.address().getHost(), gateway.address().getPort());
                 try (Audience audience = new Audience(address, token, readers);
                         OrderPoster poster = new OrderPoster(address, token)) {
                     measure(new Turns(binary, poster), gateway, audience, notes, listener);
@@ -54,7 +61,8 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
         }
     }
 
-    private void measure(Turns turns, GatewayProcess gateway, Audience audience, BenchNotes notes, Listener listener) throws IOException {
+    private void measure(Turns turns, GatewayProcess gateway, Audience audience, BenchNotes notes, Listener listener)
+            throws IOException {
         listener.onProgress("warming up", "", 0, 0);
         Round round = new Round(terms.ratePerSecond(), steady.dividedBy(10), steady, GRACE, 1);
         turns.post(round.lasting(Duration.ZERO, warmUp));
@@ -66,7 +74,8 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
             long beginNs = System.nanoTime();
             long processorNs = gateway.processorNs();
             notes.round(POST, i, turns.post(round));
-            notes.figure("gateway: cores used during POSTs", "share").add((gateway.processorNs() - processorNs) / (double) (System.nanoTime() - beginNs));
+            notes.figure("gateway: cores used during POSTs", "share")
+                    .add((gateway.processorNs() - processorNs) / (double) (System.nanoTime() - beginNs));
             notes.figure("gateway: own memory after a round", "MiB").add(gateway.ownBytes() >> 20);
             notes.details().withArrayProperty("gateway_bytes").add(gateway.ownBytes());
             Histogram ages = audience.takeTradeAges();
@@ -80,12 +89,16 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
     private static void note(Audience.Outcome outcome, BenchNotes notes) {
         notes.figure("readers that got everything in sequence", "readers").add(outcome.unharmed());
         notes.figure("sent to the readers", "MiB").add(outcome.bytes() >> 20);
-        notes.remark(switch (outcome.stuckCloseCode()) {
-            case 0 -> "the stuck reader woke in time, and got all trades and the right book";
-            case 1006 -> "the stuck reader did not read its close frame in time, and was cut off";
-            default -> "the stuck reader was closed with code " + outcome.stuckCloseCode();
-        });
-        notes.details().put("readers_unharmed", outcome.unharmed()).put("messages", outcome.messages()).put("stuck_close_code", outcome.stuckCloseCode());
+        notes.remark(
+                switch (outcome.stuckCloseCode()) {
+                    case 0 -> "the stuck reader woke in time, and got all trades and the right book";
+                    case 1006 -> "the stuck reader did not read its close frame in time, and was cut off";
+                    default -> "the stuck reader was closed with code " + outcome.stuckCloseCode();
+                });
+        notes.details()
+                .put("readers_unharmed", outcome.unharmed())
+                .put("messages", outcome.messages())
+                .put("stuck_close_code", outcome.stuckCloseCode());
         notes.doubt(outcome.doubts());
     }
 

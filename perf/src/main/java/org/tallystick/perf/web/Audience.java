@@ -1,19 +1,19 @@
 package org.tallystick.perf.web;
 
-import java.util.ArrayList;
-import org.agrona.CloseHelper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.io.UncheckedIOException;
-import org.tallystick.gateway.market.Worker;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
+import org.agrona.CloseHelper;
+import org.tallystick.gateway.market.Worker;
 
 /** Many readers of a book and its trades on one thread, and one more that also takes every order and does not read. */
 public final class Audience implements AutoCloseable {
@@ -29,7 +29,8 @@ public final class Audience implements AutoCloseable {
     private final List<SocketReader> readers = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
     private final Recorder tradeAges = new Recorder(3);
-    private final Worker worker = new Worker("readers", this::run, failure -> doubts.add("the readers failed: " + failure));
+    private final Worker worker =
+            new Worker("readers", this::run, failure -> doubts.add("the readers failed: " + failure));
     private SocketReader stuck;
 
     /** What all got; the close code of the stuck reader is 0 if it could go on. */
@@ -38,11 +39,16 @@ public final class Audience implements AutoCloseable {
     public Audience(InetSocketAddress gateway, String token, int count) throws IOException {
         try {
             for (int i = 0; i < count; i++) {
-                readers.add(new SocketReader(gateway, token, List.of("book", "trades"), i % CHECKS_ONE_IN == 0 ? new ContentCheck(tradeAges::recordValue) : null));
+                readers.add(new SocketReader(
+                        gateway,
+                        token,
+                        List.of("book", "trades"),
+                        i % CHECKS_ONE_IN == 0 ? new ContentCheck(tradeAges::recordValue) : null));
                 readers.get(i).channel.register(selector, SelectionKey.OP_READ, readers.get(i));
                 selector.selectNow(this::read);
             }
-            stuck = new SocketReader(gateway, token, List.of("book", "trades", "orders"), new ContentCheck(ageNs -> {}));
+            stuck = new SocketReader(
+                    gateway, token, List.of("book", "trades", "orders"), new ContentCheck(ageNs -> {}));
         } catch (IOException e) {
             close();
             throw e;
@@ -91,11 +97,16 @@ public final class Audience implements AutoCloseable {
         stuck.channel.register(selector, SelectionKey.OP_READ, stuck);
         Predicate<SocketReader> isBehind = reader -> reader.closeCode == 0 && reader.heartbeatSeq < seq;
         long beginNs = System.nanoTime();
-        while ((isBehind.test(stuck) || readers.stream().anyMatch(isBehind)) && System.nanoTime() - beginNs < PATIENCE_NS) {
+        while ((isBehind.test(stuck) || readers.stream().anyMatch(isBehind))
+                && System.nanoTime() - beginNs < PATIENCE_NS) {
             poll();
         }
-        long lastTrade = readers.stream().mapToLong(reader -> reader.seqs.getOrDefault("trades", 0L)).reduce(1, Math::max);
-        Predicate<SocketReader> hasAll = reader -> reader.closeCode == 0 && reader.heartbeatSeq >= seq && reader.seqs.getOrDefault("trades", 0L) == lastTrade;
+        long lastTrade = readers.stream()
+                .mapToLong(reader -> reader.seqs.getOrDefault("trades", 0L))
+                .reduce(1, Math::max);
+        Predicate<SocketReader> hasAll = reader -> reader.closeCode == 0
+                && reader.heartbeatSeq >= seq
+                && reader.seqs.getOrDefault("trades", 0L) == lastTrade;
         long unharmed = readers.stream().filter(hasAll).count();
         if (unharmed < readers.size()) {
             doubts.add(readers.size() - unharmed + " readers were closed or lack trades");
@@ -103,8 +114,12 @@ public final class Audience implements AutoCloseable {
         if (stuck.closeCode == 0 && !hasAll.test(stuck)) {
             doubts.add("the stuck reader was neither closed nor given all trades");
         }
-        return new Outcome(unharmed, readers.stream().mapToLong(reader -> reader.messages).sum(),
-                readers.stream().mapToLong(reader -> reader.bytes).sum(), stuck.closeCode, doubts);
+        return new Outcome(
+                unharmed,
+                readers.stream().mapToLong(reader -> reader.messages).sum(),
+                readers.stream().mapToLong(reader -> reader.bytes).sum(),
+                stuck.closeCode,
+                doubts);
     }
 
     @Override

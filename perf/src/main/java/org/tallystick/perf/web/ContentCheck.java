@@ -1,18 +1,19 @@
 package org.tallystick.perf.web;
 
-import java.math.BigDecimal;
-import java.util.zip.CRC32;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.io.IOException;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.function.LongConsumer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+
 /** Keeps a book and checks its checksum, and checks that trade ids have no gap. */
 final class ContentCheck implements Consumer<byte[]> {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -40,11 +41,15 @@ final class ContentCheck implements Consumer<byte[]> {
                 throw new IllegalStateException("trade " + id + " came after trade " + lastTradeId);
             }
             lastTradeId = id;
-            onTradeAgeNs.accept(Math.max(0, Duration.between(Instant.parse(trade.get("time").asText()), Instant.now()).toNanos()));
+            onTradeAgeNs.accept(Math.max(
+                    0,
+                    Duration.between(Instant.parse(trade.get("time").asText()), Instant.now())
+                            .toNanos()));
         }
         if (message.get("channel").asText().equals("book")) {
             CRC32 crc = new CRC32();
-            crc.update((apply(message, "bids", bids) + "|" + apply(message, "asks", asks)).getBytes(StandardCharsets.US_ASCII));
+            crc.update((apply(message, "bids", bids) + "|" + apply(message, "asks", asks))
+                    .getBytes(StandardCharsets.US_ASCII));
             if (crc.getValue() != message.get("checksum").asLong()) {
                 throw new IllegalStateException("the checksum of the book is wrong at event " + message.get("seq"));
             }
@@ -57,7 +62,11 @@ final class ContentCheck implements Consumer<byte[]> {
         }
         for (JsonNode level : message.get(name)) {
             String price = level.get(0).asText();
-            side.compute(new BigDecimal(price), (key, old) -> level.get(2).asInt() == 0 ? null : price + ":" + level.get(1).asText());
+            side.compute(
+                    new BigDecimal(price),
+                    (key, old) -> level.get(2).asInt() == 0
+                            ? null
+                            : price + ":" + level.get(1).asText());
         }
         return side.values().stream().limit(10).collect(Collectors.joining(","));
     }

@@ -1,24 +1,25 @@
 package org.tallystick.perf.web;
 
-import org.tallystick.gateway.http.ApiJson;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.file.Files;
 import java.io.IOException;
-import org.tallystick.codecs.JvmFlags;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.nio.file.Path;
-import org.tallystick.node.local.ProcessUse;
-import java.util.concurrent.TimeUnit;
-import java.net.URI;
 import java.net.Proxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.codecs.JvmFlags;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.node.local.ProcessUse;
 
 /** {@code tally gateway} as a process with a fixed heap, which ends if that is not enough. */
 public final class GatewayProcess implements AutoCloseable {
-    public static final List<String> FLAGS = List.of("-Xms512m", "-Xmx512m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
+    public static final List<String> FLAGS =
+            List.of("-Xms512m", "-Xmx512m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
 
     private static final Pattern ADDRESS = Pattern.compile("http://[\\d.]+:\\d+/");
     private static final long TIMEOUT_S = 60;
@@ -29,13 +30,23 @@ public final class GatewayProcess implements AutoCloseable {
 
     /** Starts it for the cluster in a folder; the main class is that of {@code tally}. */
     public GatewayProcess(String mainClass, Path cluster, Path data) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(JvmFlags.REQUIRED);
         command.addAll(FLAGS);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass, "gateway", "--cluster=" + cluster, "--data=" + data,
-                "--port=0", "--rate-limit=1000000", "--answer-timeout=30s"));
+        command.addAll(List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                mainClass,
+                "gateway",
+                "--cluster=" + cluster,
+                "--data=" + data,
+                "--port=0",
+                "--rate-limit=1000000",
+                "--answer-timeout=30s"));
         log = data.resolve("gateway.log");
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         // The user's own key and participant belong to another cluster.
         builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
         process = builder.start();
@@ -58,7 +69,11 @@ public final class GatewayProcess implements AutoCloseable {
 
     /** The newest event of the exchange. */
     public long seq() throws IOException {
-        try (var answer = address().resolve("/api/v1/health").toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+        try (var answer = address()
+                .resolve("/api/v1/health")
+                .toURL()
+                .openConnection(Proxy.NO_PROXY)
+                .getInputStream()) {
             return ApiJson.MAPPER.readTree(answer).get("seq").asLong();
         }
     }
@@ -76,7 +91,10 @@ public final class GatewayProcess implements AutoCloseable {
     @Override
     public void close() {
         process.destroy();
-        process.onExit().completeOnTimeout(process, TIMEOUT_S, TimeUnit.SECONDS).join().destroyForcibly();
+        process.onExit()
+                .completeOnTimeout(process, TIMEOUT_S, TimeUnit.SECONDS)
+                .join()
+                .destroyForcibly();
         Runtime.getRuntime().removeShutdownHook(hook);
     }
 }

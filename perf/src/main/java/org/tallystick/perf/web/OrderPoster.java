@@ -1,21 +1,22 @@
 package org.tallystick.perf.web;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import org.agrona.CloseHelper;
-import org.tallystick.codecs.DecimalText;
-import org.tallystick.perf.mix.ExpiringOrders;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Instant;
-import java.util.List;
-import org.tallystick.perf.rig.Peer;
-import org.tallystick.perf.rig.PeerLostException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.net.StandardSocketOptions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.perf.mix.ExpiringOrders;
+import org.tallystick.perf.rig.Peer;
+import org.tallystick.perf.rig.PeerLostException;
+
 /** Posts {@link ExpiringOrders} over connections that stay open, each with one request under way. */
 public final class OrderPoster implements Peer {
     public static final int CONNECTIONS = 64;
@@ -24,14 +25,16 @@ public final class OrderPoster implements Peer {
 
     private final Selector selector = Selector.open();
     private final List<Lane> lanes = new ArrayList<>();
-    private final InetSocketAddress gateway; private final String head;
+    private final InetSocketAddress gateway;
+    private final String head;
     private Answers answers;
     private long sent;
     private String refusal;
 
     public OrderPoster(InetSocketAddress gateway, String token) throws IOException {
-        head = "POST /api/v1/assets/BENCH/orders/makeOrder HTTP/1.1\r\nHost: " + gateway.getHostString() + ":" + gateway.getPort()
-                + "\r\nAuthorization: Bearer " + token + "\r\nContent-Type: application/json\r\n" + LENGTH;
+        head = "POST /api/v1/assets/BENCH/orders/makeOrder HTTP/1.1\r\nHost: " + gateway.getHostString() + ":"
+                + gateway.getPort() + "\r\nAuthorization: Bearer " + token + "\r\nContent-Type: application/json\r\n"
+                + LENGTH;
         this.gateway = gateway;
     }
 
@@ -45,7 +48,10 @@ public final class OrderPoster implements Peer {
             while (lanes.size() < CONNECTIONS) {
                 Lane lane = new Lane(SocketChannel.open(gateway));
                 lanes.add(lane);
-                lane.channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false).register(selector, SelectionKey.OP_READ, lane);
+                lane.channel
+                        .setOption(StandardSocketOptions.TCP_NODELAY, true)
+                        .configureBlocking(false)
+                        .register(selector, SelectionKey.OP_READ, lane);
             }
         } catch (IOException e) {
             throw lost(e);
@@ -59,9 +65,14 @@ public final class OrderPoster implements Peer {
             return false;
         }
         ExpiringOrders.Terms order = ExpiringOrders.order(sent++);
-        String body = "{\"clientOrderID\":\"web-" + sent + "\",\"type\":\"limit\",\"side\":\"" + (order.isBuy() ? "buy" : "sell")
-                + "\",\"qty\":" + ExpiringOrders.QUANTITY + ",\"limit\":\"" + DecimalText.toString(order.price(), 2) + "\",\"time_in_force\":\""
-                + (order.expiryNs() == 0 ? "ioc" : "gtd\",\"expireTime\":\"" + Instant.EPOCH.plusNanos(order.expiryNs())) + "\"}";
+        String body = "{\"clientOrderID\":\"web-" + sent + "\",\"type\":\"limit\",\"side\":\""
+                + (order.isBuy() ? "buy" : "sell")
+                + "\",\"qty\":" + ExpiringOrders.QUANTITY + ",\"limit\":\"" + DecimalText.toString(order.price(), 2)
+                + "\",\"time_in_force\":\""
+                + (order.expiryNs() == 0
+                        ? "ioc"
+                        : "gtd\",\"expireTime\":\"" + Instant.EPOCH.plusNanos(order.expiryNs()))
+                + "\"}";
         ByteBuffer request = StandardCharsets.US_ASCII.encode(head + body.length() + "\r\n\r\n" + body);
         try {
             while (request.hasRemaining()) {

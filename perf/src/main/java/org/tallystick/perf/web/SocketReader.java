@@ -1,17 +1,18 @@
 package org.tallystick.perf.web;
 
-import java.util.Arrays;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import org.agrona.CloseHelper;
-import java.util.function.Consumer;
-import java.util.HashMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+
 /** A WebSocket client that checks the sequence of each channel from the first and last bytes of its messages. */
 final class SocketReader implements AutoCloseable {
     private static final int TEXT = 1;
@@ -25,6 +26,7 @@ final class SocketReader implements AutoCloseable {
     final SocketChannel channel;
     /** Last event of each channel. */
     final Map<String, Long> seqs = new HashMap<>();
+
     long heartbeatSeq;
     long messages;
     long bytes;
@@ -36,12 +38,15 @@ final class SocketReader implements AutoCloseable {
     private ByteBuffer input = ByteBuffer.allocate(16_384);
 
     /** Connects and subscribes; {@code content} gets whole snapshots and updates, unless it is null. */
-    SocketReader(InetSocketAddress gateway, String token, List<String> channels, Consumer<byte[]> content) throws IOException {
+    SocketReader(InetSocketAddress gateway, String token, List<String> channels, Consumer<byte[]> content)
+            throws IOException {
         this.content = content;
         channel = SocketChannel.open(gateway);
-        channel.write(StandardCharsets.US_ASCII.encode("GET /api/v1/ws HTTP/1.1\r\nHost: " + gateway.getHostString() + ":" + gateway.getPort()
-                + "\r\nAuthorization: Bearer " + token + "\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13"
-                + "\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n"));
+        channel.write(StandardCharsets.US_ASCII.encode(
+                "GET /api/v1/ws HTTP/1.1\r\nHost: " + gateway.getHostString() + ":" + gateway.getPort()
+                        + "\r\nAuthorization: Bearer " + token
+                        + "\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13"
+                        + "\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n"));
         String answer = "";
         while (!answer.contains("\r\n\r\n") && channel.read(input) > 0) {
             answer = text(input.array(), 0, input.position());
@@ -59,8 +64,12 @@ final class SocketReader implements AutoCloseable {
 
     /** A short frame, whose mask of zeros changes nothing. */
     private void send(int kind, String text) throws IOException {
-        channel.write(ByteBuffer.allocate(6 + text.length()).put((byte) (FINAL | kind)).put((byte) (FINAL | text.length())).putInt(0)
-                .put(text.getBytes(StandardCharsets.US_ASCII)).flip());
+        channel.write(ByteBuffer.allocate(6 + text.length())
+                .put((byte) (FINAL | kind))
+                .put((byte) (FINAL | text.length()))
+                .putInt(0)
+                .put(text.getBytes(StandardCharsets.US_ASCII))
+                .flip());
     }
 
     /** Reads what has come; an {@link IllegalStateException} says what is wrong with it. */
@@ -73,14 +82,18 @@ final class SocketReader implements AutoCloseable {
             int at = input.position();
             int stated = input.get(at + 1);
             int head = stated < 126 ? 2 : stated == 126 ? 4 : 10;
-            int length = input.remaining() < head ? 0 : head == 2 ? stated : head == 4 ? input.getChar(at + 2) : input.getInt(at + 6);
+            int length = input.remaining() < head
+                    ? 0
+                    : head == 2 ? stated : head == 4 ? input.getChar(at + 2) : input.getInt(at + 6);
             if (input.remaining() < head + length) {
                 break;
             }
             onFrame(input.get(at) & 0xFF, at + head, length);
             input.position(at + head + length);
         }
-        input = input.remaining() == input.capacity() ? ByteBuffer.allocate(2 * input.capacity()).put(input) : input.compact();
+        input = input.remaining() == input.capacity()
+                ? ByteBuffer.allocate(2 * input.capacity()).put(input)
+                : input.compact();
     }
 
     private void onFrame(int first, int offset, int length) throws IOException {
@@ -108,7 +121,9 @@ final class SocketReader implements AutoCloseable {
             String tail = text(message, offset + length - edge, edge);
             int name = head.indexOf(CHANNEL) + CHANNEL.length();
             Long before = seqs.put(head.substring(name, head.indexOf('"', name)), number(tail, "\"seq\":"));
-            if (isUpdate ? before == null || before != number(tail, "\"prevSeq\":") : before != null && !head.contains("\"gap\"")) {
+            if (isUpdate
+                    ? before == null || before != number(tail, "\"prevSeq\":")
+                    : before != null && !head.contains("\"gap\"")) {
                 throw new IllegalStateException("after event " + before + " came " + head + " ... " + tail);
             }
             if (content != null) {

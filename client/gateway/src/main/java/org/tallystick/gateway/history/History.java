@@ -8,6 +8,8 @@ import java.util.Set;
 import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
@@ -27,7 +29,7 @@ public final class History {
 
     /** {@return an order; null where there is none, or it is another's} */
     public OrderInfo order(int participantId, long orderId) {
-        long seq = market.seq();
+        long seq = lastSeq(ChannelKind.REPORTS, null, participantId);
         OrderInfo order = market.order(orderId);
         if (order == null && market.hasForgottenOrders()) {
             order = store.ask(
@@ -48,8 +50,8 @@ public final class History {
 
     private OrderInfo named(int participantId, int accountId, Object name) {
         OrderInfo recent = market.orderNamed(participantId, accountId, name);
-        long seq = market.seq();
-        return recent != null
+        long seq = lastSeq(ChannelKind.REPORTS, null, participantId);
+        return recent != null || seq == 0
                 ? recent
                 : store.ask(seq, queries -> {
                     EventRow row = queries.naming(participantId, accountId, name, seq);
@@ -92,6 +94,11 @@ public final class History {
                             ids -> orders(
                                     queries, ids, rows.get(rows.size() - 1).seq()));
                 });
+    }
+
+    /** The last event that a question about a channel depends on; the store need not have later ones. */
+    long lastSeq(ChannelKind kind, Asset asset, int participantId) {
+        return market.read(() -> kind.of(market, asset, null, participantId).seq());
     }
 
     Map<Long, OrderInfo> orders(StoreQueries queries, Collection<Long> ids, long seq) {

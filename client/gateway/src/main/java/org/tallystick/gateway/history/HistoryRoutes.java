@@ -56,7 +56,7 @@ public final class HistoryRoutes {
     private ObjectNode candles(Call call) {
         Asset asset = MarketRoutes.asset(market, call.path("assetID"));
         Timescale scale = timescale(call);
-        HistoryPage page = HistoryPage.ofIntervals(call, lastSeq(ChannelKind.TRADES, asset, 0));
+        HistoryPage page = HistoryPage.ofIntervals(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
         List<Candle> candles = ask(page, queries -> queries.candles(asset.id(), scale, page.range()));
         return page.put(
                 asset.named().put("timescale", scale.text()),
@@ -74,8 +74,8 @@ public final class HistoryRoutes {
         TreeMap<Long, ObjectNode> books = new TreeMap<>(Comparator.reverseOrder());
         ObjectNode present = Sparse.object();
         record Changed(long seq, long timeNs) {}
-        Changed last = market.read(
-                () -> new Changed(lastSeq(ChannelKind.BOOK, asset, 0), market.putLevels(asset, present, depth)));
+        Changed last = market.read(() ->
+                new Changed(history.lastSeq(ChannelKind.BOOK, asset, 0), market.putLevels(asset, present, depth)));
         HistoryPage page = HistoryPage.ofIntervals(call, last.seq);
         for (EventRow level : ask(page, queries -> queries.bookLevels(asset.id(), scale, depth, page.range()))) {
             ObjectNode book =
@@ -105,7 +105,7 @@ public final class HistoryRoutes {
 
     private ObjectNode trades(Call call) {
         Asset asset = MarketRoutes.asset(market, call.path("assetID"));
-        HistoryPage page = HistoryPage.ofEvents(call, lastSeq(ChannelKind.TRADES, asset, 0));
+        HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
         List<EventRow> trades = ask(page, queries -> queries.trades(asset.id(), page.range()));
         return page.put(asset.named(), "trades", "seq", trades, trade -> Stream.of(asset.trade(trade)));
     }
@@ -114,7 +114,7 @@ public final class HistoryRoutes {
         int owner = call.caller().participantId();
         int assetId = assetOrAny(call);
         long orderId = call.number("orderID", 1, Long.MAX_VALUE, 0);
-        HistoryPage page = HistoryPage.ofEvents(call, lastSeq(ChannelKind.FILLS, null, owner));
+        HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.FILLS, null, owner));
         List<EventRow> trades = ask(page, queries -> queries.tradesOf(owner, assetId, orderId, page.range()));
         return page.put(
                 Sparse.object(),
@@ -129,7 +129,7 @@ public final class HistoryRoutes {
     private ObjectNode ended(Call call) {
         int owner = call.caller().participantId();
         int assetId = assetOrAny(call);
-        HistoryPage page = HistoryPage.ofEvents(call, lastSeq(ChannelKind.REPORTS, null, owner));
+        HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.REPORTS, null, owner));
         Map<Long, OrderInfo> orders = new HashMap<>();
         List<EventRow> ends = ask(page, queries -> {
             List<EventRow> rows = queries.ends(owner, assetId, page.range());
@@ -176,11 +176,6 @@ public final class HistoryRoutes {
                 "seq",
                 steps,
                 step -> Stream.of(new Why(order, step, market.genesis()).json()));
-    }
-
-    /** Later events have nothing for the answer, so the store need not have them. */
-    private long lastSeq(ChannelKind kind, Asset asset, int participantId) {
-        return market.read(() -> kind.of(market, asset, null, participantId).seq());
     }
 
     private <T> List<T> ask(HistoryPage page, Function<StoreQueries, List<T>> question) {

@@ -97,7 +97,7 @@ final class MarketModel {
             }
             case INSTRUMENTS, PHASES -> touch(row).onPhase(row);
             case ALERTS -> portfolios.get(row.id("participant_id")).onAlert(new AlertInfo(assetOf(row), row));
-case AUCTIONS -> touch(row).onAuction(row);
+            case AUCTIONS -> touch(row).onAuction(row);
             default -> {
                 if (OrderInfo.isRejection(row)) {
                     portfolios.get(row.id("participant_id")).onOrder(OrderInfo.entered(assetOf(row), row));

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.websocket.core.WebSocketComponents;
@@ -42,10 +43,17 @@ public final class SocketHub implements AutoCloseable {
     private final Queue<Subscriber> arrivals = new ConcurrentLinkedQueue<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
     private final Tick tick;
+    private final Consumer<String> log;
     private final Worker worker;
 
     /** Starts its thread. The day is null for a live market. */
-    public SocketHub(MarketState market, RecordedDay day, SocketLimits limits, Consumer<RuntimeException> onFailure) {
+    public SocketHub(
+            MarketState market,
+            RecordedDay day,
+            SocketLimits limits,
+            Consumer<String> log,
+            Consumer<RuntimeException> onFailure) {
+        this.log = log;
         tick = new Tick(market, day, limits);
         worker = new Worker("gateway-sockets", this::run, onFailure);
         worker.start();
@@ -115,7 +123,13 @@ public final class SocketHub implements AutoCloseable {
         int served = 0;
         for (Subscriber subscriber : subscribers) {
             served += tick.hasTimeForExtras() && tick.pendingBytes <= tick.limits.pendingBytes() ? 1 : 0;
-            subscriber.gather(tick);
+            try {
+                subscriber.gather(tick);
+            } catch (RuntimeException e) {
+                log.accept("a socket is closed, since its messages cannot be made: " + e + " at "
+                        + Stream.of(e.getStackTrace()).limit(5).toList());
+                subscriber.link.fail(CloseCode.INTERNAL_ERROR);
+            }
         }
         return served;
     }

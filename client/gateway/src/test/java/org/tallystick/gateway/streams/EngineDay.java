@@ -1,30 +1,31 @@
 package org.tallystick.gateway.streams;
 
 import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.tallystick.client.EventStreamConfig.Checkpoint;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import org.tallystick.flow.run.EngineSession;
-import org.tallystick.archive.source.EngineTime;
-import org.tallystick.client.EventHandler;
-import org.tallystick.gateway.history.EventSource;
-import org.tallystick.engine.market.Exchange;
-import org.tallystick.flow.generate.FlowGenerator;
-import org.tallystick.flow.run.FlowGenesis;
-import org.tallystick.flow.generate.FlowProfile;
-import org.tallystick.flow.FlowRow;
-import org.tallystick.client.FrameReader;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.FrameReader;
 import org.tallystick.client.order.OrderBuilder;
-import org.tallystick.engine.book.Orders;
-import org.tallystick.engine.session.Participant;
-import org.tallystick.flow.run.RowSender;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.market.Exchange;
+import org.tallystick.engine.session.Participant;
+import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.generate.FlowGenerator;
+import org.tallystick.flow.generate.FlowProfile;
+import org.tallystick.flow.run.EngineSession;
+import org.tallystick.flow.run.FlowGenesis;
+import org.tallystick.flow.run.RowSender;
+import org.tallystick.gateway.history.EventSource;
+
 /** An engine alone that runs a generated day of all order types, and the frames of its events. */
 final class EngineDay {
     static final List<String> TICKERS = List.of("ELM", "FIR");
@@ -99,15 +100,22 @@ final class EngineDay {
     /** What the engine's book displays, by priority: {@code bids PRICE QUANTITY} in units. */
     List<String> displayed(String ticker) {
         Orders orders = session.engine().orders();
-        return live(ticker).filter(order -> orders.terms().standing(order) == Standing.ACTIVE)
-                .mapToObj(order -> (orders.isBuy(order) ? "bids " : "asks ") + orders.price(order) + " " + orders.terms().displayedQty(order)).toList();
+        return live(ticker)
+                .filter(order -> orders.terms().standing(order) == Standing.ACTIVE)
+                .mapToObj(order -> (orders.isBuy(order) ? "bids " : "asks ") + orders.price(order) + " "
+                        + orders.terms().displayedQty(order))
+                .toList();
     }
 
     /** All live orders of the engine by id: {@code OPEN FILLED STANDING}. */
     Map<Long, String> openOrders() {
         Orders orders = session.engine().orders();
-        return TICKERS.stream().flatMap(ticker -> live(ticker).boxed()).collect(Collectors.toMap(orders::orderId,
-                order -> orders.leavesQty(order) + " " + orders.cumQty(order) + " " + orders.terms().standing(order)));
+        return TICKERS.stream()
+                .flatMap(ticker -> live(ticker).boxed())
+                .collect(Collectors.toMap(
+                        orders::orderId,
+                        order -> orders.leavesQty(order) + " " + orders.cumQty(order) + " "
+                                + orders.terms().standing(order)));
     }
 
     private IntStream live(String ticker) {
@@ -120,14 +128,17 @@ final class EngineDay {
     EventSource source(EventHandler handler) {
         FrameReader reader = new FrameReader(handler);
         AtomicInteger read = new AtomicInteger();
-        return new EventSource(() -> {
-            if (read.get() == frames.size()) {
-                return 0;
-            }
-            byte[] frame = frames.get(read.getAndIncrement());
-            reader.onFrame(new UnsafeBuffer(frame), 0, frame.length);
-            handler.onCheckpoint(new Checkpoint(read.get(), reader.nextSeq(), reader.runningHash()));
-            return 1;
-        }, () -> true, () -> {});
+        return new EventSource(
+                () -> {
+                    if (read.get() == frames.size()) {
+                        return 0;
+                    }
+                    byte[] frame = frames.get(read.getAndIncrement());
+                    reader.onFrame(new UnsafeBuffer(frame), 0, frame.length);
+                    handler.onCheckpoint(new Checkpoint(read.get(), reader.nextSeq(), reader.runningHash()));
+                    return 1;
+                },
+                () -> true,
+                () -> {});
     }
 }

@@ -1,18 +1,19 @@
 package org.tallystick.gateway.streams;
 
-import org.tallystick.gateway.door.ApiTokens;
-import org.tallystick.gateway.Gateway;
-import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.GatewayFixture;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import java.net.URI;
-import org.tallystick.gateway.WebClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.tallystick.gateway.streams.Watcher.fields;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.Gateway;
+import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.gateway.WebClient;
+import org.tallystick.gateway.door.ApiTokens;
 
 /** Whole gateways: two beside an exchange, then one on what it recorded. */
 class LiveAndRecordedTest {
@@ -26,20 +27,39 @@ class LiveAndRecordedTest {
             Gateway other = fixture.start();
             String alice = fixture.token("ALICE");
             Watcher before = new Watcher(one.address(), alice).subscribe("book ABC", "reports");
-            String id = fixture.user("ALICE", one).post(ORDER, order("sell", 10)).ok().get("orderID").asText();
+            String id = fixture.user("ALICE", one)
+                    .post(ORDER, order("sell", 10))
+                    .ok()
+                    .get("orderID")
+                    .asText();
             WebClient bob = fixture.user("BOB", one);
             for (int count = 1; count <= 3; count++) {
                 bob.post(ORDER, order("buy", count)).ok();
-                assertEquals(count, Watcher.get(other.address(), null, TRADES).get("trades").size());
+                assertEquals(
+                        count,
+                        Watcher.get(other.address(), null, TRADES).get("trades").size());
             }
-            for (String path : List.of(TRADES, "/assets/all", "/assets/1/data/LOBHistory", "/assets/1/data/priceHistory", "/fills", "/positions", "/orders/ended", "/orders/" + id + "/why")) {
+            for (String path : List.of(
+                    TRADES,
+                    "/assets/all",
+                    "/assets/1/data/LOBHistory",
+                    "/assets/1/data/priceHistory",
+                    "/fills",
+                    "/positions",
+                    "/orders/ended",
+                    "/orders/" + id + "/why")) {
                 JsonNode answer = Watcher.get(one.address(), alice, path);
-                assertFalse(answer.has("code") || answer.toString().matches(".*(BOB|\"side\":\"BUY).*"), answer::toString);
+                assertFalse(
+                        answer.has("code") || answer.toString().matches(".*(BOB|\"side\":\"BUY).*"), answer::toString);
                 assertEquals(answer, Watcher.get(other.address(), alice, path));
             }
             one.close();
             assertEquals("1001 STOPPING", before.closed());
-            long seq = fixture.user("BOB", other).post(ORDER, order("buy", 4)).ok().get("seq").asLong();
+            long seq = fixture.user("BOB", other)
+                    .post(ORDER, order("buy", 4))
+                    .ok()
+                    .get("seq")
+                    .asLong();
             Watcher after = new Watcher(other.address(), alice).resume(before).through(seq);
             assertEquals("1 10, 2 9, 3 7, 4 4, 5 0", fields(after.list("reports"), "reportSeq order/openQty"));
             new ApiTokens(fixture.folder()).revoke(ApiTokens.idOf(alice));
@@ -47,7 +67,10 @@ class LiveAndRecordedTest {
 
             JsonNode trades = Watcher.get(other.address(), null, TRADES).get("trades");
             other.close();
-            try (Gateway recorded = Gateway.launch(GatewayConfig.ofRecorded(fixture.exchange().folder(), fixture.folder()).port(GatewayFixture.freePort()).build())) {
+            try (Gateway recorded =
+                    Gateway.launch(GatewayConfig.ofRecorded(fixture.exchange().folder(), fixture.folder())
+                            .port(GatewayFixture.freePort())
+                            .build())) {
                 assertPlays(recorded.address(), fixture.token("ALICE"), trades);
             }
         }
@@ -56,12 +79,26 @@ class LiveAndRecordedTest {
     private static void assertPlays(URI gateway, String alice, JsonNode trades) {
         Watcher viewer = new Watcher(gateway, alice).subscribe("book ABC", "trades ABC", "positions");
         assertEquals(List.of("asks 1000 10 1"), viewer.book("book ABC"));
-        assertEquals("speed", viewer.send("{'op':'replay','speed':0}").await("error").get("field").asText());
-        viewer.send("{'op':'replay','playing':true,'speed':100}").until(state -> state.has("last") && state.get("last").equals(state.get("time")) && !state.get("playing").asBoolean());
+        assertEquals(
+                "speed",
+                viewer.send("{'op':'replay','speed':0}")
+                        .await("error")
+                        .get("field")
+                        .asText());
+        viewer.send("{'op':'replay','playing':true,'speed':100}")
+                .until(state -> state.has("last")
+                        && state.get("last").equals(state.get("time"))
+                        && !state.get("playing").asBoolean());
         assertEquals(trades.valueStream().toList(), viewer.sync().list("trades ABC"));
         for (int count : List.of(1, 3, 2)) {
             viewer.send("{'op':'replay','seek':" + trades.get(count - 1).get("time") + "}");
-            assertEquals("SEEK, SEEK, SEEK", fields(Stream.generate(() -> viewer.await("snapshot")).limit(3).toList(), "gap"));
+            assertEquals(
+                    "SEEK, SEEK, SEEK",
+                    fields(
+                            Stream.generate(() -> viewer.await("snapshot"))
+                                    .limit(3)
+                                    .toList(),
+                            "gap"));
             int sold = count * (count + 1) / 2;
             assertEquals(List.of("asks 1000 " + (10 - sold) + " 1"), viewer.book("book ABC"));
             assertEquals("-" + sold, fields(viewer.list("positions"), "qty"));

@@ -1,24 +1,25 @@
 package org.tallystick.gateway.streams;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.nio.file.Files;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import org.tallystick.gateway.market.OrderInfo;
-import org.tallystick.gateway.market.OwnFill;
-import org.tallystick.gateway.market.OwnTransaction;
-import java.nio.file.Path;
-import org.tallystick.gateway.socket.SocketLimits;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.streams.Watcher.fields;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.gateway.market.OrderInfo;
+import org.tallystick.gateway.market.OwnFill;
+import org.tallystick.gateway.market.OwnTransaction;
+import org.tallystick.gateway.socket.SocketLimits;
 
 class MarketHistoryTest {
     private static final String DATA = "/assets/ELM/data/";
@@ -29,37 +30,58 @@ class MarketHistoryTest {
     @Test
     void shouldTellFromTheStoreWhatTheSocketTold() throws Exception {
         EngineDay day = new EngineDay(2_000, 3);
-        try (StreamServer live = new StreamServer(day); StreamServer stored = new StreamServer(day, 2, SocketLimits.DEFAULT).withHistory(folder)) {
+        try (StreamServer live = new StreamServer(day);
+                StreamServer stored = new StreamServer(day, 2, SocketLimits.DEFAULT).withHistory(folder)) {
             Watcher watcher = live.watch("FLOW").subscribe(ChannelsTest.ALL);
             day.run(2_000);
             live.catchUp().awaitDelivery(watcher);
             stored.catchUp();
             assertEquals(watcher.list("trades ELM"), pages(stored, DATA + "trades?limit=70", "trades", "before"));
             assertEquals(watcher.list("fills"), pages(stored, "/fills?limit=150", "fills", "after"));
-            assertEquals(watcher.list("candles ELM 15m"), pages(stored, DATA + "priceHistory?timescale=15m&limit=9", "candles", "before"));
-            List<JsonNode> ended = watcher.list("reports").stream().map(report -> report.get("order")).filter(order -> !order.has("standing")).toList();
+            assertEquals(
+                    watcher.list("candles ELM 15m"),
+                    pages(stored, DATA + "priceHistory?timescale=15m&limit=9", "candles", "before"));
+            List<JsonNode> ended = watcher.list("reports").stream()
+                    .map(report -> report.get("order"))
+                    .filter(order -> !order.has("standing"))
+                    .toList();
             assertEquals(ended, pages(stored, "/orders/ended?limit=400", "orders", "before"));
 
             Map<String, JsonNode> ofEachKind = new TreeMap<>();
-            watcher.list("reports").forEach(report -> ofEachKind.putIfAbsent(fields(List.of(report), "event order/reason"), report));
+            watcher.list("reports")
+                    .forEach(report -> ofEachKind.putIfAbsent(fields(List.of(report), "event order/reason"), report));
             for (JsonNode report : ofEachKind.values()) {
                 long seq = report.get("seq").asLong();
                 assertEquals(text(live.market.transaction(1, seq)), text(stored.history.transaction(1, seq)));
                 OrderInfo order = live.market.order(report.at("/order/orderID").asLong());
                 if (order != null) {
-                    assertEquals(order.json(), stored.history.orderByClOrdId(1, order.accountId(), order.clOrdId()).json());
+                    assertEquals(
+                            order.json(),
+                            stored.history
+                                    .orderByClOrdId(1, order.accountId(), order.clOrdId())
+                                    .json());
                     assertEquals(order.trades(), stored.history.fills(order).size());
-                    JsonNode step = stored.get("/orders/" + order.orderId() + "/why?limit=1&before=" + (seq + 1)).at("/steps/0");
+                    JsonNode step = stored.get("/orders/" + order.orderId() + "/why?limit=1&before=" + (seq + 1))
+                            .at("/steps/0");
                     assertEquals(report.get("event"), step.get("event"));
-                    assertFalse(step.get("text").asText().matches(".*\\b(none|null)\\b.*") || step.get("rules").isEmpty(), step::toString);
+                    assertFalse(
+                            step.get("text").asText().matches(".*\\b(none|null)\\b.*")
+                                    || step.get("rules").isEmpty(),
+                            step::toString);
                 }
             }
-            assertEquals("UNKNOWN_ORDER", stored.get("/orders/" + Collections.max(watcher.orders.keySet()) + "/why", "OTHER").get("code").asText());
+            assertEquals(
+                    "UNKNOWN_ORDER",
+                    stored.get("/orders/" + Collections.max(watcher.orders.keySet()) + "/why", "OTHER")
+                            .get("code")
+                            .asText());
         }
     }
 
     private static String text(OwnTransaction own) {
-        return own.seq() + " " + own.orders().stream().map(OrderInfo::json).toList() + own.fills().stream().map(OwnFill::json).toList() + own.others().size();
+        return own.seq() + " " + own.orders().stream().map(OrderInfo::json).toList()
+                + own.fills().stream().map(OwnFill::json).toList()
+                + own.others().size();
     }
 
     private static List<JsonNode> pages(StreamServer server, String path, String field, String direction) {
@@ -80,11 +102,22 @@ class MarketHistoryTest {
         try (StreamServer server = new StreamServer(day).withHistory(folder)) {
             assertEquals("1 ELM 0.01, 2 FIR 0.005", fields(server.get("/assets/all"), "assetID ticker tickSize"));
             assertEquals(server.get("/assets/2"), server.get("/assets/FIR"));
-            assertEquals("EMPTY_BOOK -, EMPTY_BOOK -, BAD_VALUE timescale, BAD_VALUE limit, BAD_VALUE from", fields(
-                    Stream.of("marketPrice", "BASpread", "priceHistory?timescale=yearly", "trades?limit=1001", "LOBHistory?from=today").map(path -> server.get(DATA + path)).toList(), "code field"));
+            assertEquals(
+                    "EMPTY_BOOK -, EMPTY_BOOK -, BAD_VALUE timescale, BAD_VALUE limit, BAD_VALUE from",
+                    fields(
+                            Stream.of(
+                                            "marketPrice",
+                                            "BASpread",
+                                            "priceHistory?timescale=yearly",
+                                            "trades?limit=1001",
+                                            "LOBHistory?from=today")
+                                    .map(path -> server.get(DATA + path))
+                                    .toList(),
+                            "code field"));
             day.buy(5).limit(9_00).send();
             day.sell(7).limit(20_01).send();
-            assertEquals("11.01 14.505 5", fields(List.of(server.catchUp().get(DATA + "BASpread")), "spread mid bidVolume"));
+            assertEquals(
+                    "11.01 14.505 5", fields(List.of(server.catchUp().get(DATA + "BASpread")), "spread mid bidVolume"));
             assertEquals("14.505 MID", fields(List.of(server.get(DATA + "marketPrice")), "price source"));
             day.at("2026-01-31T23:59:59.999999999Z").trade(1, 11_00);
             day.at("2026-02-01T00:00:00Z").trade(2, 10_00);
@@ -93,12 +126,34 @@ class MarketHistoryTest {
             day.buy(1).limit(9_00).send();
             assertEquals("12.00 10.00", fields(List.of(server.catchUp().get("/assets/ELM")), "last previousClose"));
             assertEquals("9.00 3 7", fields(server.get(DATA + "LOBSnapshot").get("bids"), "price orders volume"));
-            Map.of("daily", "01-31 11.00 11.00 1, 02-01 10.00 10.00 2, 02-02 12.00 12.00 4; 01-30 5, 01-31 5, 02-01 6, 02-02 7",
-                    "weekly", "01-26 11.00 10.00 3, 02-02 12.00 12.00 4; 01-26 6, 02-02 7",
-                    "monthly", "01-01 11.00 11.00 1, 02-01 10.00 12.00 6; 01-01 5, 02-01 7").forEach((scale, expected) -> assertEquals(expected,
-                    (fields(server.get(DATA + "priceHistory?timescale=" + scale).get("candles"), "time open close volume") + "; "
-                    + fields(pages(server, DATA + "LOBHistory?limit=1&timescale=" + scale, "books", "before"), "time bids/0/volume")).replaceAll("2026-|T00:00:00Z", "")));
-            assertEquals("2", fields(server.get(DATA + "trades?from=2026-02-01T01:00:00+01:00&until=2026-02-02T00:00:00Z").get("trades"), "qty"));
+            Map.of(
+                            "daily",
+                            "01-31 11.00 11.00 1, 02-01 10.00 10.00 2, 02-02 12.00 12.00 4; 01-30 5, 01-31 5, 02-01 6, 02-02 7",
+                            "weekly",
+                            "01-26 11.00 10.00 3, 02-02 12.00 12.00 4; 01-26 6, 02-02 7",
+                            "monthly",
+                            "01-01 11.00 11.00 1, 02-01 10.00 12.00 6; 01-01 5, 02-01 7")
+                    .forEach((scale, expected) -> assertEquals(
+                            expected,
+                            (fields(
+                                                    server.get(DATA + "priceHistory?timescale=" + scale)
+                                                            .get("candles"),
+                                                    "time open close volume")
+                                            + "; "
+                                            + fields(
+                                                    pages(
+                                                            server,
+                                                            DATA + "LOBHistory?limit=1&timescale=" + scale,
+                                                            "books",
+                                                            "before"),
+                                                    "time bids/0/volume"))
+                                    .replaceAll("2026-|T00:00:00Z", "")));
+            assertEquals(
+                    "2",
+                    fields(
+                            server.get(DATA + "trades?from=2026-02-01T01:00:00+01:00&until=2026-02-02T00:00:00Z")
+                                    .get("trades"),
+                            "qty"));
         }
     }
 

@@ -1,23 +1,23 @@
 package org.tallystick.gateway.streams;
 
-import java.nio.ByteBuffer;
-import java.time.Duration;
-import org.tallystick.codecs.types.InstrumentKind;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import org.tallystick.gateway.socket.SocketLimits;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.streams.Watcher.fields;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.Socket;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.gateway.socket.SocketLimits;
 
 class SocketBoundsTest {
     private static final Duration LONG = Duration.ofMinutes(5);
@@ -38,12 +38,19 @@ class SocketBoundsTest {
     @Test
     void shouldMergeBooksAndKeepTradesAndReportsForASlowReader() throws Exception {
         try (StreamServer server = new StreamServer(day)) {
-            Watcher slow = server.watch("FLOW").subscribe("book ELM", "trades ELM", "reports").reading(false);
+            Watcher slow = server.watch("FLOW")
+                    .subscribe("book ELM", "trades ELM", "reports")
+                    .reading(false);
             Watcher healthy = server.watch(null).subscribe("book ELM", "trades ELM");
             flood(server, healthy, 20);
             slow.reading(true).through(day.seq());
             assertEquals(List.of("bids 900 20 20"), slow.book("book ELM"));
-            assertTrue(slow.messages.stream().filter(message -> message.has("checksum")).count() < healthy.messages.stream().filter(message -> message.has("checksum")).count());
+            assertTrue(slow.messages.stream()
+                            .filter(message -> message.has("checksum"))
+                            .count()
+                    < healthy.messages.stream()
+                            .filter(message -> message.has("checksum"))
+                            .count());
             assertEquals(healthy.list("trades ELM"), slow.list("trades ELM"));
             assertEquals(20 * 401, slow.list("reports").size());
         }
@@ -56,13 +63,16 @@ class SocketBoundsTest {
             flood(server, server.watch(null).subscribe("trades ELM"), 30);
             assertEquals("4008 SLOW_READER", stuck.reading(true).closed());
             List<JsonNode> reports = stuck.list("reports");
-            assertEquals(reports.size(), reports.get(reports.size() - 1).get("reportSeq").asInt());
+            assertEquals(
+                    reports.size(),
+                    reports.get(reports.size() - 1).get("reportSeq").asInt());
         }
     }
 
     @Test
     void shouldCloseAReaderWhoseWriteTakesTooLong() throws Exception {
-        try (StreamServer server = new StreamServer(day, 100_000, new SocketLimits(9, 1 << 30, Duration.ofMillis(1), LONG, LONG))) {
+        try (StreamServer server =
+                new StreamServer(day, 100_000, new SocketLimits(9, 1 << 30, Duration.ofMillis(1), LONG, LONG))) {
             Watcher stuck = server.watch("FLOW").subscribe("reports").reading(false);
             flood(server, server.watch(null).subscribe("book ELM"), 30);
             assertEquals("4008 SLOW_READER", stuck.reading(true).closed());
@@ -82,12 +92,17 @@ class SocketBoundsTest {
 
     @Test
     void shouldCloseASilentClient() throws Exception {
-        try (StreamServer server = new StreamServer(day, 100, new SocketLimits(9, 1 << 20, LONG, Duration.ofMillis(300), LONG));
+        try (StreamServer server =
+                        new StreamServer(day, 100, new SocketLimits(9, 1 << 20, LONG, Duration.ofMillis(300), LONG));
                 Socket silent = new Socket("127.0.0.1", server.address().getPort())) {
             silent.setSoTimeout(60_000);
-            silent.getOutputStream().write(("GET /api/v1/ws HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
-                    + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-            assertTrue(new String(silent.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1).endsWith("\u000f\u00a2PONG_TIMEOUT"));
+            silent.getOutputStream()
+                    .write(
+                            ("GET /api/v1/ws HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+                                            + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n")
+                                    .getBytes(StandardCharsets.US_ASCII));
+            assertTrue(new String(silent.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)
+                    .endsWith("\u000f\u00a2PONG_TIMEOUT"));
         }
     }
 
@@ -95,15 +110,30 @@ class SocketBoundsTest {
     void shouldRefuseBadRequestsAndStayOpen() throws Exception {
         try (StreamServer server = new StreamServer(day)) {
             Watcher watcher = server.watch(null);
-            Map.of("[", "INVALID_BODY - -", "{'id':7}", "MISSING_FIELD op 7", "{'op':'replay'}", "BAD_VALUE op -",
-                    "{'op':'subscribe','channel':'books'}", "BAD_VALUE channel -",
-                    "{'op':'subscribe','channel':'book','asset':'OAK'}", "UNKNOWN_INSTRUMENT asset -",
-                    "{'op':'subscribe','channel':'candles','asset':1,'interval':'2s'}", "BAD_VALUE interval -",
-                    "{'op':'subscribe','channel':'ticker','resume':-1}", "BAD_VALUE resume -",
-                    "{'op':'subscribe','channel':'ticker','resum':1}", "BAD_VALUE resum -",
-                    "{'op':'subscribe','channel':'fills'}", "UNAUTHENTICATED channel -")
-                    .forEach((request, refusal) -> assertEquals(refusal, fields(List.of(watcher.send(request).await("error")), "code field id")));
-            watcher.subscribe("trades ELM").send("{'op':'unsubscribe','channel':'trades','asset':1}").await("unsubscribed");
+            Map.of(
+                            "[",
+                            "INVALID_BODY - -",
+                            "{'id':7}",
+                            "MISSING_FIELD op 7",
+                            "{'op':'replay'}",
+                            "BAD_VALUE op -",
+                            "{'op':'subscribe','channel':'books'}",
+                            "BAD_VALUE channel -",
+                            "{'op':'subscribe','channel':'book','asset':'OAK'}",
+                            "UNKNOWN_INSTRUMENT asset -",
+                            "{'op':'subscribe','channel':'candles','asset':1,'interval':'2s'}",
+                            "BAD_VALUE interval -",
+                            "{'op':'subscribe','channel':'ticker','resume':-1}",
+                            "BAD_VALUE resume -",
+                            "{'op':'subscribe','channel':'ticker','resum':1}",
+                            "BAD_VALUE resum -",
+                            "{'op':'subscribe','channel':'fills'}",
+                            "UNAUTHENTICATED channel -")
+                    .forEach((request, refusal) -> assertEquals(
+                            refusal, fields(List.of(watcher.send(request).await("error")), "code field id")));
+            watcher.subscribe("trades ELM")
+                    .send("{'op':'unsubscribe','channel':'trades','asset':1}")
+                    .await("unsubscribed");
             day.trade(1, 10_00);
             server.catchUp();
             assertEquals(List.of(), watcher.sync().list("trades ELM"));
@@ -116,20 +146,30 @@ class SocketBoundsTest {
 
     @Test
     void shouldBoundMessagesAndSubscriptions() throws Exception {
-        IntStream.rangeClosed(3, 202).forEach(id -> day.session.defineInstrument(id, "A" + id, "", InstrumentKind.SPOT, 2, 1, 0, 1, 1, 9));
+        IntStream.rangeClosed(3, 202)
+                .forEach(id -> day.session.defineInstrument(id, "A" + id, "", InstrumentKind.SPOT, 2, 1, 0, 1, 1, 9));
         try (StreamServer server = new StreamServer(day)) {
-            assertEquals("1009 MESSAGE_TOO_LARGE", server.watch(null).send(" ".repeat(4_097)).closed());
+            assertEquals(
+                    "1009 MESSAGE_TOO_LARGE",
+                    server.watch(null).send(" ".repeat(4_097)).closed());
             Watcher binary = server.watch(null);
             binary.socket.sendBinary(ByteBuffer.allocate(1), true);
             assertEquals("1003 TEXT_ONLY", binary.closed());
             Watcher hasty = server.watch(null);
             for (int i = 0; i < 3_000; i++) {
-                hasty.socket.sendText("{\"op\":\"ping\"}", true).exceptionally(closed -> null).join();
+                hasty.socket
+                        .sendText("{\"op\":\"ping\"}", true)
+                        .exceptionally(closed -> null)
+                        .join();
             }
             assertEquals("4029 RATE_LIMITED", hasty.closed());
-            Watcher greedy = server.watch(null).subscribe(IntStream.rangeClosed(3, 202).mapToObj(id -> "book A" + id).toArray(String[]::new));
+            Watcher greedy = server.watch(null)
+                    .subscribe(IntStream.rangeClosed(3, 202)
+                            .mapToObj(id -> "book A" + id)
+                            .toArray(String[]::new));
             greedy.ask("ticker");
-            assertEquals("TOO_MANY_SUBSCRIPTIONS", greedy.await("error").get("code").asText());
+            assertEquals(
+                    "TOO_MANY_SUBSCRIPTIONS", greedy.await("error").get("code").asText());
         }
     }
 
@@ -138,11 +178,15 @@ class SocketBoundsTest {
         try (StreamServer server = new StreamServer(day, 100, new SocketLimits(2, 1 << 20, LONG, LONG, LONG))) {
             Watcher first = server.watch(null).sync();
             Watcher second = server.watch(null);
-            Throwable refusal = assertThrows(CompletionException.class, () -> server.watch(null)).getCause();
-            assertEquals(503, ((WebSocketHandshakeException) refusal).getResponse().statusCode());
+            Throwable refusal = assertThrows(CompletionException.class, () -> server.watch(null))
+                    .getCause();
+            assertEquals(
+                    503, ((WebSocketHandshakeException) refusal).getResponse().statusCode());
             second.socket.sendClose(1000, "");
             assertEquals("1000 ", second.closed());
-            day.trade(1, 10_00); server.catchUp(); first.through(day.seq()).sync();
+            day.trade(1, 10_00);
+            server.catchUp();
+            first.through(day.seq()).sync();
             assertEquals("hello", fields(server.watch(null).messages, "type"));
         }
     }

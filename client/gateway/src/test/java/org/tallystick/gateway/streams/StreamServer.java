@@ -1,35 +1,36 @@
 package org.tallystick.gateway.streams;
 
-import org.tallystick.gateway.market.ChannelKind;
-import java.util.Locale;
-import org.tallystick.archive.store.Timescale;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.InetSocketAddress;
 import java.net.URI;
-import org.tallystick.gateway.http.Access;
-import org.tallystick.gateway.http.Admission;
-import org.tallystick.gateway.http.Call;
-import org.tallystick.gateway.http.Caller;
-import org.agrona.CloseHelper;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.tallystick.gateway.http.Dispatcher;
+import org.agrona.CloseHelper;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.tallystick.archive.store.Timescale;
 import org.tallystick.gateway.history.EventSource;
 import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.history.HistoryRoutes;
 import org.tallystick.gateway.history.HistoryStore;
-import java.net.InetSocketAddress;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.Admission;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.Dispatcher;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Party;
-import java.nio.file.Path;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
-import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.socket.SocketHub;
 import org.tallystick.gateway.socket.SocketLimits;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.eclipse.jetty.server.Server;
 
 /** The market, history and sockets of a gateway over an engine alone. It gets events only when the test says so. */
 final class StreamServer implements AutoCloseable, Admission {
@@ -53,7 +54,7 @@ final class StreamServer implements AutoCloseable, Admission {
         market = new MarketState(window);
         events = day.source(market.input((seq, topic, templateId, buffer, offset, length) -> {}));
         catchUp();
-        hub = new SocketHub(market, null, limits, failures::add);
+        hub = new SocketHub(market, null, limits, System.err::println, failures::add);
         MarketRoutes.add(routes, market);
         routes.get("/ws", Access.PUBLIC, hub::upgrade);
         server.setHandler(new Dispatcher(routes, this, System.err::println));
@@ -79,20 +80,26 @@ final class StreamServer implements AutoCloseable, Admission {
         return new Watcher(server.getURI(), participant);
     }
 
-    URI address() { return server.getURI(); }
+    URI address() {
+        return server.getURI();
+    }
 
-/** Waits until a reader has the last change of each of its channels, which is sooner than the next heartbeat. */
-void awaitDelivery(Watcher watcher) {
- Party user = market.participant(watcher.messages.get(0).path("participant").asText("FLOW"));
- for (String name : watcher.seqs.keySet()) {
-  String[] words = (name + " ELM 1m").split(" ");
-  ChannelKind kind = ChannelKind.valueOf(words[0].toUpperCase(Locale.ROOT));
-  long seq = market.read(() -> kind.of(market, market.asset(words[1]), Timescale.named(words[2]), user.id()).seq());
-  if (watcher.seqs.get(name) < seq) { watcher.until(message -> watcher.seqs.get(name) >= seq); }
- }
-}
+    /** Waits until a reader has the last change of each of its channels, which is sooner than the next heartbeat. */
+    void awaitDelivery(Watcher watcher) {
+        Party user =
+                market.participant(watcher.messages.get(0).path("participant").asText("FLOW"));
+        for (String name : watcher.seqs.keySet()) {
+            String[] words = (name + " ELM 1m").split(" ");
+            ChannelKind kind = ChannelKind.valueOf(words[0].toUpperCase(Locale.ROOT));
+            long seq = market.read(() -> kind.of(market, market.asset(words[1]), Timescale.named(words[2]), user.id())
+                    .seq());
+            if (watcher.seqs.get(name) < seq) {
+                watcher.until(message -> watcher.seqs.get(name) >= seq);
+            }
+        }
+    }
 
-JsonNode get(String path) {
+    JsonNode get(String path) {
         return get(path, "FLOW");
     }
 
@@ -107,7 +114,8 @@ JsonNode get(String path) {
     public CompletableFuture<Caller> admit(Call call) {
         String token = call.header("Authorization");
         Party user = token == null ? null : market.participant(token.substring("Bearer ".length()));
-        return CompletableFuture.completedFuture(user == null ? null : new Caller(user.name(), user.id(), List.of("view"), token, () -> true));
+        return CompletableFuture.completedFuture(
+                user == null ? null : new Caller(user.name(), user.id(), List.of("view"), token, () -> true));
     }
 
     @Override

@@ -1,67 +1,89 @@
 package org.tallystick.gateway.streams;
 
-import org.tallystick.gateway.http.ApiJson;
-import java.util.ArrayList;
-import java.util.Arrays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
-import java.util.concurrent.BlockingQueue;
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.concurrent.CompletionStage;
-import java.util.HashMap;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.Set;
-import org.tallystick.gateway.market.Sparse;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import java.util.StringJoiner;
-import java.util.concurrent.TimeUnit;
 import java.util.TreeMap;
-import java.net.URI;
-import java.net.http.WebSocket;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.market.Sparse;
+
 /** A WebSocket client as the manual describes it: it keeps books and lists, and checks sequences and checksums. */
 final class Watcher implements WebSocket.Listener {
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private static final Map<String, List<String>> KEYS = Map.of("trades", List.of("tradeID"), "phases", List.of("seq"), "reports", List.of("reportSeq"),
-            "fills", List.of("tradeID", "side"), "candles", List.of("time"), "tickers", List.of("ticker"), "positions", List.of("accountID", "ticker"));
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final Map<String, List<String>> KEYS = Map.of(
+            "trades",
+            List.of("tradeID"),
+            "phases",
+            List.of("seq"),
+            "reports",
+            List.of("reportSeq"),
+            "fills",
+            List.of("tradeID", "side"),
+            "candles",
+            List.of("time"),
+            "tickers",
+            List.of("ticker"),
+            "positions",
+            List.of("accountID", "ticker"));
 
     /** All but heartbeats; the end of the socket is a message of the type {@code closed}. */
     final List<JsonNode> messages = new ArrayList<>();
+
     final Map<String, Long> seqs = new TreeMap<>();
     final Map<String, Map<Object, JsonNode>> items = new HashMap<>();
     final Map<Long, JsonNode> orders = new HashMap<>();
     WebSocket socket;
     private final BlockingQueue<String> arrived = new LinkedBlockingQueue<>();
     private final StringBuilder parts = new StringBuilder();
-    
+
     private volatile boolean isReading = true;
 
     Watcher(URI gateway, String token) {
-        
+
         WebSocket.Builder builder = HTTP.newWebSocketBuilder();
         socket = (token == null ? builder : builder.header("Authorization", "Bearer " + token))
-                .buildAsync(URI.create("ws://" + gateway.getAuthority() + "/api/v1/ws"), this).join();
+                .buildAsync(URI.create("ws://" + gateway.getAuthority() + "/api/v1/ws"), this)
+                .join();
         await("hello");
     }
 
     static JsonNode get(URI gateway, String token, String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(gateway.resolve("/api/v1" + path));
-        return parse(HTTP.sendAsync((token == null ? request : request.header("Authorization", "Bearer " + token)).build(), HttpResponse.BodyHandlers.ofString()).join().body());
+        return parse(HTTP.sendAsync(
+                        (token == null ? request : request.header("Authorization", "Bearer " + token)).build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body());
     }
 
     static JsonNode parse(String text) {
@@ -75,7 +97,9 @@ final class Watcher implements WebSocket.Listener {
     /** Some fields of each object: {@code a b, a b}. */
     static String fields(Iterable<JsonNode> objects, String names) {
         StringJoiner all = new StringJoiner(", ");
-        objects.forEach(object -> all.add(Stream.of(names.split(" ")).map(name -> object.at("/" + name).asText("-")).collect(Collectors.joining(" "))));
+        objects.forEach(object -> all.add(Stream.of(names.split(" "))
+                .map(name -> object.at("/" + name).asText("-"))
+                .collect(Collectors.joining(" "))));
         return all.toString();
     }
 
@@ -97,7 +121,13 @@ final class Watcher implements WebSocket.Listener {
 
     void ask(String name) {
         String[] words = Arrays.copyOf(name.split(" "), 3);
-        send(Sparse.object().put("op", "subscribe").put("channel", words[0]).put("asset", words[1]).put("interval", words[2]).put("resume", seqs.get(name)).toString());
+        send(Sparse.object()
+                .put("op", "subscribe")
+                .put("channel", words[0])
+                .put("asset", words[1])
+                .put("interval", words[2])
+                .put("resume", seqs.get(name))
+                .toString());
     }
 
     /** Goes on where another one lost its connection. */
@@ -119,7 +149,8 @@ final class Watcher implements WebSocket.Listener {
 
     /** Reads until a heartbeat says that all up to an event has come. */
     Watcher through(long seq) {
-        until(message -> message.get("type").asText().equals("heartbeat") && message.get("seq").asLong() >= seq);
+        until(message -> message.get("type").asText().equals("heartbeat")
+                && message.get("seq").asLong() >= seq);
         return this;
     }
 
@@ -138,7 +169,8 @@ final class Watcher implements WebSocket.Listener {
                 if (isWanted.test(message)) {
                     return message;
                 }
-                assertFalse(Set.of("closed", "error").contains(message.get("type").asText()), text);
+                assertFalse(
+                        Set.of("closed", "error").contains(message.get("type").asText()), text);
             }
         } catch (InterruptedException e) {
             throw new AssertionError(e);
@@ -164,35 +196,55 @@ final class Watcher implements WebSocket.Listener {
         Map<Object, JsonNode> kept = items.get(name);
         KEYS.forEach((field, key) -> message.path(field).forEach(item -> {
             JsonNode earlier = kept.put(key.stream().map(item::get).toList(), item);
-            assertTrue(earlier == null || Set.of("candles", "tickers", "positions").contains(field), () -> "twice: " + item);
+            assertTrue(
+                    earlier == null || Set.of("candles", "tickers", "positions").contains(field),
+                    () -> "twice: " + item);
         }));
         message.path("orders").forEach(order -> orders.put(order.get("orderID").asLong(), order));
-        message.path("reports").findValues("order").forEach(order -> orders.put(order.path("orderID").asLong(-order.get("seq").asLong()), order));
+        message.path("reports")
+                .findValues("order")
+                .forEach(order -> orders.put(
+                        order.path("orderID").asLong(-order.get("seq").asLong()), order));
         if (message.has("checksum")) {
             CRC32 crc = new CRC32();
-            crc.update((applySide(message, name, "bids") + "|" + applySide(message, name, "asks")).getBytes(StandardCharsets.US_ASCII));
+            crc.update((applySide(message, name, "bids") + "|" + applySide(message, name, "asks"))
+                    .getBytes(StandardCharsets.US_ASCII));
             assertEquals(message.get("checksum").asLong(), crc.getValue(), name);
         }
     }
 
     private String applySide(JsonNode message, String name, String side) {
         for (JsonNode row : message.get(side)) {
-            items.get(name).compute(side + row.get(name.startsWith("book") ? 0 : 2), (key, old) -> units(row.get(1)) == 0 ? null : row);
+            items.get(name)
+                    .compute(
+                            side + row.get(name.startsWith("book") ? 0 : 2),
+                            (key, old) -> units(row.get(1)) == 0 ? null : row);
         }
         Map<String, BigDecimal> levels = new LinkedHashMap<>();
-        side(name, side).forEach(row -> levels.merge(row.get(0).asText(), new BigDecimal(row.get(1).asText()), BigDecimal::add));
-        return levels.entrySet().stream().limit(10).map(level -> level.getKey() + ":" + level.getValue().toPlainString()).collect(Collectors.joining(","));
+        side(name, side)
+                .forEach(row -> levels.merge(
+                        row.get(0).asText(), new BigDecimal(row.get(1).asText()), BigDecimal::add));
+        return levels.entrySet().stream()
+                .limit(10)
+                .map(level -> level.getKey() + ":" + level.getValue().toPlainString())
+                .collect(Collectors.joining(","));
     }
 
     private Stream<JsonNode> side(String name, String side) {
-        return items.get(name).entrySet().stream().filter(entry -> entry.getKey().toString().startsWith(side)).map(Map.Entry::getValue)
-                .sorted(Comparator.<JsonNode>comparingLong(row -> units(row.get(0)) * (side.equals("bids") ? -1 : 1)).thenComparingLong(row -> row.get(2).asLong()));
+        return items.get(name).entrySet().stream()
+                .filter(entry -> entry.getKey().toString().startsWith(side))
+                .map(Map.Entry::getValue)
+                .sorted(Comparator.<JsonNode>comparingLong(row -> units(row.get(0)) * (side.equals("bids") ? -1 : 1))
+                        .thenComparingLong(row -> row.get(2).asLong()));
     }
 
     /** A book by priority: {@code bids PRICE QUANTITY} in units, and of a level its orders. */
     List<String> book(String name) {
-        return Stream.of("bids", "asks").flatMap(side -> side(name, side)
-                .map(row -> side + " " + units(row.get(0)) + " " + units(row.get(1)) + (name.startsWith("book") ? " " + row.get(2) : ""))).toList();
+        return Stream.of("bids", "asks")
+                .flatMap(side -> side(name, side)
+                        .map(row -> side + " " + units(row.get(0)) + " " + units(row.get(1))
+                                + (name.startsWith("book") ? " " + row.get(2) : "")))
+                .toList();
     }
 
     List<JsonNode> list(String name) {
@@ -225,7 +277,10 @@ final class Watcher implements WebSocket.Listener {
 
     @Override
     public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-        arrived.add(ApiJson.object().put("type", "closed").put("why", code + " " + reason).toString());
+        arrived.add(ApiJson.object()
+                .put("type", "closed")
+                .put("why", code + " " + reason)
+                .toString());
         return null;
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
             ClusterBenchCommands.Recovery.class,
             EngineCommands.Replay.class,
             ClusterBenchCommands.SlowClient.class,
-ClusterBenchCommands.GatewayLoad.class,
+            ClusterBenchCommands.GatewayLoad.class,
             SuiteCommands.Report.class,
             SuiteCommands.Compare.class
         },

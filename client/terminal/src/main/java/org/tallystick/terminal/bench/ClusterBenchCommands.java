@@ -1,19 +1,19 @@
 package org.tallystick.terminal.bench;
 
-import java.time.Duration;
-import org.tallystick.perf.cluster.GatewayBenchmark;
-import org.tallystick.gateway.socket.SocketLimits;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.gateway.socket.SocketLimits;
 import org.tallystick.node.Durability;
 import org.tallystick.perf.cluster.ClusterTerms;
 import org.tallystick.perf.cluster.FailoverBenchmark;
+import org.tallystick.perf.cluster.GatewayBenchmark;
 import org.tallystick.perf.cluster.RecoveryBenchmark;
 import org.tallystick.perf.cluster.SlowClientBenchmark;
 import org.tallystick.perf.cluster.SnapshotBenchmark;
@@ -79,37 +79,48 @@ final class ClusterBenchCommands {
         }
     }
 
-    @Command(name = "gateway", description = {
-"Measures a gateway with many WebSocket readers, of which one is stuck.",
-"Starts a cluster and a gateway, and sends the same orders by POST and by the binary client, in turns,",
-"timed from when they were due. All readers but the stuck one must get every update in sequence, and",
-"the gateway must live within its heap."
-}, footer = "  tally bench gateway --readers 1000 --rate 2000 --out target/gateway")
-static final class GatewayLoad extends BenchmarkCommand {
-@Mixin
-private ClusterBenchOptions options = new ClusterBenchOptions(2_000, 3, Topology.ONE);
+    @Command(
+            name = "gateway",
+            description = {
+                "Measures a gateway with many WebSocket readers, of which one is stuck.",
+                "Starts a cluster and a gateway, and sends the same orders by POST and by the binary client, in turns,",
+                "timed from when they were due. All readers but the stuck one must get every update in sequence, and",
+                "the gateway must live within its heap."
+            },
+            footer = "  tally bench gateway --readers 1000 --rate 2000 --out target/gateway")
+    static final class GatewayLoad extends BenchmarkCommand {
+        @Mixin
+        private ClusterBenchOptions options = new ClusterBenchOptions(2_000, 3, Topology.ONE);
 
-@Option(names = "--readers", paramLabel = "N", description = "Beside the stuck one; default: ${DEFAULT-VALUE}.")
-private int readers = 1_000;
+        @Option(names = "--readers", paramLabel = "N", description = "Beside the stuck one; default: ${DEFAULT-VALUE}.")
+        private int readers = 1_000;
 
-@Option(names = "--seconds", paramLabel = "N", description = "Length of a round; default: ${DEFAULT-VALUE}.")
-private int seconds = 8;
+        @Option(names = "--seconds", paramLabel = "N", description = "Length of a round; default: ${DEFAULT-VALUE}.")
+        private int seconds = 8;
 
-@Option(names = "--warm-up", paramLabel = "N", description = "Seconds of POSTs before the rounds; default: ${DEFAULT-VALUE}.")
-private int warmUp = 30;
+        @Option(
+                names = "--warm-up",
+                paramLabel = "N",
+                description = "Seconds of POSTs before the rounds; default: ${DEFAULT-VALUE}.")
+        private int warmUp = 30;
 
-@Override
-Benchmark benchmark() {
-checkPositive("--readers", readers);
-int sockets = SocketLimits.DEFAULT.connections();
-check(readers < sockets, "--readers must be below the " + sockets + " sockets of a gateway");
-checkPositive("--seconds", seconds);
-checkPositive("--warm-up", warmUp);
-return new GatewayBenchmark(options.terms(Topology.ONE, Topology.THREE, Topology.FIVE), readers, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds), Tally.class.getName());
-}
-}
+        @Override
+        Benchmark benchmark() {
+            checkPositive("--readers", readers);
+            int sockets = SocketLimits.DEFAULT.connections();
+            check(readers < sockets, "--readers must be below the " + sockets + " sockets of a gateway");
+            checkPositive("--seconds", seconds);
+            checkPositive("--warm-up", warmUp);
+            return new GatewayBenchmark(
+                    options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
+                    readers,
+                    Duration.ofSeconds(warmUp),
+                    Duration.ofSeconds(seconds),
+                    Tally.class.getName());
+        }
+    }
 
-@Command(
+    @Command(
             name = "recovery",
             description = {
                 "Measures how long a node takes to start.",

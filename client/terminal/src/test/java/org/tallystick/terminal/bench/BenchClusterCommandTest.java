@@ -123,20 +123,32 @@ final class BenchClusterCommandTest {
     }
 
     @Test
-void shouldPostOrdersWhileReadersFollowAndOneIsStuck() throws Exception {
-Path json = dir.resolve("gateway.json");
+    void shouldPostOrdersWhileReadersFollowAndOneIsStuck() throws Exception {
+        Path json = dir.resolve("gateway.json");
 
-// On a busy machine a round may miss its rate, so the exit code says nothing here.
-tally("bench", "gateway", "--readers=20", "--rate=100", "--rounds=1", "--seconds=1", "--warm-up=1", "--heartbeat=2s", "--out=" + dir.resolve("run"), "--json=" + json);
+        // On a busy machine a round may miss its rate, so the exit code says nothing here.
+        tally(
+                "bench",
+                "gateway",
+                "--readers=20",
+                "--rate=100",
+                "--rounds=1",
+                "--seconds=1",
+                "--warm-up=1",
+                "--heartbeat=2s",
+                "--out=" + dir.resolve("run"),
+                "--json=" + json);
 
-assertSaid("the stuck reader");
-BenchRun run = BenchRun.read(dir.resolve("run"));
-assertEquals(List.of(100L, 100L), run.series().stream().map(BenchRun.Series::answered).toList());
-assertTrue(run.failures().stream().allMatch(failure -> failure.endsWith("messages a second")), out::toString);
-assertTrue(Files.readString(json).contains("\"readers_unharmed\" : 20"), out::toString);
-}
+        assertSaid("the stuck reader");
+        BenchRun run = BenchRun.read(dir.resolve("run"));
+        assertEquals(
+                List.of(100L, 100L),
+                run.series().stream().map(BenchRun.Series::answered).toList());
+        assertTrue(run.failures().stream().allMatch(failure -> failure.endsWith("messages a second")), out::toString);
+        assertTrue(Files.readString(json).contains("\"readers_unharmed\" : 20"), out::toString);
+    }
 
-@Test
+    @Test
     void shouldCallASnapshotOfTwoNodesWrongUsage() {
         assertEquals(Tally.WRONG_USAGE, tally("bench", "snapshot", "--nodes", "1,2"));
         assertTrue(err.toString().contains("embedded, 1, 3, 5"), err::toString);
