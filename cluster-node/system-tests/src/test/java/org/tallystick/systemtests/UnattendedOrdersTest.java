@@ -34,7 +34,7 @@ class UnattendedOrdersTest {
         int leader = cluster.awaitLeader();
         cluster.restart((leader + 1) % 3);
         cluster.restart((leader + 2) % 3);
-        cluster.stopLeader();
+        int stopped = cluster.stopLeader();
         cluster.awaitLeader();
 
         TestClient other = cluster.client();
@@ -54,6 +54,8 @@ class UnattendedOrdersTest {
                 "ALERT_TRIGGERED #1 ")) {
             assertEquals(1, lines.stream().filter(line -> line.contains(text)).count(), () -> text + " in " + lines);
         }
+        cluster.restart(stopped);
+        cluster.awaitAllHave(other.hash(main));
         cluster.assertSameRecords();
     }
 

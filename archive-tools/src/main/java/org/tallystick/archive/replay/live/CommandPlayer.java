@@ -13,6 +13,7 @@ import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.GenesisDecoder;
+import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.events.CancelWindowEndedDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
@@ -149,7 +150,10 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         session.sent(exchange.retry(() -> session.session.sendAgain(sent, 0, message.capacity())), acceptedId);
         clock.sent(dueNs);
         commands++;
-        if (speed.isMax()) {
+        if (type.templateId() == ListRequestDecoder.TEMPLATE_ID) {
+            // Several pages under way would push the acceptances of orders out of the ring.
+            exchange.drain();
+        } else if (speed.isMax()) {
             exchange.poll();
         }
     }

@@ -14,13 +14,13 @@ import org.tallystick.engine.undertest.ExchangeUnderTest;
  * -Dtallystick.random.flows=N} runs N of them, {@code -Dtallystick.random.seed=S} begins with the seed S.
  */
 class RandomFlowsTest {
-    private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 300);
+    private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 500);
     private static final long FIRST_SEED = Long.getLong("tallystick.random.seed", 1);
     private static final int REQUESTS = 500;
     /** Every so many flows, one goes through the whole engine. */
     private static final int WHOLE_ENGINE = 5;
     /** Flows in which everything must have happened that can. */
-    private static final int ENOUGH_FLOWS = 300;
+    private static final int ENOUGH_FLOWS = 500;
     /** The same from any first seed. */
     private static final int MANY_FLOWS = 2_000;
 

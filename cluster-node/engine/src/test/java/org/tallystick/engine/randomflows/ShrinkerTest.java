@@ -8,12 +8,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.reference.Event;
+import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.MarketView;
 import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.undertest.ExchangeUnderTest;
 
 /** A difference is shown by a case that a reader can follow, in a file that can be run. */
@@ -59,13 +68,9 @@ class ShrinkerTest {
 
     @Test
     void shouldShowADifferenceByAsFewRequestsAsItNeeds() throws IOException {
-        // Only plain orders are written as a flow file, and a flow under the first rules trades no others.
-        Flow flow = FlowMaker.make(1, 500, false);
-        for (int seed = 2;
-                flow.terms().rulesVersion() > 1 || flow.requests().contains(new Request.Upgrade()) || !differs(flow);
-                seed++) {
-            flow = FlowMaker.make(seed, 500, false);
-        }
+        Flow flow = randomBidsAndOneSale();
+        assertTrue(differs(flow));
+
         Flow least = Shrinker.shrink(flow, this::differs);
         assertEquals(4, least.requests().size(), least.readable());
         assertNotNull(comparison.run(least));
@@ -77,5 +82,23 @@ class ShrinkerTest {
         assertEquals("time_ns,action,symbol,account,cl_ord_id,side,type,tif,price,qty", rows.get(0));
         assertTrue(rows.get(1).matches("\\d+,PHASE,I\\d,,,,CONTINUOUS,,,"), rows.get(1));
         assertEquals(5, rows.size());
+    }
+
+    /** The shrinker stops at a local minimum. In this flow each one has four requests, and a flow file can say them. */
+    private static Flow randomBidsAndOneSale() {
+        Random random = new Random(1);
+        List<Request> requests = new ArrayList<>(List.of(new Request.ChangePhase(1, TradingPhase.CONTINUOUS)));
+        for (int id = 1; id <= 200; id++) {
+            requests.add(order(1, id, Side.BUY, 1 + random.nextInt(9), 1 + random.nextInt(9)));
+            requests.add(new Request.Timer());
+        }
+        requests.add(order(2, 1, Side.SELL, 1, 50));
+        List<MarketTerms.Listing> listings = List.of(new MarketTerms.Listing(1, InstrumentKind.SPOT, 1, 1, 1, 100));
+        return new Flow(new MarketTerms(listings, 2, 0, 2, false, 500, 100, 100, 1), false, requests);
+    }
+
+    private static Request order(int account, long id, Side side, long price, long quantity) {
+        return new Request.New(
+                account, account, 1, id, side, OrdType.LIMIT, TimeInForce.GTC, price, quantity, 0, StatedTerms.NONE);
     }
 }

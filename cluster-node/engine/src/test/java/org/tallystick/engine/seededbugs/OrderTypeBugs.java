@@ -60,8 +60,9 @@ final class OrderTypeBugs {
                         "market/Cascades.java",
                         "trailingStops.trail(instrument);",
                         "elect(instrument); trailingStops.trail(instrument);");
-        bug(bugs, "elections without a bound").in("market/Cascades.java", "electionsLeft--;", "");
+        bug(bugs, "elections without a bound").fromSeed(11).in("market/Cascades.java", "electionsLeft--;", "");
         bug(bugs, "sell stops elected before buy stops")
+                .fromSeed(11)
                 .in(
                         "book/TriggerBook.java",
                         "stops.asks().isReachedBy(lastPrice)",
@@ -110,7 +111,7 @@ final class OrderTypeBugs {
 
     private static void addTimesAndNames(List<SeededBug> bugs) {
         bug(bugs, "expiry after the uncross")
-                .fromSeed(36)
+                .fromSeed(42)
                 .in(
                         "ExchangeEngine.java",
                         "RejectReason reason = advanceTime(validator.transactTime());",

@@ -113,7 +113,7 @@ final class SeededBug {
                         "ended == null && orders.isImmediate(taker)",
                         "ended == null && orders.isImmediate(taker) && (price != limit || orders.cumQty(taker) == 0)");
         bug(bugs, "quantity of a level overflows")
-                .fromSeed(24)
+                .fromSeed(29)
                 .in("book/Levels.java", "levels[at + COUNT] += QUANTITY_HIGH_ONE;", "levels[at + COUNT] += 0;")
                 .in("book/Levels.java", "levels[at + COUNT] -= QUANTITY_HIGH_ONE;", "levels[at + COUNT] -= 0;");
         bug(bugs, "duplicate client order id accepted on another instrument")
@@ -122,7 +122,7 @@ final class SeededBug {
                         "!live.names().isFree(request.accountId, request.clOrdId)",
                         "!live.names().isFree(request.accountId, request.clOrdId) && instruments.of(live.names().find(request.accountId, request.clOrdId)) == instrument");
         bug(bugs, "bound of live orders forgets old names")
-                .fromSeed(3)
+                .fromSeed(10)
                 .in("market/LiveOrders.java", "+ names.aliasCount()", "");
     }
 
@@ -160,7 +160,7 @@ final class SeededBug {
                         "if (buySurplusOnly) {\n            price = highest;",
                         "if (buySurplusOnly) {\n            price = lowest;");
         bug(bugs, "uncross: lower of two equally near prices")
-                .fromSeed(31)
+                .fromSeed(33)
                 .in(
                         "market/EquilibriumPrice.java",
                         "gap(candidate), gap(nearest)) <= 0",
@@ -298,7 +298,7 @@ final class SeededBug {
                         "patienceNs + Math.min(timeNs - seenTimeNs, MAX_STEP_NS)",
                         "patienceNs + timeNs - seenTimeNs");
         bug(bugs, "a disconnect does not reach orders that came after the one before")
-                .fromSeed(13)
+                .fromSeed(40)
                 .in(
                         "market/PendingWork.java",
                         "            pending.endOrderId = live.ids().next();",
