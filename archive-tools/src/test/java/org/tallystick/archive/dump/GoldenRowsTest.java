@@ -105,7 +105,7 @@ final class GoldenRowsTest {
             assertEquals(commands + 6, output.rows());
         }
         assertGolden("commands", format);
-        assertEquals(27, commands);
+        assertEquals(33, commands);
         String text = bytes.toString(StandardCharsets.UTF_8);
         assertFalse(text.contains("efcdab8967452301"), text);
         assertFalse(text.contains(Long.toString(SampleRows.TOKEN)), text);
