@@ -95,6 +95,19 @@
         <field name="count" id="3" type="int32"/>
         <data name="reports" id="4" type="reportBytes"/>
     </sbe:message>
+    <sbe:message name="KeyRecord" id="40" sinceVersion="1" description="In order of keyId, behind the sessions">
+        <field name="keyId" id="5400" type="Id"/>
+        <field name="participantId" id="453" type="OptionalId"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="client" id="5401" type="Name"/>
+        <field name="publicKey" id="5402" type="PublicKey"/>
+        <field name="revoked" id="5404" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="ConnectionKeyRecord" id="41" sinceVersion="1" description="A connection that proved a key, in order of connectionId; a key without a KeyRecord is a bootstrap key">
+        <field name="connectionId" id="5120" type="Count"/>
+        <field name="token" id="5002" type="Hash64"/>
+        <field name="publicKey" id="5402" type="PublicKey"/>
+    </sbe:message>
     <sbe:message name="InstrumentRecord" id="7" description="In order of instrument id">
         <field name="tickSize" id="1" type="Price"/>
         <field name="lotSize" id="2" type="Quantity"/>

@@ -106,5 +106,14 @@ public final class MessageLimits {
     /** Most members of a cluster; the least is 1. */
     public static final int MAX_MEMBERS = 31;
 
+    /** Keys of an exchange, revoked ones included. */
+    public static final int MAX_KEYS = 65_536;
+
+    /** Keys of a participant, revoked ones included, beyond which only an operator can register more. */
+    public static final int MAX_OWN_KEYS = 256;
+
+    /** Live keys of one client: the old and the new one of a rotation. */
+    public static final int MAX_LIVE_KEYS_PER_CLIENT = 2;
+
     private MessageLimits() {}
 }

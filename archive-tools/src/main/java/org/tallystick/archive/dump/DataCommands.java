@@ -8,10 +8,10 @@ import org.tallystick.codecs.types.RejectReason;
 /** Entries of the log as JSON objects or as comma-separated values. */
 final class DataCommands extends CommandRowWriter {
     private static final String COLUMNS = "log_position,log_time,log_time_ns,engine_time,engine_time_ns,entry,"
-            + "connection_id,principal,term_id,leader,action,command,refused,length,bytes,"
+            + "connection_id,principal,principal_key,term_id,leader,action,command,refused,length,bytes,"
             + "outcome_events,outcome_first_seq,outcome_reason";
     private static final String KEYS = "logPosition,logTime,logTimeNs,engineTime,engineTimeNs,entry,"
-            + "connectionId,principal,termId,leader,action,command,refused,length,bytes,"
+            + "connectionId,principal,principalKey,termId,leader,action,command,refused,length,bytes,"
             + "outcome.events,outcome.firstSeq,outcome.reason";
 
     private final WireSchema schema = WireSchema.orderEntry();
@@ -38,16 +38,20 @@ final class DataCommands extends CommandRowWriter {
         switch (entry.kind()) {
             case MESSAGE -> message();
             case CONNECTION_OPENED -> {
-                DirectBuffer principal = entry.bytes();
+                DirectBuffer principal = entry.principalName();
                 head.number(entry.connectionId());
                 fields.text(head.value(), principal, 0, principal.capacity());
-                head.skip(7);
+                if (entry.proof() == null) {
+                    head.skip(8);
+                } else {
+                    head.word(entry.proof().publicKey()).skip(7);
+                }
             }
-            case CONNECTION_CLOSED -> head.number(entry.connectionId()).skip(8);
+            case CONNECTION_CLOSED -> head.number(entry.connectionId()).skip(9);
             case NEW_TERM ->
-                head.skip(2).number(entry.termId()).number(entry.leaderId()).skip(5);
-            case ACTION -> head.skip(4).word(entry.action()).skip(4);
-            default -> head.skip(9);
+                head.skip(3).number(entry.termId()).number(entry.leaderId()).skip(5);
+            case ACTION -> head.skip(5).word(entry.action()).skip(4);
+            default -> head.skip(10);
         }
         outcome(out);
         fields.append(out, message, entry.bytes(), 0);
@@ -55,7 +59,7 @@ final class DataCommands extends CommandRowWriter {
     }
 
     private void message() {
-        head.number(entry.connectionId()).skip(4);
+        head.number(entry.connectionId()).skip(5);
         head.word(message == null ? null : message.name());
         head.word(refused == RejectReason.NONE ? null : refused.name());
         if (message == null) {

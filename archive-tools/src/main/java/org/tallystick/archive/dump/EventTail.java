@@ -128,6 +128,7 @@ public final class EventTail {
             List<String> channels =
                     archives.stream().map(ArchiveAddress::channel).toList();
             EventStreamConfig config = EventStreamConfig.of(driver.folder(), channels)
+                    .key(archives.get(0).key())
                     .responsesTo(archives.get(0).replyChannel())
                     .topics(EventDump.topics(filter))
                     .startAt(first);
@@ -149,7 +150,7 @@ public final class EventTail {
     private long prepare(List<ArchiveAddress> archives, long fromSeq, long last) {
         NodeLostException lost = null;
         for (ArchiveAddress address : archives) {
-            try (NodeArchive node = NodeArchive.connect(address.toString())) {
+            try (NodeArchive node = NodeArchive.connect(address)) {
                 return prepare(node, fromSeq, last);
             } catch (NodeLostException e) {
                 lost = lost == null ? e : lost;

@@ -1,5 +1,6 @@
 package org.tallystick.archive.dump;
 
+import org.agrona.DirectBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.schema.ByteText;
 import org.tallystick.codecs.schema.Name;
@@ -24,7 +25,9 @@ final class TextCommands extends CommandRowWriter {
             case MESSAGE -> message(out);
             case CONNECTION_OPENED -> {
                 out.put("connection:").number(entry.connectionId()).put(" OPENED principal=");
-                out.csv(entry.bytes(), 0, entry.bytes().capacity());
+                DirectBuffer name = entry.principalName();
+                out.csv(name, 0, name.capacity());
+                out.put(entry.proof() == null ? "" : " key=" + entry.proof().publicKey());
             }
             case CONNECTION_CLOSED ->
                 out.put("connection:").number(entry.connectionId()).put(" CLOSED");

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
@@ -25,11 +26,13 @@ final class LiveEvents implements EventStreamListener {
 
     private final List<String> archives;
     private final JobProgress progress;
+    private final ArchiveAddress first;
     private final IdleStrategy idle = new BackoffIdleStrategy(100, 100, 1_000, TimeUnit.MILLISECONDS.toNanos(1));
     private String node = "the nodes";
     private String lost = "";
 
-    LiveEvents(List<String> archives, JobProgress progress) {
+    LiveEvents(List<ArchiveAddress> archives, JobProgress progress) {
+        this.first = archives.get(0);
         this.archives = archives.stream().map(address -> CHANNEL + address).toList();
         this.progress = progress;
     }
@@ -37,7 +40,9 @@ final class LiveEvents implements EventStreamListener {
     /** Reads until the feed is over or the export is stopped; {@code onCaughtUp} runs whenever nothing is left to read. */
     void read(ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
         try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
-            EventStreamConfig config = EventStreamConfig.of(driver.folder(), archives);
+            EventStreamConfig config = EventStreamConfig.of(driver.folder(), archives)
+                    .responsesTo(first.replyChannel())
+                    .key(first.key());
             ExportCheckpoint begin = feed.begin();
             if (begin.lastSeq() > 0) {
                 begin.checkCluster(clusterId(config, isStopped));

@@ -2,6 +2,7 @@ package org.tallystick.archive.export;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.RowStore;
@@ -34,7 +35,7 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
     }
 
     /** Follows running nodes, whose archives are {@code HOST:PORT}, up to an engine time or until it is stopped. */
-    public ExportResult live(List<String> archives, long untilNs, BooleanSupplier isStopped) {
+    public ExportResult live(List<ArchiveAddress> archives, long untilNs, BooleanSupplier isStopped) {
         long beginNs = System.nanoTime();
         try (store) {
             ExportCheckpoint from = open();

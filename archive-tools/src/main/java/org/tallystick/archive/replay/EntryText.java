@@ -32,7 +32,8 @@ public final class EntryText {
 
     private static String text(LogEntry entry, Names names) {
         return switch (entry.kind()) {
-            case CONNECTION_OPENED -> "connection " + entry.connectionId() + " was opened by " + quoted(entry.bytes());
+            case CONNECTION_OPENED ->
+                "connection " + entry.connectionId() + " was opened by " + quoted(entry.principalName());
             case CONNECTION_CLOSED -> "connection " + entry.connectionId() + " was closed";
             case MESSAGE -> message(entry, names);
             case TIMER -> "the timer fired";

@@ -4,10 +4,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import org.tallystick.client.access.ClientKey;
 
-/** Host and port of the control channel of a node's archive. */
-public record ArchiveAddress(String host, int port) {
+/** Host and port of the control channel of a node's archive, and the key that opens it, or null. */
+public record ArchiveAddress(String host, int port, ClientKey key) {
     private static final int GREATEST_PORT = 65_535;
+
+    public ArchiveAddress(String host, int port) {
+        this(host, port, null);
+    }
 
     /** Reads {@code host:port}, with a numeric IPv6 host in brackets; an {@link IllegalArgumentException} if it is not. */
     public static ArchiveAddress parse(String text) {

@@ -2,6 +2,7 @@ package org.tallystick.archive.source;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.types.Topic;
 
 /** One entry of the Raft log; reused for the next, so its bytes are valid until then. */
@@ -87,6 +88,17 @@ public final class LogEntry {
     /** Of an action: its name in Aeron's schema. */
     public String action() {
         return action;
+    }
+
+    /** What the leader verified of a connection that was opened; null for a name alone. */
+    public KeyPrincipal proof() {
+        return KeyPrincipal.decode(bytes, 0, bytes.capacity());
+    }
+
+    /** The name in the principal of a connection that was opened. Unlike its bytes, it holds no token. */
+    public DirectBuffer principalName() {
+        KeyPrincipal proof = proof();
+        return proof == null ? bytes : new UnsafeBuffer(bytes, 0, proof.name().length());
     }
 
     /** A message or a principal; empty for others. */

@@ -19,6 +19,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.transport.ClientCredentials;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.storage.EventRecording;
@@ -39,6 +41,7 @@ public final class NodeArchive implements NodeSource {
     Aeron aeron;
     AeronArchive archive;
     private final ArchiveAddress address;
+
     private final ClientDriver driver;
     private final DeletedOnExit driverFolder;
     private List<Recording> recordings;
@@ -56,7 +59,11 @@ public final class NodeArchive implements NodeSource {
 
     /** Connects to the archive at {@code host:port}; a {@link NodeLostException} if none answers. */
     public static NodeArchive connect(String hostAndPort) {
-        NodeArchive node = new NodeArchive(ArchiveAddress.parse(hostAndPort));
+        return connect(ArchiveAddress.parse(hostAndPort));
+    }
+
+    public static NodeArchive connect(ArchiveAddress address) {
+        NodeArchive node = new NodeArchive(address);
         try {
             node.connect();
             return node;
@@ -79,10 +86,15 @@ public final class NodeArchive implements NodeSource {
                     .ownsAeronClient(false)
                     .errorHandler(this::onError)
                     .controlRequestChannel(address.channel())
+                    .credentialsSupplier(ClientCredentials.ofReader(address.key()))
                     .controlResponseChannel(replyChannel)
                     .messageTimeoutNs(TIMEOUT_NS)
                     .idleStrategy(new BackoffIdleStrategy(100, 10, 1_000, 1_000_000)));
         } catch (AeronException e) {
+            AccessRefusedException refusal = ClientCredentials.refusalOfReader(e, address.key());
+            if (refusal != null) {
+                throw refusal;
+            }
             throw new NodeLostException(
                     "no archive answers at " + address + " within " + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS)
                             + " s. Name the port of a running node's archive, which is its base port and four",

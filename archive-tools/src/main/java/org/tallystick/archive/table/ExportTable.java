@@ -223,8 +223,14 @@ public enum ExportTable {
                             "window_count", "windows that begin anew with a new leader", "CancelWindowsRestarted.count")
                     .searchedByTimeAnd("session_id")),
     CONTROLS(
-            "the genesis, upgrades, self-trade defaults, and hashes of the state that were asked for",
-            Columns.of("GenesisApplied", "HashReported", "RulesUpgraded", "SelfTradeDefaultSet")
+            "the genesis, upgrades, self-trade defaults, keys, and hashes of the state that were asked for",
+            Columns.of(
+                            "GenesisApplied",
+                            "HashReported",
+                            "RulesUpgraded",
+                            "SelfTradeDefaultSet",
+                            "KeyRegistered",
+                            "KeyRevoked")
                     .kind("what happened", "GENESIS", "HASH_REPORTED")
                     .optional("cluster_id", "id of the cluster, hexadecimal")
                     .optional("shard", "number in the high bits of its ids")
@@ -239,8 +245,12 @@ public enum ExportTable {
                     .optional("state_hash", "hash of the whole state, hexadecimal")
                     .optional("hashed_seq", "last event before the hashes", "eventSeq")
                     .optional("previous_rules_version", "version before an upgrade")
-                    .optional("participant_id", "participant whose default was set")
-                    .optional("self_trade_prevention", "that default")),
+                    .optional("participant_id", "participant whose default or key it is")
+                    .optional("self_trade_prevention", "that default")
+                    .optional("key_id", "number of a key")
+                    .optional("client", "which client of the participant has it")
+                    .optional("roles", "what the key may do, separated by blanks")
+                    .optional("public_key", "the key, hexadecimal")),
     BLOCKS(
             "blocks of the stream, and what the comparison of their hashes between nodes found",
             Columns.of("BlockEnded", "NodeDiverged", "NodeAgreed", "BlockDisputed")

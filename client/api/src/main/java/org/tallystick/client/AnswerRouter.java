@@ -1,9 +1,11 @@
 package org.tallystick.client;
 
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
+import org.tallystick.codecs.entry.ConnectionCutDecoder;
 import org.tallystick.codecs.entry.EstablishmentAckDecoder;
 import org.tallystick.codecs.entry.EstablishmentRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -26,6 +28,7 @@ final class AnswerRouter {
 
     private final OpenSessions sessions;
     private final ConnectionListener listener;
+    private final Consumer<RejectReason> onCut;
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NegotiationResponseDecoder negotiationResponse = new NegotiationResponseDecoder();
@@ -41,7 +44,8 @@ final class AnswerRouter {
     private final GenesisAckDecoder genesisAck = new GenesisAckDecoder();
     private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
 
-    AnswerRouter(OpenSessions sessions, ConnectionListener listener) {
+    AnswerRouter(OpenSessions sessions, ConnectionListener listener, Consumer<RejectReason> onCut) {
+        this.onCut = onCut;
         this.sessions = sessions;
         this.listener = listener;
     }
@@ -110,6 +114,10 @@ final class AnswerRouter {
                 terminate.wrapAndApplyHeader(message, 0, header);
                 tell(sessions.bySessionId(terminate.sessionId()), SessionDialog::onTerminate, terminate);
             }
+            case ConnectionCutDecoder.TEMPLATE_ID ->
+                onCut.accept(new ConnectionCutDecoder()
+                        .wrapAndApplyHeader(message, 0, header)
+                        .reason());
             case MessageRejectDecoder.TEMPLATE_ID -> onMessageReject();
             case RulesUpgradeDecoder.TEMPLATE_ID ->
                 listener.onRulesUpgraded(new RulesUpgradeDecoder()

@@ -11,10 +11,13 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpLock;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.ArchiveReplay;
+import org.tallystick.client.transport.ClientCredentials;
 import org.tallystick.client.transport.DriverClient;
 import org.tallystick.client.transport.RecordedStream;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Reads the recorded event stream of an exchange: everything after a given event, then what comes, without a gap and
@@ -56,6 +59,7 @@ public final class EventStreamReader implements AutoCloseable {
     private long attemptNs;
     private long delayNs = MIN_DELAY_NS;
     private int lostInARow;
+    private int refusals;
     private long housekeepingDeadlineNs;
     private long lastFrameNs;
     private RuntimeException failure;
@@ -117,11 +121,22 @@ public final class EventStreamReader implements AutoCloseable {
             }
             lastFailure = e;
             lose(nowNs, e.getMessage());
+            endIfRefused(ClientCredentials.refusalOfReader(e, config.key()));
             return 1;
         } catch (EventStreamException e) {
             failure = e;
             leaveNode();
             throw e;
+        }
+    }
+
+    /** A node that starts or lags does not know every key yet, so a reader that has read before waits for it. */
+    private void endIfRefused(AccessRefusedException refusal) {
+        if (refusal != null
+                && (refusal.reason() != RejectReason.UNKNOWN_KEY
+                        || replays == 0 && ++refusals > config.archives().size())) {
+            failure = refusal;
+            throw refusal;
         }
     }
 
@@ -146,6 +161,7 @@ public final class EventStreamReader implements AutoCloseable {
         if (archive == null) {
             return 0;
         }
+        refusals = 0;
         connect = null;
         begin(nowNs);
         return 1;
@@ -164,6 +180,7 @@ public final class EventStreamReader implements AutoCloseable {
                 .errorHandler(client::onError)
                 .controlRequestChannel(config.archives().get(node))
                 .controlRequestStreamId(config.requestStreamId())
+                .credentialsSupplier(ClientCredentials.ofReader(config.key()))
                 .controlResponseChannel(config.responseChannel())
                 .controlResponseStreamId(config.responseStreamId())
                 .messageTimeoutNs(config.timeout().toNanos())

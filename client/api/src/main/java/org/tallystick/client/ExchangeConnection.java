@@ -10,11 +10,13 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.AeronClusterLink;
 import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
+import org.tallystick.codecs.keys.Handshake;
 
 /**
  * A connection to an exchange, which carries any number of sessions. It follows the leader of the cluster. Where it is
@@ -204,6 +206,16 @@ public final class ExchangeConnection implements AutoCloseable {
         return link.connectionId();
     }
 
+    /** {@return what the key signed: the cluster's id and the connection's participant; null for a name alone} */
+    public Handshake.Challenge challenge() {
+        return link.proof() == null ? null : link.proof().challenge();
+    }
+
+    /** {@return the refusal of its key or name that has ended the connection, or null} */
+    public AccessRefusedException refusal() {
+        return link.lastFailure() instanceof AccessRefusedException refusal ? refusal : null;
+    }
+
     /** Ends the connection. Sessions that should end with it are terminated before. */
     @Override
     public void close() {
@@ -236,7 +248,15 @@ public final class ExchangeConnection implements AutoCloseable {
         }
 
         @Override
+        public boolean hasKey() {
+            return link.proof() != null;
+        }
+
+        @Override
         public long newToken() {
+            if (hasKey()) {
+                return link.proof().attachmentToken(lastAttachId);
+            }
             long token;
             do {
                 token = random.nextLong();
@@ -251,7 +271,7 @@ public final class ExchangeConnection implements AutoCloseable {
     }
 
     private final class Link implements ClusterLink.Listener {
-        private final AnswerRouter router = new AnswerRouter(sessions, listener);
+        private final AnswerRouter router = new AnswerRouter(sessions, listener, reason -> link.onCut(reason));
 
         @Override
         public void onConnected(long connectionId) {

@@ -7,6 +7,7 @@ import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
@@ -117,6 +118,8 @@ final class IncomingReports {
                 listener.onBusinessMessageReject(businessReject.wrapAndApplyHeader(buffer, offset, header));
             case AdminReportDecoder.TEMPLATE_ID ->
                 listener.onAdminReport(adminReport.wrapAndApplyHeader(buffer, offset, header));
+            case KeyReportDecoder.TEMPLATE_ID ->
+                listener.onKeyReport(new KeyReportDecoder().wrapAndApplyHeader(buffer, offset, header));
             case HashReportDecoder.TEMPLATE_ID ->
                 listener.onHashReport(hashReport.wrapAndApplyHeader(buffer, offset, header));
             case AuctionIndicativeDecoder.TEMPLATE_ID ->

@@ -20,4 +20,9 @@ interface Outbound {
 
     /** The dialog is established under this number: what is said to that session goes to it from now on. */
     void onEstablished(SessionDialog dialog);
+
+    /** Whether the connection proved a key; then a new token follows from the newest attach id. */
+    default boolean hasKey() {
+        return false;
+    }
 }

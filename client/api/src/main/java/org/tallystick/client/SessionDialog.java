@@ -371,8 +371,8 @@ final class SessionDialog {
 
     void onMessageReject(MessageRejectDecoder reject) {
         RejectReason reason = reject.reason();
-        if (reason == RejectReason.BAD_TOKEN && attachments > 1) {
-            // It was sent on an earlier attachment to this connection.
+        if (reason == RejectReason.BAD_TOKEN && (attachments > 1 || connection.hasKey())) {
+            // It was sent on an earlier attachment to this connection, or by somebody else in its name.
             return;
         }
         if (state == State.TERMINATING && reason == RejectReason.NOT_ATTACHED) {

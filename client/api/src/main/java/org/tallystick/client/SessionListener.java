@@ -6,6 +6,7 @@ import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
@@ -107,6 +108,13 @@ public interface SessionListener {
      * @param report market hash and state hash
      */
     default void onHashReport(HashReportDecoder report) {}
+
+    /**
+     * One key of a list that was asked for.
+     *
+     * @param report the key, live or revoked
+     */
+    default void onKeyReport(KeyReportDecoder report) {}
 
     /**
      * Answer to a request for the indicative price.

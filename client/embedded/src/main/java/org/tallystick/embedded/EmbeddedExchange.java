@@ -104,6 +104,7 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
      */
     public synchronized ClientKey developmentKey() {
         ClientKey key = ClientKey.of(SigningKey.readOrCreate(folder.resolve(LocalCluster.DEVELOPMENT_KEY)));
+        node.gate().trust(key.publicKey());
         return key;
     }
 

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.agrona.CloseHelper;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionConfig;
@@ -31,6 +31,9 @@ import org.tallystick.node.local.NodeStatus;
  */
 public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private static final int EGRESS_STREAM_ID = 102;
+
+    /** Lets a sleeping driver send the closes of its connections, which would else have to time out. */
+    private static final long LINGER_NS = 20_000_000;
 
     private final List<Member> members;
     private final ClientKey key;
@@ -172,7 +175,10 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.close(driver);
+        if (driver != null) {
+            LockSupport.parkNanos(LINGER_NS);
+            driver.close();
+        }
     }
 
     /** How a cluster is reached. */

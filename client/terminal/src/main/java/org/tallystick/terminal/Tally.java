@@ -22,6 +22,7 @@ import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.UsageErrors;
 import org.tallystick.terminal.flow.DemoCommand;
 import org.tallystick.terminal.flow.FlowCommand;
+import org.tallystick.terminal.keys.KeysCommand;
 import org.tallystick.terminal.log.LogCommand;
 import org.tallystick.terminal.web.GatewayCommand;
 import picocli.CommandLine;
@@ -44,6 +45,7 @@ import picocli.CommandLine.TypeConversionException;
             DemoCommand.class,
             FlowCommand.class,
             GatewayCommand.class,
+            KeysCommand.class,
             LogCommand.class,
             NodeCommand.class
         },

@@ -6,6 +6,9 @@ import org.tallystick.codecs.entry.AccountDefinitionDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
 import org.tallystick.codecs.entry.HashRequestDecoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
+import org.tallystick.codecs.entry.KeyListRequestDecoder;
+import org.tallystick.codecs.entry.KeyRegistrationDecoder;
+import org.tallystick.codecs.entry.KeyRevocationDecoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestDecoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestDecoder;
@@ -15,6 +18,7 @@ import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.session.Accounts;
+import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.Session;
@@ -25,6 +29,7 @@ final class AdminCommands {
     private final Exchange exchange;
     private final Participants participants;
     private final Accounts accounts;
+    private final KeyCommands keys;
     private final EventSink events;
 
     private final ParticipantDefinitionDecoder participantDefinition = new ParticipantDefinitionDecoder();
@@ -36,8 +41,9 @@ final class AdminCommands {
     private final SelfTradeDefaultRequestDecoder selfTradeDefault = new SelfTradeDefaultRequestDecoder();
     private final int[] represented = new int[MessageLimits.MAX_GROUP_ENTRIES];
 
-    AdminCommands(ExchangeEngine engine, TradingVenue venue, EventSink events) {
+    AdminCommands(ExchangeEngine engine, TradingVenue venue, KeyCommands keys, EventSink events) {
         this.engine = engine;
+        this.keys = keys;
         this.exchange = venue.exchange();
         this.participants = venue.participants();
         this.accounts = venue.accounts();
@@ -45,6 +51,19 @@ final class AdminCommands {
     }
 
     void dispatch(Session session, int templateId, int version, int blockLength, DirectBuffer buffer, int body) {
+        switch (templateId) {
+            case KeyRegistrationDecoder.TEMPLATE_ID ->
+                keys.register(session, new KeyRegistrationDecoder().wrap(buffer, body, blockLength, version));
+            case KeyRevocationDecoder.TEMPLATE_ID ->
+                keys.revoke(session, new KeyRevocationDecoder().wrap(buffer, body, blockLength, version));
+            case KeyListRequestDecoder.TEMPLATE_ID ->
+                keys.list(session, new KeyListRequestDecoder().wrap(buffer, body, blockLength, version));
+            default -> administer(session, templateId, version, blockLength, buffer, body);
+        }
+    }
+
+    private void administer(
+            Session session, int templateId, int version, int blockLength, DirectBuffer buffer, int body) {
         int entityId = EventSink.NO_ENTITY;
         RejectReason reason = hasRole(session, Participant.OPERATOR) ? RejectReason.NONE : RejectReason.NOT_AUTHORIZED;
         boolean isAllowed = reason == RejectReason.NONE;

@@ -1,6 +1,7 @@
 package org.tallystick.engine;
 
 import org.agrona.DirectBuffer;
+import org.tallystick.engine.session.RegisteredKey;
 
 /** Takes what the engine says to connections; nothing in the engine depends on whether it arrives. */
 public interface EgressSink {
@@ -15,4 +16,10 @@ public interface EgressSink {
 
     /** A session was detached: nothing is sent to it until {@link #onSendFrom}. */
     default void onDetached(int sessionId) {}
+
+    /** A key was registered or revoked; said before any report of it, and of every key after a snapshot. */
+    default void onKey(RegisteredKey key) {}
+
+    /** The genesis was applied or restored, or its rules were upgraded. */
+    default void onRules(Genesis genesis) {}
 }

@@ -9,6 +9,7 @@ import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
 import org.tallystick.codecs.snapshot.SnapshotHeaderEncoder;
 import org.tallystick.codecs.types.CauseKind;
@@ -22,6 +23,7 @@ import org.tallystick.engine.event.ReportEncoder;
 import org.tallystick.engine.event.ReportSink;
 import org.tallystick.engine.session.Admission;
 import org.tallystick.engine.session.Connections;
+import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Session;
 import org.tallystick.engine.session.SessionReplies;
@@ -57,6 +59,7 @@ public final class ExchangeEngine {
     private CommandValidator validator;
     private TradingVenue venue;
     private SessionCommands sessionCommands;
+    private KeyCommands keys;
     private CommandDispatcher dispatcher;
     private KeyedCommands keyed;
 
@@ -95,11 +98,11 @@ public final class ExchangeEngine {
         }
     }
 
-    /** A connection was opened; {@code principal} holds the name of the participant that was authenticated. */
+    /** A connection was opened; {@code principal} holds a participant's name, or what the leader verified of a key. */
     public void onConnectionOpen(
             long connectionId, long logTimeNs, long logPosition, DirectBuffer principal, int offset, int length) {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
-        connections.open(connectionId, principal, offset, length);
+        keys.open(connectionId, venue.genesis().rulesVersion(), principal, offset, length);
         events.end();
     }
 
@@ -190,8 +193,14 @@ public final class ExchangeEngine {
         if (reason == RejectReason.NONE) {
             reason = validator.validateFields();
         }
+        Session session = venue.sessions().get(sessionId);
+        if (reason == RejectReason.NONE
+                && session.roles() != KeyRole.ALL
+                && !RequiredRoles.allow(
+                        session.roles(), templateId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)) {
+            reason = RejectReason.MISSING_ROLE;
+        }
         if (reason == RejectReason.NONE) {
-            Session session = venue.sessions().get(sessionId);
             if (KeyedCommands.isKeyed(validator, buffer, offset)) {
                 keyed.dispatch(session, validator, buffer, offset, engineTimeNs);
             } else {
@@ -274,6 +283,9 @@ public final class ExchangeEngine {
         if (sender == null || !venue.participants().hasRole(sender.id(), Participant.OPERATOR)) {
             return RejectReason.NOT_AUTHORIZED;
         }
+        if ((connections.roles(connectionId) & RequiredRoles.of(RulesUpgradeDecoder.TEMPLATE_ID)) == 0) {
+            return RejectReason.MISSING_ROLE;
+        }
         if (version <= venue.genesis().rulesVersion()) {
             return RejectReason.RULES_IN_FORCE;
         }
@@ -282,6 +294,7 @@ public final class ExchangeEngine {
             return RejectReason.MEMBERS_NOT_READY;
         }
         venue = venue.upgrade(version);
+        egress.onRules(venue.genesis());
         validator = newest;
         events.rulesUpgraded(version);
         replies.rulesUpgraded(connectionId, version);
@@ -324,6 +337,9 @@ public final class ExchangeEngine {
         venue.participants().defineOperator(genesis.operator());
         events.participantDefined(venue.participants().get(1));
         replies.genesisAck(connectionId, genesis.clusterId(), logPosition);
+        if (genesis.rulesVersion() == 1) {
+            keys.forgetProofs();
+        }
         return RejectReason.NONE;
     }
 
@@ -331,9 +347,11 @@ public final class ExchangeEngine {
         connections.bound(genesis.maxConnections());
         validator = genesis.rulesVersion() == 1 ? CommandValidator.ofRules(1) : newest;
         venue = TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs);
+        egress.onRules(genesis);
+        keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
         sessionCommands = new SessionCommands(venue.sessions());
         dispatcher = new CommandDispatcher(
-                venue, new AdminCommands(this, venue, events), new ListPages(this, events), events);
+                venue, new AdminCommands(this, venue, keys, events), new ListPages(this, events), events);
         keyed = new KeyedCommands(venue, dispatcher, events);
     }
 
@@ -364,6 +382,7 @@ public final class ExchangeEngine {
     /** After a snapshot: tells {@link EgressSink#onSendFrom} every attached session, from its next report on. */
     public void resumeEgress() {
         venue.sessions().resumeEgress();
+        keys.publish();
     }
 
     /** Sequence number of the last event, 0 before the first. */

@@ -25,6 +25,7 @@ import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.BlockReporter;
 import org.tallystick.node.consensus.LogGuard;
 import org.tallystick.node.consensus.OwnConnection;
@@ -74,6 +75,7 @@ public final class ExchangeNode implements Agent {
 
     private final FailStop failStop;
     private final DutyCycle dutyCycle;
+    private final Gate gate;
     private MetricsServer metrics;
     private DataFolder folder;
     private SharedMemory sharedMemory;
@@ -123,6 +125,7 @@ public final class ExchangeNode implements Agent {
         this.storageConfig = Objects.requireNonNull(storageConfig);
         this.otherService = otherService;
         this.log = log;
+        this.gate = new Gate(config.access(), config.self(), log::warn);
         this.failStop = new FailStop((part, e) -> log.warn(part + ": " + e));
         this.dutyCycle = new DutyCycle(failStop, LONGEST_WAIT);
         this.aeronFolder = config.aeronFolder() == null
@@ -154,7 +157,7 @@ public final class ExchangeNode implements Agent {
                     this,
                     snapshots.isEmpty() ? 0 : snapshots.get(0).logPosition(),
                     System.nanoTime());
-            launch(new NodeContexts(config, aeronFolder, folder, dutyCycle.idleStrategy()));
+            launch(new NodeContexts(config, aeronFolder, folder, dutyCycle.idleStrategy(), gate));
         } catch (IllegalStateException | NodeFailedException e) {
             onClose();
             throw e;
@@ -256,6 +259,11 @@ public final class ExchangeNode implements Agent {
     /** Folder of the media driver, where clients on this machine find it. */
     public String aeronFolder() {
         return aeronFolder;
+    }
+
+    /** Who may connect. */
+    public Gate gate() {
+        return gate;
     }
 
     public NodeConfig config() {
@@ -388,7 +396,8 @@ public final class ExchangeNode implements Agent {
     private OwnConnection connect(NodeContexts contexts, String principal) {
         return new OwnConnection(
                 contexts.aeron("node", driver.sharedAgentInvoker(), failStop.tolerant(OWN_CONNECTION)),
-                () -> contexts.ownConnection(principal),
+                showsKey -> contexts.ownConnection(principal, showsKey),
+                gate.areKeysRequired(),
                 error -> failStop.warn(OWN_CONNECTION, error));
     }
 
@@ -407,6 +416,7 @@ public final class ExchangeNode implements Agent {
                 archiveClient,
                 storage,
                 failStop,
+                gate,
                 this::afterTimer,
                 config.memberId(),
                 !config.threading().isOneThread());

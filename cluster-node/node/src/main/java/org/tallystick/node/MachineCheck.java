@@ -33,7 +33,9 @@ final class MachineCheck {
                 config.folder(),
                 Math.max(LEAST_DISK_BYTES, config.diskReserve() + LEAST_BEYOND_RESERVE_BYTES));
         checkRoom("shared memory", aeronFolder.toAbsolutePath().getParent(), LEAST_SHARED_MEMORY_BYTES);
-        if (!config.isSharedMemoryAlone()) {
+        if (config.isSharedMemoryAlone()) {
+            config.access().check(null);
+        } else {
             checkAddresses(config);
             checkPorts(config.self());
         }
@@ -55,7 +57,7 @@ final class MachineCheck {
         }
     }
 
-    private static void checkAddresses(NodeConfig config) {
+    static void checkAddresses(NodeConfig config) {
         Set<String> seen = new HashSet<>();
         List<Member> members = config.members();
         for (int id = 0; id < members.size(); id++) {
@@ -70,8 +72,9 @@ final class MachineCheck {
         if (!config.isOpenNetwork() && !resolve(config.self().host()).isLoopbackAddress()) {
             throw new IllegalStateException(
                     "this node would bind " + config.self().host() + ", which is no loopback"
-                            + " address: its clients are not authenticated. On a private network, set openNetwork=true");
+                            + " address: its traffic is not encrypted. On a private network, set openNetwork=true");
         }
+        config.access().check(config.self());
     }
 
     private static InetAddress resolve(String host) {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.storage.DiskRoom;
 import org.tallystick.node.storage.StorageConfig;
 
@@ -27,7 +28,8 @@ public record NodeConfig(
         long diskReserve,
         long acceptLoss,
         String metricsAddress,
-        Path logFile) {
+        Path logFile,
+        AccessConfig access) {
 
     public static final int MAX_MEMBERS = 9;
     public static final int MAX_CONNECTIONS = 10_000;
@@ -148,6 +150,7 @@ public record NodeConfig(
         private long acceptLoss = StorageConfig.NO_LOSS;
         private String metricsAddress;
         private Path logFile;
+        private AccessConfig access = AccessConfig.DEFAULT;
 
         private Builder(Path folder) {
             this.folder = folder;
@@ -166,6 +169,11 @@ public record NodeConfig(
 
         public Builder isOpenNetwork(boolean isOpen) {
             isOpenNetwork = isOpen;
+            return this;
+        }
+
+        public Builder access(AccessConfig keys) {
+            access = keys;
             return this;
         }
 
@@ -255,7 +263,8 @@ public record NodeConfig(
                     diskReserve,
                     acceptLoss,
                     metricsAddress,
-                    logFile);
+                    logFile,
+                    access);
         }
     }
 }

@@ -10,18 +10,13 @@ import io.aeron.archive.ArchiveCounters;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.cluster.AllowBackupAndStandbyAuthorisationService;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.codecs.AdminRequestDecoder;
-import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.aeron.security.CredentialsSupplier;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -30,8 +25,10 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
-import org.tallystick.codecs.NodePrincipal;
-import org.tallystick.node.consensus.NamedPrincipalAuthenticator;
+import org.tallystick.node.access.ArchiveAuthenticator;
+import org.tallystick.node.access.Gate;
+import org.tallystick.node.access.IngressAuthenticator;
+import org.tallystick.node.access.NodeCredentials;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.driver.HostNames;
@@ -81,10 +78,14 @@ public final class NodeContexts {
     private final DataFolder folder;
     private final Supplier<IdleStrategy> idle;
     private final Member self;
+    private final IngressAuthenticator ingress;
+    private final ArchiveAuthenticator readers;
     private final PinnedThreads threads;
 
     /** {@code idle} is for whatever waits on the node's one thread; unused where the parts have their own. */
-    NodeContexts(NodeConfig config, String aeronFolder, DataFolder folder, IdleStrategy idle) {
+    NodeContexts(NodeConfig config, String aeronFolder, DataFolder folder, IdleStrategy idle, Gate gate) {
+        this.ingress = new IngressAuthenticator(gate);
+        this.readers = new ArchiveAuthenticator(gate);
         this.config = config;
         this.aeronFolder = aeronFolder;
         this.folder = folder;
@@ -183,7 +184,10 @@ public final class NodeContexts {
                         "Archive Errors",
                         archiveId))
                 .idleStrategySupplier(idle)
-                .archiveClientContext(new AeronArchive.Context().controlResponseChannel(anyPortChannel()))
+                .archiveClientContext(new AeronArchive.Context()
+                        .controlResponseChannel(anyPortChannel())
+                        .credentialsSupplier(
+                                NodeCredentials.of("", config.access().nodeKey())))
                 .replicationChannel(anyPortChannel())
                 .recordingEventsEnabled(false)
                 .segmentFileLength(config.buffers().segmentLength())
@@ -194,7 +198,10 @@ public final class NodeContexts {
         if (self == null) {
             context.controlChannelEnabled(false);
         } else {
-            context.controlChannel(udp(self.archive())).maxConcurrentReplays(MAX_REPLAYS);
+            context.controlChannel(udp(self.archive()))
+                    .maxConcurrentReplays(MAX_REPLAYS)
+                    .authenticatorSupplier(() -> readers)
+                    .authorisationServiceSupplier(() -> readers);
         }
         if (isArchiveApart()) {
             return context.threadingMode(ArchiveThreadingMode.SHARED)
@@ -212,6 +219,7 @@ public final class NodeContexts {
                 .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
                 .controlResponseChannel(CommonContext.IPC_CHANNEL)
                 .controlResponseStreamId(responseStreamId)
+                .credentialsSupplier(readers.ownCredentials())
                 .idleStrategy(idle.get())
                 .lock(NoOpLock.INSTANCE)
                 .messageTimeoutNs(config.stallTimeout().toNanos());
@@ -266,8 +274,8 @@ public final class NodeContexts {
                 .startupCanvassTimeoutNs(Math.max(2 * heartbeatNs, Math.min(heartbeatNs * CANVASS, LONGEST_CANVASS_NS)))
                 .maxConcurrentSessions(config.maxConnections())
                 .sessionTimeoutNs(config.connectionTimeout().toNanos())
-                .authenticatorSupplier(NamedPrincipalAuthenticator::new)
-                .authorisationServiceSupplier(() -> NodeContexts::isAuthorised);
+                .authenticatorSupplier(() -> ingress)
+                .authorisationServiceSupplier(() -> ingress);
         if (self == null) {
             context.consensusChannel(CommonContext.IPC_CHANNEL).ingressChannel(CommonContext.IPC_CHANNEL);
         } else {
@@ -284,16 +292,7 @@ public final class NodeContexts {
         return context.threadFactory(guard == null ? own : guard.installing(own));
     }
 
-    /** A node of the cluster may ask the consensus module for a snapshot, a backup for the log. */
-    private static boolean isAuthorised(int protocolId, int actionId, Object type, byte[] encodedPrincipal) {
-        return protocolId == MessageHeaderDecoder.SCHEMA_ID && actionId == AdminRequestDecoder.TEMPLATE_ID
-                ? NodePrincipal.isReserved(new String(encodedPrincipal, StandardCharsets.US_ASCII))
-                : AllowBackupAndStandbyAuthorisationService.INSTANCE.isAuthorised(
-                        protocolId, actionId, type, encodedPrincipal);
-    }
-
-    AeronCluster.Context ownConnection(String name) {
-        byte[] principal = name.getBytes(StandardCharsets.US_ASCII);
+    AeronCluster.Context ownConnection(String name, boolean showsKey) {
         return new AeronCluster.Context()
                 .ingressChannel(self == null ? CommonContext.IPC_CHANNEL : UDP_CHANNEL)
                 .ingressEndpoints(self == null ? null : Member.ingressEndpoints(config.members()))
@@ -301,17 +300,8 @@ public final class NodeContexts {
                 .egressChannel(anyPortChannel())
                 .idleStrategy(idle.get())
                 .clientName("node")
-                .credentialsSupplier(new CredentialsSupplier() {
-                    @Override
-                    public byte[] encodedCredentials() {
-                        return principal;
-                    }
-
-                    @Override
-                    public byte[] onChallenge(byte[] challenge) {
-                        return principal;
-                    }
-                });
+                .credentialsSupplier(
+                        NodeCredentials.of(name, showsKey ? config.access().nodeKey() : null));
     }
 
     private String members() {

@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
+import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.consensus.NodeDivergedException;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
@@ -99,7 +100,7 @@ public final class NodeMain {
                 + config.durability().name().toLowerCase(Locale.ROOT) + ", threading "
                 + config.threading().name().toLowerCase(Locale.ROOT)
                 + (config.isSharedMemoryAlone() ? ", alone" : ", members " + config.members())
-                + "; clients are not authenticated: each is who it says");
+                + "; " + AccessConfig.describe(config.access().areKeysRequired(config.self())));
         try {
             node.onStart();
         } catch (IllegalStateException e) {

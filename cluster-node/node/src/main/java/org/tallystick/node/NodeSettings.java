@@ -2,6 +2,7 @@ package org.tallystick.node;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +14,9 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.driver.PinnedThreads;
 import org.tallystick.node.storage.StorageConfig;
 
@@ -41,6 +45,24 @@ public final class NodeSettings {
                 "1 to 9 members",
                 "base ports of all members in the order of their ids; each takes five UDP ports in a row"),
         OPEN_NETWORK("openNetwork", "true or false", "false", "", "whether other addresses than loopback may be bound"),
+        REQUIRE_KEYS(
+                "requireKeys",
+                "true or false",
+                "false on loopback, else true",
+                "",
+                "whether clients, readers and nodes without a key are refused"),
+        BOOTSTRAP_KEY(
+                "bootstrapKey",
+                "public key,...",
+                "none",
+                "64 hexadecimal digits each",
+                "administers the exchange without being registered, until it is revoked"),
+        NODE_KEY(
+                "nodeKey",
+                "path",
+                "none",
+                "a readable private key",
+                "with which the nodes prove themselves to each other; the same on all"),
         DURABILITY("durability", "", "disk", "disk, memory", "what an acknowledged command survives"),
         THREADING("threading", "", "local", "local, quiet, dedicated", "how the node uses the cores"),
         CPUS(
@@ -202,6 +224,7 @@ public final class NodeSettings {
                             intOf(Key.MEMBER_ID, 0, 0, NodeConfig.MAX_MEMBERS - 1),
                             of(Key.MEMBERS, List.of(), Member::parse))
                     .isOpenNetwork(booleanOf(Key.OPEN_NETWORK))
+                    .access(access())
                     .durability(of(Key.DURABILITY, Durability.DISK, value -> oneOf(Durability.values(), value)))
                     .threading(
                             of(Key.THREADING, Threading.LOCAL, value -> oneOf(Threading.values(), value)),
@@ -238,6 +261,18 @@ public final class NodeSettings {
         }
     }
 
+    private AccessConfig access() {
+        return new AccessConfig(
+                of(Key.REQUIRE_KEYS, null, value -> booleanOf(Key.REQUIRE_KEYS)),
+                of(
+                        Key.BOOTSTRAP_KEY,
+                        List.of(),
+                        value -> Stream.of(value.split(","))
+                                .map(VerifyingKey::parse)
+                                .toList()),
+                of(Key.NODE_KEY, null, value -> SigningKey.read(Path.of(value))));
+    }
+
     private <T> T of(Key key, T defaultValue, Function<String, T> parser) {
         String value = values.get(key);
         if (value == null || value.isEmpty()) {
@@ -245,7 +280,7 @@ public final class NodeSettings {
         }
         try {
             return parser.apply(value);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | UncheckedIOException e) {
             throw new SettingException(
                     sources.get(key) + ": " + key.text + "=" + value + ", expected " + key.unit
                             + (key.range.isEmpty() || key.unit.isEmpty() ? "" : ", ") + key.range,

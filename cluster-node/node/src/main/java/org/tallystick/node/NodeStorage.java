@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.node.access.NodeCredentials;
 import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.DataCheck;
 import org.tallystick.node.storage.DataFolder;
@@ -26,6 +27,10 @@ public final class NodeStorage implements AutoCloseable {
     public final StorageConfig config;
     private final Consumer<String> say;
     public final int memberId;
+
+    /** What the node shows to the archives of its peers. */
+    public final NodeCredentials credentials;
+
     /** Whether what the archive has recorded was forced to the disk. */
     public final boolean isSynced;
     /** What was noted before the start, null where nothing was. */
@@ -52,6 +57,7 @@ public final class NodeStorage implements AutoCloseable {
         this.folder = folder;
         this.config = config;
         this.say = say;
+        this.credentials = NodeCredentials.of("", node.access().nodeKey());
         this.memberId = node.memberId();
         this.isSynced = node.durability() == Durability.DISK;
         this.mark = file.mark();

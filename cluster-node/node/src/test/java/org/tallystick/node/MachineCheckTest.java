@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.driver.PinnedThreads;
 import org.tallystick.node.local.TestPorts;
 
@@ -52,12 +54,21 @@ class MachineCheckTest {
     @Test
     void shouldRefuseAnOpenNetworkUnlessToldOtherwise() {
         assertRefused("no loopback address", new Member("0.0.0.0", BASE_PORT));
-        assertDoesNotThrow(() -> MachineCheck.check(
-                NodeConfig.builder(folder)
-                        .member(0, List.of(new Member("0.0.0.0", BASE_PORT)))
-                        .isOpenNetwork(true)
-                        .build(),
-                folder.resolve("aeron")));
+        // The settings alone: nothing is bound.
+        NodeConfig.Builder open = NodeConfig.builder(folder)
+                .member(0, List.of(new Member("0.0.0.0", BASE_PORT)))
+                .isOpenNetwork(true);
+        String refusal = assertThrows(IllegalStateException.class, () -> MachineCheck.checkAddresses(open.build()))
+                .getMessage();
+        assertTrue(refusal.contains("beyond loopback") && refusal.contains("requireKeys=false"), refusal);
+
+        SigningKey key = SigningKey.generate();
+        NodeConfig keyed = open.access(new AccessConfig(null, List.of(key.publicKey()), key))
+                .build();
+        assertDoesNotThrow(() -> MachineCheck.checkAddresses(keyed));
+        assertTrue(keyed.access().areKeysRequired(keyed.self()));
+        assertDoesNotThrow(() -> MachineCheck.checkAddresses(
+                open.access(new AccessConfig(false, List.of(), null)).build()));
     }
 
     @Test

@@ -50,7 +50,7 @@ final class EchoService implements ClusteredService {
     @Override
     public void onStart(Cluster cluster, Image snapshotImage) {
         this.cluster = cluster;
-        counters = new NodeCounters(cluster.aeron(), memberId);
+        counters = new NodeCounters(cluster.aeron(), memberId, reason -> 0);
         if (isRecording) {
             stream = new EchoStream(cluster.aeron(), archive, cluster.idleStrategy());
         }

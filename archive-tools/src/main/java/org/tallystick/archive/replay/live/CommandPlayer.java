@@ -46,6 +46,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     private int rulesVersion;
 
     private long acceptedId;
+    private long missingRoles;
     private long notApplied;
     private long malformed;
     private long sessionLayer;
@@ -87,6 +88,9 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
 
     private void play(LogEntry entry, ExchangeEngine engine, DirectBuffer message) {
         RejectReason refused = validator.validateFrame(message, 0, message.capacity());
+        // The play has no keys, so it would apply what a key was not allowed.
+        boolean lacksRole = engine.counts().rejects(RejectReason.MISSING_ROLE) > missingRoles;
+        missingRoles = engine.counts().rejects(RejectReason.MISSING_ROLE);
         int rules = engine.hasGenesis() ? engine.venue().genesis().rulesVersion() : 0;
         if (rules != rulesVersion) {
             if (rulesVersion == 0) {
@@ -102,7 +106,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             sessionLayer++;
         } else {
             Session session = engine.venue().sessions().get(validator.sessionId());
-            if (session == null || !isApplied(session)) {
+            if (session == null || !isApplied(session) || lacksRole) {
                 notApplied++;
             } else if (validator.validateFields() != RejectReason.NONE) {
                 malformed++;

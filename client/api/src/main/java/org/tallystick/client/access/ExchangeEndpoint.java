@@ -59,7 +59,9 @@ public interface ExchangeEndpoint {
      * @param prefix 1 to 12 letters, digits or dashes
      */
     default SessionLease leaseSession(String prefix) {
-        return SessionLease.take(prefix);
+        // Each key has names of its own: one that may not trade cannot take a session from one that may.
+        ClientKey key = connectionConfig("").key();
+        return SessionLease.take(SessionLease.folder(), key == null ? "" : key.fingerprint(), prefix);
     }
 
     /**

@@ -42,12 +42,14 @@ public final class SessionLease implements AutoCloseable {
      * @param prefix 1 to 12 letters, digits or dashes
      */
     public static SessionLease take(String prefix) {
-        return take(
-                Path.of(System.getProperty("java.io.tmpdir"), "tally-sessions-" + System.getProperty("user.name")),
-                prefix);
+        return take(folder(), "", prefix);
     }
 
-    static SessionLease take(Path folder, String prefix) {
+    static Path folder() {
+        return Path.of(System.getProperty("java.io.tmpdir"), "tally-sessions-" + System.getProperty("user.name"));
+    }
+
+    static SessionLease take(Path folder, String holder, String prefix) {
         if (!prefix.matches("[\\w-]{1,12}")) {
             throw new IllegalArgumentException("prefix '" + prefix + "': expected 1 to 12 letters, digits or dashes");
         }
@@ -55,7 +57,7 @@ public final class SessionLease implements AutoCloseable {
             try {
                 Files.createDirectories(folder);
                 for (int slot = 0; slot < MAX_SLOTS; slot++) {
-                    Path file = folder.resolve(prefix + "." + slot);
+                    Path file = folder.resolve(prefix + "." + holder + "." + slot);
                     if (!HELD.containsKey(file) && tryLock(file, prefix)) {
                         return HELD.get(file);
                     }

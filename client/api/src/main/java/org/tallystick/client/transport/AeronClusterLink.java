@@ -7,14 +7,16 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.EventCode;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
-import io.aeron.security.CredentialsSupplier;
-import java.nio.charset.StandardCharsets;
+import io.aeron.security.AuthenticationException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.RejectReason;
 
 /** A link over Aeron Cluster, which follows the leader and is made anew where it breaks. */
 public final class AeronClusterLink implements ClusterLink {
@@ -45,6 +47,9 @@ public final class AeronClusterLink implements ClusterLink {
     private AeronCluster cluster;
     private long connectionId = Aeron.NULL_VALUE;
     private String closedDetail = "";
+    private ClientCredentials credentials;
+    private boolean isKeyWithheld;
+    private boolean isCut;
     private boolean hasBeenConnected;
     private long lostNs;
     private long delayNs;
@@ -133,6 +138,7 @@ public final class AeronClusterLink implements ClusterLink {
                 attemptLater(nowNs);
                 return 0;
             }
+            credentials = new ClientCredentials(isKeyWithheld ? null : config.key(), config.principal(), false);
             connect = AeronCluster.asyncConnect(clusterContext());
             state = State.CONNECTING;
         } catch (RuntimeException e) {
@@ -155,13 +161,16 @@ public final class AeronClusterLink implements ClusterLink {
                 .idleStrategy(config.idle())
                 .messageTimeoutNs(config.reconnection().attempt().toNanos())
                 .newLeaderTimeoutNs(config.newLeaderTimeout().toNanos())
-                .credentialsSupplier(new PrincipalName(config.principal()))
+                .credentialsSupplier(credentials)
                 .clientName("tallystick-client");
     }
 
     private int pollConnect(long nowNs) {
         try {
             cluster = connect.poll();
+        } catch (AuthenticationException e) {
+            onRefused(e, nowNs);
+            return 1;
         } catch (AeronException e) {
             client.onError(e);
             CloseHelper.quietClose(connect);
@@ -176,12 +185,42 @@ public final class AeronClusterLink implements ClusterLink {
         state = State.CONNECTED;
         delayNs = minDelayNs;
         closedDetail = "";
+        isKeyWithheld = false;
+        isCut = false;
         hasBeenConnected = true;
         connectionId = cluster.clusterSessionId();
         keepAliveDeadlineNs = nowNs + KEEP_ALIVE_NS;
         onAnswer();
         listener.onConnected(connectionId);
         return 1;
+    }
+
+    private void onRefused(AuthenticationException refusal, long nowNs) {
+        if (refusal instanceof AccessRefusedException) {
+            client.onError(refusal);
+        } else if (config.key() == null) {
+            boolean isName = config.principal().matches("[ -~]{0," + MessageLimits.MAX_NAME_LENGTH + "}");
+            client.onError(new AccessRefusedException(
+                    isName ? RejectReason.KEY_REQUIRED : RejectReason.BAD_TEXT, null, config.principal()));
+        } else {
+            // Only a leader of an older release refuses a key without a word. It takes the name.
+            isKeyWithheld = !isKeyWithheld && credentials.challenge() == null;
+            client.onError(new AeronException("the leader refused the connection without a reason"));
+            lose(nowNs, "");
+            return;
+        }
+        end(client.lastFailure().getMessage());
+    }
+
+    @Override
+    public ClientCredentials proof() {
+        return credentials == null || credentials.challenge() == null ? null : credentials;
+    }
+
+    @Override
+    public void onCut(RejectReason reason) {
+        isCut = true;
+        closedDetail = "the exchange has cut the connection: " + reason;
     }
 
     private int pollEgress(long nowNs) {
@@ -200,7 +239,7 @@ public final class AeronClusterLink implements ClusterLink {
             }
             return work + 1;
         }
-        if (state == State.CONNECTED && cluster.isClosed()) {
+        if (state == State.CONNECTED && (isCut || cluster.isClosed())) {
             lose(nowNs, closedDetail.isEmpty() ? "the exchange does not answer any more" : closedDetail);
             work++;
         }
@@ -284,7 +323,9 @@ public final class AeronClusterLink implements ClusterLink {
         public void onMessage(
                 long clusterSessionId, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
             onAnswer();
-            listener.onMessage(buffer, offset, length);
+            if (!isCut) {
+                listener.onMessage(buffer, offset, length);
+            }
         }
 
         @Override
@@ -295,7 +336,7 @@ public final class AeronClusterLink implements ClusterLink {
                 int leaderMemberId,
                 EventCode code,
                 String detail) {
-            if (code != EventCode.OK && code != EventCode.REDIRECT) {
+            if (!isCut && code != EventCode.OK && code != EventCode.REDIRECT) {
                 closedDetail =
                         "the exchange has closed the connection: " + code + (detail.isEmpty() ? "" : ", " + detail);
             }
@@ -306,19 +347,6 @@ public final class AeronClusterLink implements ClusterLink {
                 long clusterSessionId, long leadershipTermId, int leaderMemberId, String ingressEndpoints) {
             onAnswer();
             listener.onNewLeader(leaderMemberId);
-        }
-    }
-
-    /** The principal's name, as what a client shows; it is not proven. */
-    private record PrincipalName(String name) implements CredentialsSupplier {
-        @Override
-        public byte[] encodedCredentials() {
-            return name.getBytes(StandardCharsets.US_ASCII);
-        }
-
-        @Override
-        public byte[] onChallenge(byte[] encodedChallenge) {
-            return encodedCredentials();
         }
     }
 }

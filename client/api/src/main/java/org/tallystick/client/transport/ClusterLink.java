@@ -2,6 +2,7 @@ package org.tallystick.client.transport;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.types.RejectReason;
 
 /** What carries the bytes of a connection, and is made again when it breaks. */
 public interface ClusterLink extends AutoCloseable {
@@ -12,6 +13,14 @@ public interface ClusterLink extends AutoCloseable {
     long offer(DirectBuffer buffer, int offset, int length);
 
     boolean isConnected();
+
+    /** The credentials with which the connection proved its key; null for a name alone. */
+    default ClientCredentials proof() {
+        return null;
+    }
+
+    /** The exchange counts the connection no more: nothing else is read from it, and it is lost. */
+    default void onCut(RejectReason reason) {}
 
     /** Number that the exchange's log gives the connection; of the last one where there is none now. */
     long connectionId();

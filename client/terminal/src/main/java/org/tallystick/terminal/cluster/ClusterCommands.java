@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.tallystick.node.Durability;
+import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
+import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
@@ -90,6 +92,12 @@ final class ClusterCommands {
                         + " 'tally node settings' lists them.")
         private Map<String, String> settings = new LinkedHashMap<>();
 
+        @Option(
+                names = "--require-keys",
+                description =
+                        "Refuse clients that give only a name; kept for later starts. Short for --set requireKeys=true.")
+        private boolean requiresKeys;
+
         @Override
         public Integer call() {
             long beganNs = System.nanoTime();
@@ -105,7 +113,12 @@ final class ClusterCommands {
             int leader = cluster.awaitLeader(limit());
             say("node %d leads, every node takes part, after %s", leader, secondsSince(beganNs));
             say("ingress %s", cluster.ingressEndpoints());
-            say("clients are not authenticated: keep the cluster and its clients on a private network");
+            say("development key %s: commands find it there", dir().resolve(LocalCluster.DEVELOPMENT_KEY));
+            boolean isStrict = cluster.areKeysRequired();
+            say("%s%s", AccessConfig.describe(isStrict), isStrict ? "" : "; see --require-keys");
+            if (requiresKeys || settings.containsKey(NodeSettings.Key.REQUIRE_KEYS.text)) {
+                say(running, "ran before: a change holds only after 'tally cluster restart'");
+            }
             return Tally.DONE;
         }
 
@@ -117,6 +130,9 @@ final class ClusterCommands {
                     .heap(heap);
             jvmFlags.forEach(config::jvmFlag);
             settings.forEach(config::setting);
+            if (requiresKeys) {
+                config.setting(NodeSettings.Key.REQUIRE_KEYS.text, "true");
+            }
             return LocalCluster.prepare(config.build());
         }
     }
@@ -302,7 +318,12 @@ final class ClusterCommands {
     /** A command about a cluster of this machine, which is known by its folder. */
     @Command
     abstract static class ClusterJob extends TallyCommand {
-        @Option(names = "--dir", paramLabel = "DIR", required = true, description = "Folder of the cluster.")
+        @Option(
+                names = "--dir",
+                paramLabel = "DIR",
+                required = true,
+                defaultValue = "${env:TALLY_CLUSTER}",
+                description = "Folder of the cluster; default: TALLY_CLUSTER.")
         private Path dir;
 
         final Path dir() {

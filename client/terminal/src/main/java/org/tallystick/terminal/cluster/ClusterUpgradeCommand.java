@@ -5,26 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.archive.source.ArchiveAddress;
-import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.node.ClientDriver;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Member;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -84,6 +83,12 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
             description = "How long to wait for the cluster, at each step; default: ${DEFAULT-VALUE}.")
     private int timeout = 15;
 
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "A bootstrap key; default: TALLY_KEY, else the development key in the folder.")
+    private Path keyFile;
+
     /** The last answer: {@code NONE} where the rules were taken, null before the first. */
     private RejectReason answer;
 
@@ -94,12 +99,12 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
                 operator == null || operator.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
                 "--operator '" + operator + "': no participant can have this name");
         if (where.dir == null) {
-            ask(checked("--members: ", () -> Member.parse(where.members)));
+            ask(RemoteExchange.at(checked("--members: ", () -> Member.parse(where.members))));
         } else {
             LocalCluster cluster = LocalCluster.open(where.dir);
             answer = answerFrom(cluster.glance());
             if (answer == null) {
-                ask(cluster.members());
+                ask(RemoteExchange.at(cluster));
             }
         }
         if (answer != RejectReason.NONE && answer != RejectReason.RULES_IN_FORCE) {
@@ -132,22 +137,14 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         return isEmpty ? RejectReason.NO_GENESIS : null;
     }
 
-    private void ask(List<Member> members) {
-        List<ArchiveAddress> archives = members.stream()
-                .map(member -> ArchiveAddress.parse(member.archive()))
-                .toList();
-        String responses = archives.get(0).replyChannel();
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
+    private void ask(RemoteExchange.Builder way) {
+        ClientKey key = ConnectionOptions.keyOf(keyFile);
+        try (RemoteExchange exchange = (key == null ? way : way.key(key)).open()) {
             if (operator == null) {
-                List<String> channels =
-                        archives.stream().map(ArchiveAddress::channel).toList();
-                findOperator(
-                        EventStreamConfig.of(driver.folder(), channels).responsesTo(responses), driver.idleStrategy());
+                findOperator(exchange.eventStreamConfig(), exchange.idleStrategy());
             }
-            ConnectionConfig config = ConnectionConfig.of(driver.folder(), Member.ingressEndpoints(members), operator)
-                    .responsesTo(responses);
-            try (ExchangeConnection connection = ExchangeConnection.open(config, this)) {
-                repeatRequest(connection, driver.idleStrategy());
+            try (ExchangeConnection connection = ExchangeConnection.open(exchange.connectionConfig(operator), this)) {
+                repeatRequest(connection, exchange.idleStrategy());
             }
         }
     }
@@ -165,6 +162,9 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
                 answer = null;
             }
             idle.idle(connection.poll());
+            if (connection.refusal() != null) {
+                throw connection.refusal();
+            }
         }
     }
 

@@ -16,6 +16,7 @@ import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
@@ -59,6 +60,9 @@ public final class ConnectionOptions extends SharedOptions {
             description = "How long to wait for the exchange; default: 15.")
     private int timeout = 15;
 
+    /** What the exchange last told the key: whether it has a genesis, and whose the key is. */
+    private Handshake.Challenge challenge;
+
     /** Reaches the cluster; fails at once where its folder shows that it does not run. The caller closes it. */
     public RemoteExchange open() {
         return builder().open();
@@ -66,6 +70,7 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** The same, to be refined. */
     public RemoteExchange.Builder builder() {
+        challenge = null;
         check(folder == null || members == null, "--cluster and --members: name the cluster in one way");
         check(
                 folder() != null || members != null,
@@ -109,7 +114,13 @@ public final class ConnectionOptions extends SharedOptions {
         return Duration.ofSeconds(timeout);
     }
 
-    static <T> T orVariable(T given, String variable, Function<String, T> reader) {
+    /** The key that an option names, else that of TALLY_KEY; null for none. */
+    public static ClientKey keyOf(Path option) {
+        Path file = orVariable(option, "TALLY_KEY", Path::of);
+        return file == null ? null : ClientKey.read(file);
+    }
+
+    private static <T> T orVariable(T given, String variable, Function<String, T> reader) {
         String value = System.getenv(variable);
         return given != null || value == null || value.isEmpty() ? given : reader.apply(value);
     }
@@ -120,16 +131,31 @@ public final class ConnectionOptions extends SharedOptions {
             return named();
         }
         ClientKey key = exchange.connectionConfig("").key();
-        return key == null || key.participant().isEmpty() ? OPERATOR : key.participant();
+        if (key != null && !key.participant().isEmpty()) {
+            return key.participant();
+        }
+        if (key != null && challenge == null) {
+            try (ExchangeConnection connection = exchange.connect("", new ConnectionListener() {})) {
+                challenge = connection.challenge();
+            }
+        }
+        return challenge == null || challenge.name().isEmpty() ? OPERATOR : challenge.name();
     }
 
     /** Gives an empty exchange its genesis, with the clock of the log; returns whether it was empty. */
     public boolean ensureGenesis(ExchangeEndpoint exchange) {
+        if (hasGenesis()) {
+            return false;
+        }
         GenesisAnswer answer = new GenesisAnswer();
         GenesisParameters genesis =
                 GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, OPERATOR);
         IdleStrategy idle = exchange.idleStrategy();
         try (ExchangeConnection connection = exchange.connect("", answer)) {
+            challenge = connection.challenge();
+            if (hasGenesis()) {
+                return false;
+            }
             long beganNs = System.nanoTime();
             long askedNs = beganNs - ASK_AGAIN_NS;
             while (answer.reason == null) {
@@ -148,6 +174,10 @@ public final class ConnectionOptions extends SharedOptions {
             throw new IllegalStateException("the exchange refused its genesis: " + answer.reason);
         }
         return answer.reason == RejectReason.NONE;
+    }
+
+    private boolean hasGenesis() {
+        return challenge != null && challenge.clusterId() != 0;
     }
 
     private static final class GenesisAnswer implements ConnectionListener {

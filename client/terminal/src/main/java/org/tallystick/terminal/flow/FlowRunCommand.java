@@ -11,8 +11,10 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedConfig.Threading;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.InstrumentsFile;
@@ -27,6 +29,7 @@ import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
@@ -99,6 +102,12 @@ public final class FlowRunCommand extends TallyCommand {
     @Option(names = "--cluster", paramLabel = "DIR", description = "Mode cluster: folder of the cluster, which runs.")
     private Path cluster;
 
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "Mode cluster: an operator's admin key; default: TALLY_KEY, else the development key.")
+    private Path keyFile;
+
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to this file.")
     private Path json;
 
@@ -136,6 +145,7 @@ public final class FlowRunCommand extends TallyCommand {
         check(depth >= 0, "--depth must be 0 or more but was " + depth);
         check(rate == null || rate > 0, "--rate must be 1 or more but was " + rate);
         check(mode != Mode.engine || rate == null, "--rate is for --mode embedded and cluster");
+        check(mode == Mode.cluster || keyFile == null, "--key is for --mode cluster");
         String other = " is for --mode embedded: the engine alone keeps nothing, a cluster has its own";
         check(mode == Mode.embedded || durability == null, "--durability" + other);
         check(mode == Mode.embedded || dir == null, "--dir" + other);
@@ -163,7 +173,9 @@ public final class FlowRunCommand extends TallyCommand {
         } else if (mode == Mode.cluster) {
             LocalCluster running = LocalCluster.open(cluster);
             running.awaitLeader(Duration.ofSeconds(30));
-            exchange = () -> new ClusterAccess(running.members(), running.durability());
+            ClientKey key = ConnectionOptions.keyOf(keyFile);
+            RemoteExchange.Builder way = RemoteExchange.at(running);
+            exchange = () -> new ClusterAccess(key == null ? way : way.key(key), running.durability());
         } else {
             Durability level = durability == null ? Durability.DISK : durability;
             exchange = () -> new EmbeddedAccess(new EmbeddedConfig(dir, level, Threading.CALLER));

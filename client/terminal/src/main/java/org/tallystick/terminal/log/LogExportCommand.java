@@ -10,6 +10,7 @@ import org.tallystick.archive.export.StoreExport;
 import org.tallystick.archive.export.StoreExport.ExportResult;
 import org.tallystick.archive.reconcile.CheckReport;
 import org.tallystick.archive.reconcile.StoreCheck;
+import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.FileFormat;
@@ -127,8 +128,7 @@ public final class LogExportCommand extends TallyCommand {
         StoreExport export = new StoreExport(RowStore.at(to), options(), progress);
         ExportResult result;
         if (isFollowing) {
-            List<String> archives =
-                    sources.archives().stream().map(Object::toString).toList();
+            List<ArchiveAddress> archives = sources.archives();
             result = export.live(archives, end(), () -> isStopped);
         } else {
             try (NodeSource node = sources.one()) {

@@ -8,6 +8,7 @@ import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +28,12 @@ public final class LogSources extends SharedOptions {
                     + " read several nodes.")
     private List<ArchiveAddress> archives = new ArrayList<>();
 
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "With --connect: a key with the role view; default: TALLY_KEY.")
+    private Path keyFile;
+
     /** The one node that was named; to be closed by the caller. */
     public NodeSource one() {
         check(
@@ -43,7 +50,7 @@ public final class LogSources extends SharedOptions {
         List<NodeSource> nodes = new ArrayList<>();
         try {
             dirs.forEach(dir -> nodes.add(NodeFolder.open(dir)));
-            archives.forEach(archive -> nodes.add(NodeArchive.connect(archive.toString())));
+            archives().forEach(archive -> nodes.add(NodeArchive.connect(archive)));
             return nodes;
         } catch (RuntimeException e) {
             CloseHelper.quietCloseAll(nodes);
@@ -58,7 +65,9 @@ public final class LogSources extends SharedOptions {
 
     /** The addresses that were named. */
     public List<ArchiveAddress> archives() {
-        return archives;
+        return archives.stream()
+                .map(archive -> new ArchiveAddress(archive.host(), archive.port(), ConnectionOptions.keyOf(keyFile)))
+                .toList();
     }
 
     /** Refuses a file that a command would write into a node's folder. */

@@ -7,6 +7,7 @@ import org.tallystick.engine.Genesis;
 import org.tallystick.engine.alert.Alert;
 import org.tallystick.engine.block.BlockEvents;
 import org.tallystick.engine.market.MarketEvents;
+import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.SessionEvents;
 
 /** Everything that the engine says to the outside, in order, between the begin and the end of its transaction. */
@@ -21,6 +22,12 @@ public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
     default void alert(Alert alert, AlertStatus status) {}
 
     default void selfTradeDefaultSet(int participantId, SelfTradePrevention mode) {}
+
+    /** A key was registered, or revoked. */
+    default void keyChanged(RegisteredKey key) {}
+
+    /** One key of a list; a report, and no event. */
+    default void keyListed(int sessionId, RegisteredKey key) {}
 
     /** An admin command was applied, to one entity or {@link #NO_ENTITY}; what it changed is an event before. */
     default void adminApplied(int sessionId, int templateId, int entityId) {}

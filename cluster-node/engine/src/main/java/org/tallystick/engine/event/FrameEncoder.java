@@ -17,6 +17,8 @@ import org.tallystick.codecs.events.CommandRejectedEncoder;
 import org.tallystick.codecs.events.GenesisAppliedEncoder;
 import org.tallystick.codecs.events.HashReportedEncoder;
 import org.tallystick.codecs.events.InstrumentDefinedEncoder;
+import org.tallystick.codecs.events.KeyRegisteredEncoder;
+import org.tallystick.codecs.events.KeyRevokedEncoder;
 import org.tallystick.codecs.events.MassCancelCompletedEncoder;
 import org.tallystick.codecs.events.MassCancelRejectedEncoder;
 import org.tallystick.codecs.events.MessageRefusedEncoder;
@@ -31,6 +33,7 @@ import org.tallystick.codecs.events.SequenceGapEncoder;
 import org.tallystick.codecs.events.SessionAttachedEncoder;
 import org.tallystick.codecs.events.SessionCreatedEncoder;
 import org.tallystick.codecs.events.SessionDetachedEncoder;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RolesEncoder;
@@ -49,6 +52,7 @@ import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.session.Account;
 import org.tallystick.engine.session.Participant;
+import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.Session;
 
 /**
@@ -351,6 +355,30 @@ public final class FrameEncoder extends OrderEventEncoder {
     @Override
     public void selfTradeDefaultSet(int participantId, SelfTradePrevention mode) {
         begin(Topic.ACCOUNTS, selfTradeDefaultSet).participantId(participantId).selfTradePrevention(mode);
+    }
+
+    @Override
+    public void keyChanged(RegisteredKey key) {
+        if (key.isRevoked()) {
+            KeyRevokedEncoder event = begin(Topic.ACCOUNTS, new KeyRevokedEncoder());
+            event.keyId(key.id())
+                    .participantId(key.ownerId())
+                    .owner(key.ownerName())
+                    .client(key.client());
+            KeyRole.encode(key.roles(), event.publicKey(key.publicKey()).roles());
+        } else {
+            KeyRegisteredEncoder event = begin(Topic.ACCOUNTS, new KeyRegisteredEncoder());
+            event.keyId(key.id())
+                    .participantId(key.ownerId())
+                    .owner(key.ownerName())
+                    .client(key.client());
+            KeyRole.encode(key.roles(), event.publicKey(key.publicKey()).roles());
+        }
+    }
+
+    @Override
+    public void keyListed(int sessionId, RegisteredKey key) {
+        reports.keyListed(sessionId, key);
     }
 
     /** Makes no event: what was applied is an event of its own. */

@@ -11,12 +11,14 @@ import org.tallystick.codecs.entry.AuctionIndicativeEncoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectEncoder;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.HashReportEncoder;
+import org.tallystick.codecs.entry.KeyListRequestDecoder;
+import org.tallystick.codecs.entry.KeyReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.OrderCancelRejectEncoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportEncoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
 import org.tallystick.codecs.entry.ReportHeaderEncoder;
-import org.tallystick.codecs.entry.SelfTradeDefaultRequestDecoder;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
@@ -33,6 +35,7 @@ import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.RingBudget;
 
 /**
@@ -49,7 +52,7 @@ public final class ReportEncoder implements EventSink {
     private static final long NO_LONG = Long.MIN_VALUE;
 
     private static final int FIRST_ADMIN_TEMPLATE = ParticipantDefinitionDecoder.TEMPLATE_ID;
-    private static final int LAST_ADMIN_TEMPLATE = SelfTradeDefaultRequestDecoder.TEMPLATE_ID;
+    private static final int LAST_ADMIN_TEMPLATE = KeyListRequestDecoder.TEMPLATE_ID;
 
     /** Block of an execution report in schema version 0, which orders without terms get under all rules. */
     private static final int PLAIN_LENGTH = ExecutionReportEncoder.termsEncodingOffset();
@@ -289,6 +292,18 @@ public final class ReportEncoder implements EventSink {
                     .reason(reason);
             append(sessionId, businessReject);
         }
+    }
+
+    @Override
+    public void keyListed(int sessionId, RegisteredKey key) {
+        KeyReportEncoder report = new KeyReportEncoder().wrapAndApplyHeader(buffer, 0, header);
+        report.keyId(key.id())
+                .participantId(key.ownerId())
+                .owner(key.ownerName())
+                .client(key.client());
+        report.publicKey(key.publicKey()).revoked((short) (key.isRevoked() ? 1 : 0));
+        KeyRole.encode(key.roles(), report.roles());
+        append(sessionId, report);
     }
 
     private void reportAdmin(int sessionId, int templateId, int entityId, RejectReason reason) {

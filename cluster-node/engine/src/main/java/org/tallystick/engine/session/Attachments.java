@@ -1,6 +1,8 @@
 package org.tallystick.engine.session;
 
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
@@ -21,7 +23,7 @@ record Attachments(
 
     void negotiate(long connectionId, long attachId, long token, String participantName, String sessionName) {
         Connection connection = connections.get(connectionId);
-        RejectReason reason = checkNegotiate(connection, attachId, participantName, sessionName);
+        RejectReason reason = checkNegotiate(connection, attachId, token, participantName, sessionName);
         Session session = null;
         if (reason == RejectReason.NONE) {
             int participantId = participants.byName(participantName).id();
@@ -30,6 +32,8 @@ record Attachments(
                 reason = table.isFull() ? RejectReason.BOUND_REACHED : RejectReason.NONE;
             } else if (!mayNegotiate(session, connectionId, attachId, token)) {
                 reason = RejectReason.STALE_ATTACH_ID;
+            } else if (!mayTake(connection, session, CancelOnDisconnect.NEVER)) {
+                reason = RejectReason.MISSING_ROLE;
             }
             if (reason == RejectReason.NONE && connection.isFull() && !isOn(session, connectionId)) {
                 reason = RejectReason.BOUND_REACHED;
@@ -54,14 +58,24 @@ record Attachments(
         replies.negotiationResponse(connectionId, attachId, session);
     }
 
+    /** A key that may not trade must not end or save orders by attaching, nor push out a client that may. */
+    private static boolean mayTake(Connection connection, Session session, CancelOnDisconnect terms) {
+        boolean isTrading = session.isAttached() && (session.roles & KeyRole.TRADE.bit()) != 0;
+        return connection.has(KeyRole.TRADE)
+                || !isTrading && !session.hasCancelWindow() && terms == CancelOnDisconnect.NEVER;
+    }
+
     private static boolean isOn(Session session, long connectionId) {
         return session != null && session.isOn(connectionId);
     }
 
     private RejectReason checkNegotiate(
-            Connection connection, long attachId, String participantName, String sessionName) {
+            Connection connection, long attachId, long token, String participantName, String sessionName) {
         if (connection == null) {
             return RejectReason.UNKNOWN_CONNECTION;
+        }
+        if (connection.proof != null && token != KeyPrincipal.attachmentToken(connection.proof.token(), attachId)) {
+            return RejectReason.BAD_TOKEN;
         }
         if (attachId < 1) {
             return RejectReason.BAD_VALUE;
@@ -70,7 +84,10 @@ record Attachments(
             return RejectReason.BAD_TEXT;
         }
         Participant participant = participants.byName(participantName);
-        if (connection.principal().equals(participantName)) {
+        if (connection.proof == null && connections.keys().countOf(participantName) > 0) {
+            return RejectReason.KEY_REQUIRED;
+        }
+        if (connection.isOperatorAdmin || connection.principal().equals(participantName)) {
             return participant == null ? RejectReason.UNKNOWN_PARTICIPANT : RejectReason.NONE;
         }
         Participant gateway = participants.byName(connection.principal());
@@ -99,6 +116,9 @@ record Attachments(
                 : RejectReason.UNKNOWN_CONNECTION;
         if (reason == RejectReason.NONE) {
             reason = checkTerms(session, nextReportSeq, cancelOnDisconnect, cancelWindowNs);
+        }
+        if (reason == RejectReason.NONE && !mayTake(connections.get(connectionId), session, cancelOnDisconnect)) {
+            reason = RejectReason.MISSING_ROLE;
         }
         if (reason != RejectReason.NONE) {
             events.attachRefused(connectionId, attachId, sessionId, reason);
@@ -155,6 +175,7 @@ record Attachments(
         }
         windows.onAttached(session);
         session.attach(takenFrom);
+        session.roles = connections.roles(session.connectionId());
         events.sessionAttached(session);
     }
 

@@ -3,6 +3,8 @@ package org.tallystick.engine.session;
 import java.util.Arrays;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.keys.KeyRole;
 
 /** A connection of a client, its authenticated principal, and the sessions that are attached or negotiated on it. */
 final class Connection {
@@ -14,10 +16,30 @@ final class Connection {
     private int[] sessionIds = NONE;
     private int sessionCount;
 
+    /** What the leader verified; null for a name alone. */
+    KeyPrincipal proof;
+
+    /** Role bits of its key. A name has all: only its participant's roles limit it. */
+    int roles = KeyRole.ALL;
+
+    /** Whether its key may act for any participant. */
+    boolean isOperatorAdmin;
+
     Connection(long id, String principal) {
         this.id = id;
         this.principal = principal;
         this.memberId = NodePrincipal.memberIdOf(principal);
+    }
+
+    /** Gives it the rights of a key; {@code key} is null for a bootstrap key. */
+    void prove(KeyPrincipal verified, RegisteredKey key) {
+        proof = verified;
+        roles = key == null ? KeyRole.ALL : key.roles();
+        isOperatorAdmin = key == null || key.isOperatorAdmin();
+    }
+
+    boolean has(KeyRole role) {
+        return (roles & role.bit()) != 0;
     }
 
     long id() {

@@ -20,10 +20,21 @@ public final class Connections {
      */
     public static final int BOUND_OF_NODES = 2 * (MessageLimits.MAX_MEMBER_ID + 1);
 
+    private final KeyRing keys = new KeyRing();
     private int bound = BOUND_BEFORE_GENESIS;
     private Connection[] inOrder = new Connection[16];
     private int count;
     private int nodeCount;
+
+    /** The keys with which connections may be opened. */
+    public KeyRing keys() {
+        return keys;
+    }
+
+    /** Role bits of a connection that is known. */
+    public int roles(long connectionId) {
+        return get(connectionId).roles;
+    }
 
     /** Bounds the connections open at once, as the genesis says; those beyond it that are open already stay open. */
     public void bound(int maxConnections) {
@@ -32,7 +43,10 @@ public final class Connections {
 
     /** A connection was opened; a principal that is no name may attach nothing. False where the bound keeps it out. */
     public boolean open(long connectionId, DirectBuffer principal, int offset, int length) {
-        String name = NameRules.read(principal, offset, length);
+        return open(connectionId, NameRules.read(principal, offset, length));
+    }
+
+    boolean open(long connectionId, String name) {
         boolean isOfANode = NodePrincipal.memberIdOf(name) != NodePrincipal.NOT_A_NODE;
         if (isOfANode ? nodeCount >= BOUND_OF_NODES : count - nodeCount >= bound) {
             return false;

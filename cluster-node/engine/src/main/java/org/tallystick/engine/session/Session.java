@@ -1,5 +1,6 @@
 package org.tallystick.engine.session;
 
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 
 /**
@@ -39,6 +40,9 @@ public final class Session {
 
     CancelOnDisconnect cancelOnDisconnect = CancelOnDisconnect.NEVER;
     long cancelWindowNs;
+
+    /** Role bits of the attached connection, kept here so that an order need not look for it. */
+    int roles = KeyRole.ALL;
     /** When the window that is running ends, on its clock, and its place among those that are running. */
     long cancelDeadlineNs = NO_DEADLINE;
 
@@ -63,6 +67,10 @@ public final class Session {
     /** Its name, unique among the sessions of its participant. */
     public String name() {
         return name;
+    }
+
+    public int roles() {
+        return roles;
     }
 
     public long nextClientSeq() {

@@ -2,6 +2,7 @@ package org.tallystick.engine.session;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.AlreadyAppliedEncoder;
+import org.tallystick.codecs.entry.ConnectionCutEncoder;
 import org.tallystick.codecs.entry.EstablishmentAckEncoder;
 import org.tallystick.codecs.entry.EstablishmentRejectEncoder;
 import org.tallystick.codecs.entry.GenesisAckEncoder;
@@ -160,5 +161,10 @@ public final class SessionReplies {
                 .sessionId(sessionId)
                 .reason(reason);
         reply(connectionId, TerminateEncoder.BLOCK_LENGTH);
+    }
+
+    void connectionCut(long connectionId, RejectReason reason) {
+        new ConnectionCutEncoder().wrapAndApplyHeader(buffer, 0, header).reason(reason);
+        reply(connectionId, ConnectionCutEncoder.BLOCK_LENGTH);
     }
 }

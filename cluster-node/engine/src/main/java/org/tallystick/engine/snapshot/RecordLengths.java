@@ -8,8 +8,10 @@ import org.tallystick.codecs.snapshot.AlertRecordDecoder;
 import org.tallystick.codecs.snapshot.AliasChunkDecoder;
 import org.tallystick.codecs.snapshot.BacklogRecordDecoder;
 import org.tallystick.codecs.snapshot.BlockHashesRecordDecoder;
+import org.tallystick.codecs.snapshot.ConnectionKeyRecordDecoder;
 import org.tallystick.codecs.snapshot.ConnectionRecordDecoder;
 import org.tallystick.codecs.snapshot.InstrumentRecordDecoder;
+import org.tallystick.codecs.snapshot.KeyRecordDecoder;
 import org.tallystick.codecs.snapshot.MemberRecordDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.OrderChunkDecoder;
@@ -38,6 +40,9 @@ final class RecordLengths {
             case SnapshotFooterDecoder.TEMPLATE_ID -> fixed(end, blockLength, SnapshotFooterDecoder.BLOCK_LENGTH);
             case AccountRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, AccountRecordDecoder.BLOCK_LENGTH);
             case ConnectionRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, ConnectionRecordDecoder.BLOCK_LENGTH);
+            case KeyRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, KeyRecordDecoder.BLOCK_LENGTH);
+            case ConnectionKeyRecordDecoder.TEMPLATE_ID ->
+                fixed(end, blockLength, ConnectionKeyRecordDecoder.BLOCK_LENGTH);
             case SessionRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, SessionRecordDecoder.BLOCK_LENGTH);
             case InstrumentRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, InstrumentRecordDecoder.BLOCK_LENGTH);
             case WorkRecordDecoder.TEMPLATE_ID -> fixed(end, blockLength, WorkRecordDecoder.BLOCK_LENGTH);

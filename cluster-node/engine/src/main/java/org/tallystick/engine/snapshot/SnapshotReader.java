@@ -13,6 +13,7 @@ import org.tallystick.engine.block.Blocks;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.session.Connections;
+import org.tallystick.engine.session.KeyRecords;
 import org.tallystick.engine.session.SessionCounts;
 import org.tallystick.engine.session.SessionSnapshotReader;
 
@@ -26,6 +27,7 @@ public final class SnapshotReader {
     private final SnapshotFooterDecoder footer = new SnapshotFooterDecoder();
 
     private SessionSnapshotReader sessions;
+    private KeyRecords keys;
     private MarketSnapshotReader market;
     private AlertAndRequestRecords alertsAndRequests;
     private long messages;
@@ -78,6 +80,7 @@ public final class SnapshotReader {
             boolean known = market.onRecord(templateId, buffer, offset)
                     || alertsAndRequests.onRecord(templateId, buffer, offset)
                     || blocks.onRecord(templateId, buffer, offset)
+                    || keys.onRecord(templateId, buffer, offset)
                     || sessions.onRecord(templateId, buffer, offset, length);
             require(known, "a record of a snapshot, not template " + templateId);
         }
@@ -99,6 +102,7 @@ public final class SnapshotReader {
                 "next ids of its shard");
         TradingVenue venue = restorer.apply(genesis, from);
         sessions = new SessionSnapshotReader(venue.participants(), venue.accounts(), connections, venue.sessions());
+        keys = new KeyRecords(venue.participants(), connections, venue.sessions());
         new ExchangeState(venue.exchange()).restoreCounters(from.nextOrderId(), from.nextTradeId());
         market = new MarketSnapshotReader(venue);
         alertsAndRequests = new AlertAndRequestRecords(venue);

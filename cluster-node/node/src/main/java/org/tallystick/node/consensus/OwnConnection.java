@@ -3,9 +3,10 @@ package org.tallystick.node.consensus;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.exceptions.AeronException;
+import io.aeron.security.AuthenticationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -17,16 +18,22 @@ public final class OwnConnection implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Aeron aeron;
-    private final Supplier<AeronCluster.Context> contexts;
+    private final Function<Boolean, AeronCluster.Context> contexts;
     private final Consumer<Throwable> warnings;
     private AeronCluster.AsyncConnect connecting;
     private AeronCluster cluster;
+    private boolean showsKey;
     private long pollNs;
     private long deadlineNs;
     private long correlationId;
 
-    /** The client of the node's driver is closed with this. */
-    public OwnConnection(Aeron aeron, Supplier<AeronCluster.Context> contexts, Consumer<Throwable> warnings) {
+    /** The client of the node's driver is closed with this. A context is asked for with the nodes' key or without. */
+    public OwnConnection(
+            Aeron aeron,
+            Function<Boolean, AeronCluster.Context> contexts,
+            boolean showsKey,
+            Consumer<Throwable> warnings) {
+        this.showsKey = showsKey;
         this.aeron = aeron;
         this.contexts = contexts;
         this.warnings = warnings;
@@ -44,6 +51,8 @@ public final class OwnConnection implements AutoCloseable {
         try {
             return work + (cluster == null ? connect(nowNs) : keep(nowNs));
         } catch (AeronException e) {
+            // During an upgrade one leader knows no keys, and the next takes no names.
+            showsKey ^= e instanceof AuthenticationException;
             warnings.accept(e);
             drop(nowNs);
             return work + 1;
@@ -69,7 +78,8 @@ public final class OwnConnection implements AutoCloseable {
             if (nowNs - deadlineNs < 0) {
                 return 0;
             }
-            connecting = AeronCluster.asyncConnect(contexts.get().aeron(aeron).ownsAeronClient(false));
+            connecting = AeronCluster.asyncConnect(
+                    contexts.apply(showsKey).aeron(aeron).ownsAeronClient(false));
         }
         cluster = connecting.poll();
         if (cluster == null) {

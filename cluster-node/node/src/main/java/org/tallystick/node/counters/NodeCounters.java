@@ -4,8 +4,10 @@ import io.aeron.Aeron;
 import io.aeron.Counter;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EngineCounts;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.TradingVenue;
@@ -16,8 +18,11 @@ public final class NodeCounters {
     private final Counter[] buckets = new Counter[ApplyTimes.BUCKETS];
     private final ApplyTimes applyTimes = new ApplyTimes();
     private final RejectCounters rejects;
+    private final ToLongFunction<RejectReason> refusals;
 
-    public NodeCounters(Aeron aeron, int memberId) {
+    /** {@code refusals} are those of the node itself, which never reach the log. */
+    public NodeCounters(Aeron aeron, int memberId, ToLongFunction<RejectReason> refusals) {
+        this.refusals = refusals;
         for (NodeCounter counter : NodeCounter.values()) {
             if (!counter.isOneOfMany()) {
                 counters.put(counter, allocate(aeron, counter, memberId, 0, ""));
@@ -52,7 +57,12 @@ public final class NodeCounters {
         set(NodeCounter.BOOKS, venue.exchange().instruments().count());
         set(NodeCounter.LIVE_ORDERS, venue.exchange().openOrders());
         set(NodeCounter.PENDING_WORK, venue.exchange().pendingWork());
-        rejects.publish(counts::rejects);
+        rejects.publish(reason -> counts.rejects(reason) + refusals.applyAsLong(reason));
+        long refused = 0;
+        for (RejectReason reason : RejectCounters.REASONS) {
+            refused += refusals.applyAsLong(reason);
+        }
+        set(NodeCounter.ACCESS_REFUSED, refused);
         set(NodeCounter.COMMANDS, applyTimes.messages());
         set(NodeCounter.APPLY_TIME_SUM, applyTimes.sumNs());
         set(NodeCounter.APPLY_TIME_MAX, applyTimes.greatestNs());

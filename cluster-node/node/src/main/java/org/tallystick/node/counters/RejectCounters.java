@@ -8,7 +8,7 @@ import org.tallystick.codecs.types.RejectReason;
 
 /** Counters of rejects, allocated when a reason first occurs. A new one shows its value with a later call. */
 final class RejectCounters {
-    private static final RejectReason[] REASONS = RejectReason.values();
+    static final RejectReason[] REASONS = RejectReason.values();
 
     private final Aeron aeron;
     private final int memberId;

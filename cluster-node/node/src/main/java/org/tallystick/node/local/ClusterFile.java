@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
+import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.storage.WholeFile;
 
 /**
@@ -146,6 +148,24 @@ record ClusterFile(
         node.setProperty(NodeSettings.Key.THREADING.text, text(threading));
         settings.forEach(node::setProperty);
         return node;
+    }
+
+    /** Names the keys of the cluster's folder in the settings of a node, and makes those that are missing. */
+    static void addKeys(Path folder, Properties node) {
+        String development = SigningKey.readOrCreate(folder.resolve(LocalCluster.DEVELOPMENT_KEY))
+                .publicKey()
+                .hex();
+        node.merge(NodeSettings.Key.BOOTSTRAP_KEY.text, development, (named, own) -> named + "," + own);
+        Path nodeKey = folder.resolve("nodes.key");
+        SigningKey.readOrCreate(nodeKey);
+        node.putIfAbsent(NodeSettings.Key.NODE_KEY.text, nodeKey.toString());
+    }
+
+    boolean areKeysRequired() {
+        String stated = settings.get(NodeSettings.Key.REQUIRE_KEYS.text);
+        return stated == null
+                ? AccessConfig.DEFAULT.areKeysRequired(members().get(0))
+                : Boolean.parseBoolean(stated.strip());
     }
 
     /** @throws LocalClusterException where there is none, or it cannot be read */

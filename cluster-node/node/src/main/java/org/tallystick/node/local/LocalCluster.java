@@ -116,6 +116,7 @@ public final class LocalCluster implements AutoCloseable {
     /** The settings are checked as the node will check them, before any process starts. */
     private void writeSettings(ClusterFile file, LocalNode node) {
         Properties properties = file.node(node.id(), node.folder());
+        ClusterFile.addKeys(folder, properties);
         Path draft = node.settings().resolveSibling(node.settings().getFileName() + ".draft");
         try {
             ClusterFile.store(properties, draft, "Written at every start, from cluster.properties");
@@ -150,6 +151,11 @@ public final class LocalCluster implements AutoCloseable {
     /** What an acknowledged command survives here. */
     public Durability durability() {
         return ClusterFile.read(folder).durability();
+    }
+
+    /** Whether the settings refuse clients without a key; a node reads them when it starts. */
+    public boolean areKeysRequired() {
+        return ClusterFile.read(folder).areKeysRequired();
     }
 
     /** Where clients send their commands, as Aeron writes it: {@code 0=host:port,1=host:port}. */

@@ -9,6 +9,9 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.Genesis;
+import org.tallystick.engine.session.RegisteredKey;
+import org.tallystick.node.access.Gate;
 
 /**
  * Sends what the engine says to connections. What is lost here is asked for again and read from the session's ring. A
@@ -30,6 +33,7 @@ final class Egress implements EgressSink {
     private static final long TOO_LONG = Long.MIN_VALUE;
 
     private final Cluster cluster;
+    private final Gate gate;
     private final Int2ObjectHashMap<Cursor> cursors = new Int2ObjectHashMap<>();
     private final ArrayDeque<Cursor> ready = new ArrayDeque<>();
     private final ArrayDeque<Cursor> blocked = new ArrayDeque<>();
@@ -39,7 +43,8 @@ final class Egress implements EgressSink {
     private long skipped;
     private boolean isLeading;
 
-    Egress(Cluster cluster) {
+    Egress(Cluster cluster, Gate gate) {
+        this.gate = gate;
         this.cluster = cluster;
     }
 
@@ -57,6 +62,16 @@ final class Egress implements EgressSink {
             cursor.isQueued = false;
             cursor.isBlocked = false;
         }
+    }
+
+    @Override
+    public void onKey(RegisteredKey key) {
+        gate.onKey(key);
+    }
+
+    @Override
+    public void onRules(Genesis genesis) {
+        gate.onRules(genesis);
     }
 
     @Override

@@ -88,6 +88,7 @@ final class EventRefill {
                 .aeron(aeron)
                 .ownsAeronClient(false)
                 .controlRequestChannel(peer)
+                .credentialsSupplier(storage.credentials)
                 .controlResponseChannel(replyChannel())
                 .controlResponseStreamId(REPLY_STREAM_ID)
                 .messageTimeoutNs(config.peerTimeout().toNanos())

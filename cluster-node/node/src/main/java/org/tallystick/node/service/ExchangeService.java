@@ -17,6 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.FailStop;
 import org.tallystick.node.NodeStorage;
+import org.tallystick.node.access.Gate;
 import org.tallystick.node.storage.EventStreamPoint;
 
 /**
@@ -31,6 +32,7 @@ public final class ExchangeService implements ClusteredService {
     private final AeronArchive.Context archiveContext;
     private final NodeStorage storage;
     private final FailStop failStop;
+    private final Gate gate;
     private final Consumer<ExchangeEngine> afterTimer;
     private final int memberId;
     private final boolean isOnOwnThread;
@@ -53,12 +55,14 @@ public final class ExchangeService implements ClusteredService {
             AeronArchive.Context archiveContext,
             NodeStorage storage,
             FailStop failStop,
+            Gate gate,
             Consumer<ExchangeEngine> afterTimer,
             int memberId,
             boolean isOnOwnThread) {
         this.archiveContext = archiveContext;
         this.storage = storage;
         this.failStop = failStop;
+        this.gate = gate;
         this.afterTimer = afterTimer;
         this.memberId = memberId;
         this.isOnOwnThread = isOnOwnThread;
@@ -75,6 +79,7 @@ public final class ExchangeService implements ClusteredService {
             byte[] name = session.encodedPrincipal();
             principal.wrap(name);
             engine.onConnectionOpen(session.id(), timestamp, cluster.logPosition(), principal, 0, name.length);
+            gate.sweepSoon();
             egress.drain();
             watch.onConnection();
         });
@@ -116,6 +121,8 @@ public final class ExchangeService implements ClusteredService {
             long logPosition = cluster.logPosition();
             engine.onTimer(timestamp, logPosition);
             egress.drainAll();
+            gate.sweep(cluster);
+
             long recordingLag = events.position() - events.recordedPosition();
             marks.onTimer(logPosition);
             retention.onTimer();
@@ -144,6 +151,7 @@ public final class ExchangeService implements ClusteredService {
             marks.onNewTerm(leadershipTermId, logSessionId);
             watch.onLeadership(leadershipTermId, leaderMemberId);
             engine.onNewTerm(timestamp, logPosition);
+            gate.sweepSoon();
             egress.drain();
             timer.schedule(timestamp);
         });
@@ -208,10 +216,10 @@ public final class ExchangeService implements ClusteredService {
 
     private void start(Cluster cluster, Image snapshotImage) {
         this.cluster = cluster;
-        watch = new ServiceWatch(cluster.aeron(), memberId);
+        watch = new ServiceWatch(cluster.aeron(), memberId, gate::refusals);
         SnapshotLoader snapshot = new SnapshotLoader();
         timer = new ServiceTimer(cluster, isOnOwnThread);
-        egress = new Egress(cluster);
+        egress = new Egress(cluster, gate);
         // Frames come only with commands, when the stream is open.
         engine = new ExchangeEngine(
                 (buffer, offset, length) -> events.onFrame(buffer, offset, length),

@@ -3,7 +3,9 @@ package org.tallystick.node.service;
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.cluster.service.ClusterCounters;
+import java.util.function.ToLongFunction;
 import org.agrona.concurrent.status.CountersReader;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.NodeContexts;
 import org.tallystick.node.counters.ApplyTimes;
@@ -22,9 +24,9 @@ final class ServiceWatch {
     private long timerGreatestNs;
     private long stalls;
 
-    ServiceWatch(Aeron aeron, int memberId) {
+    ServiceWatch(Aeron aeron, int memberId, ToLongFunction<RejectReason> refusals) {
         aeronCounters = aeron.countersReader();
-        counters = new NodeCounters(aeron, memberId);
+        counters = new NodeCounters(aeron, memberId, refusals);
         applyTimes = counters.applyTimes();
         counters.set(NodeCounter.STALLS, 0);
     }

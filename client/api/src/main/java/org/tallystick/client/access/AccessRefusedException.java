@@ -1,0 +1,51 @@
+package org.tallystick.client.access;
+
+import io.aeron.security.AuthenticationException;
+import org.tallystick.codecs.types.RejectReason;
+
+/** The exchange does not admit this key or name; trying again does not help. */
+public final class AccessRefusedException extends AuthenticationException {
+    private static final long serialVersionUID = 1;
+
+    /** Why. */
+    private final RejectReason reason;
+
+    /** Without Aeron's prefix. */
+    private final String text;
+
+    /**
+     * Describes a refusal.
+     *
+     * @param reason why
+     * @param key    that was shown, or null
+     * @param name   that was claimed, may be empty
+     */
+    public AccessRefusedException(RejectReason reason, ClientKey key, String name) {
+        super(reason.name());
+        this.reason = reason;
+        this.text = "the exchange refused " + (key == null ? "a client without a key" : key)
+                + (name.isEmpty() ? "" : " as " + name) + ": " + advice(reason) + " (" + reason + ")";
+    }
+
+    private static String advice(RejectReason reason) {
+        return switch (reason) {
+            case UNKNOWN_KEY -> "it is not registered; an admin does that with 'tally keys register'";
+            case KEY_REVOKED -> "it was revoked; use another key";
+            case KEY_REQUIRED -> "a name is not enough; connect with a key";
+            case NOT_AUTHORIZED -> "the key belongs to another participant";
+            case MISSING_ROLE -> "reading the event stream needs the role view";
+            case BAD_TEXT, RESERVED_NAME -> "no participant can have this name";
+            default -> "see docs/keys.md";
+        };
+    }
+
+    /** {@return why} */
+    public RejectReason reason() {
+        return reason;
+    }
+
+    @Override
+    public String getMessage() {
+        return text;
+    }
+}

@@ -1,0 +1,77 @@
+package org.tallystick.client.transport;
+
+import io.aeron.archive.client.ArchiveException;
+import io.aeron.exceptions.AeronException;
+import io.aeron.security.CredentialsSupplier;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.codecs.keys.Handshake;
+import org.tallystick.codecs.keys.Handshake.Challenge;
+import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.types.RejectReason;
+
+/** What a client shows in one attempt to connect: a key, which it then proves, or with null a name alone. */
+public final class ClientCredentials implements CredentialsSupplier {
+    private final ClientKey key;
+    private final String name;
+    private final boolean isArchive;
+    private Challenge challenge;
+    private long token;
+
+    ClientCredentials(ClientKey key, String name, boolean isArchive) {
+        this.key = key;
+        this.name = name;
+        this.isArchive = isArchive;
+    }
+
+    public static ClientCredentials ofReader(ClientKey key) {
+        return new ClientCredentials(key, "", true);
+    }
+
+    /** The refusal behind a failure to connect to an archive, or null. */
+    public static AccessRefusedException refusalOfReader(AeronException failure, ClientKey key) {
+        if (key == null
+                && failure instanceof ArchiveException e
+                && e.errorCode() == ArchiveException.AUTHENTICATION_REJECTED) {
+            return new AccessRefusedException(RejectReason.KEY_REQUIRED, null, "");
+        }
+        return failure instanceof AccessRefusedException refusal ? refusal : null;
+    }
+
+    @Override
+    public byte[] encodedCredentials() {
+        return key == null
+                ? name.getBytes(StandardCharsets.US_ASCII)
+                : new Handshake.Hello(key.publicKey().hex(), name).encode();
+    }
+
+    @Override
+    public byte[] onChallenge(byte[] bytes) {
+        Challenge asked = key == null ? null : Challenge.decode(bytes);
+        RejectReason refusal = asked == null ? RejectReason.NONE : asked.refusal();
+        if (refusal == RejectReason.TOO_MANY_ATTEMPTS || refusal == RejectReason.BAD_SIGNATURE) {
+            // The own signature was right, so somebody else has got in the way.
+            throw new AeronException("the exchange turned this attempt down: " + refusal);
+        }
+        if (refusal != RejectReason.NONE) {
+            throw new AccessRefusedException(refusal, key, name);
+        }
+        if (asked == null || asked.isArchive() != isArchive || !name.isEmpty() && !name.equals(asked.name())) {
+            throw new AeronException("the challenge is for something else than this client asked for");
+        }
+        challenge = asked;
+        token = new SecureRandom().nextLong();
+        return challenge.respond(key, token);
+    }
+
+    /** What was signed; null where nothing was. */
+    public Challenge challenge() {
+        return challenge;
+    }
+
+    public long attachmentToken(long attachId) {
+        return KeyPrincipal.attachmentToken(token, attachId);
+    }
+}

@@ -1,0 +1,48 @@
+package org.tallystick.node.access;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.node.Member;
+
+/**
+ * A node's settings about keys.
+ *
+ * @param requireKeys   whether names alone are refused; null to do so beyond loopback
+ * @param bootstrapKeys administer the exchange without being registered
+ * @param nodeKey       with which the nodes prove themselves to each other; may be null
+ */
+public record AccessConfig(Boolean requireKeys, List<VerifyingKey> bootstrapKeys, SigningKey nodeKey) {
+    public static final AccessConfig DEFAULT = new AccessConfig(null, List.of(), null);
+
+    /** Whether names alone are refused at an address; null stands for shared memory. */
+    public boolean areKeysRequired(Member self) {
+        try {
+            return requireKeys == null
+                    ? self != null && !InetAddress.getByName(self.host()).isLoopbackAddress()
+                    : requireKeys;
+        } catch (UnknownHostException e) {
+            return true;
+        }
+    }
+
+    /** Throws an {@link IllegalStateException} where keys are required, and the node has none. */
+    public void check(Member self) {
+        if (areKeysRequired(self) && (bootstrapKeys.isEmpty() || nodeKey == null)) {
+            throw new IllegalStateException((requireKeys == null
+                            ? "this node would listen beyond loopback, on " + self.host() + ","
+                            : "requireKeys is set")
+                    + " without keys: make two with 'tally keys new', and set bootstrapKey and nodeKey (docs/keys.md)."
+                    + " While you upgrade a cluster that has no keys yet, set requireKeys=false");
+        }
+    }
+
+    /** Which holds, for whoever starts a node. */
+    public static String describe(boolean areKeysRequired) {
+        return areKeysRequired
+                ? "every client needs a key"
+                : "clients are not authenticated unless their participant has a key";
+    }
+}

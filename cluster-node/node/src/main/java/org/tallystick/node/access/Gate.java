@@ -1,0 +1,159 @@
+package org.tallystick.node.access;
+
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.Cluster;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Consumer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.Genesis;
+import org.tallystick.engine.session.RegisteredKey;
+import org.tallystick.node.Member;
+
+/**
+ * What a node knows about who may enter: its settings, and the engine's keys as immutable records. The service writes it;
+ * the consensus module and the archive read it, on any thread. It may lag behind the log, so the engine judges every
+ * connection again where it enters the log.
+ */
+public final class Gate {
+    private final SigningKey nodeKey;
+    private final boolean areKeysRequired;
+    private final Set<String> bootstrapKeys = ConcurrentHashMap.newKeySet();
+    private final Map<String, RegisteredKey> keys = new ConcurrentHashMap<>();
+    private final Set<String> owners = ConcurrentHashMap.newKeySet();
+    private final AtomicLongArray refusals = new AtomicLongArray(RejectReason.values().length);
+    private final Consumer<String> warnings;
+    private volatile Genesis genesis = Genesis.NOT_YET;
+    private volatile long quietUntilMs;
+    private boolean isSweepDue;
+
+    public Gate(AccessConfig config, Member self, Consumer<String> warnings) {
+        this.nodeKey = config.nodeKey();
+        this.areKeysRequired = config.areKeysRequired(self);
+        this.warnings = warnings;
+        config.bootstrapKeys().forEach(this::trust);
+        if (!bootstrapKeys.isEmpty()) {
+            // The first signature loads and compiles the curve, which must not hold up a leader's heartbeats.
+            SigningKey any = nodeKey == null ? SigningKey.generate() : nodeKey;
+            any.publicKey().verify(new byte[1], any.sign(new byte[1]));
+        }
+    }
+
+    /** Takes one more bootstrap key. */
+    public void trust(VerifyingKey key) {
+        bootstrapKeys.add(key.hex());
+    }
+
+    public boolean areKeysRequired() {
+        return areKeysRequired;
+    }
+
+    public void onKey(RegisteredKey key) {
+        if (key.owner() != null) {
+            owners.add(key.ownerName());
+        }
+        keys.put(key.publicKey(), key);
+        sweepSoon();
+    }
+
+    public void onRules(Genesis inForce) {
+        genesis = inForce;
+        sweepSoon();
+    }
+
+    Genesis genesis() {
+        return genesis;
+    }
+
+    boolean isNodeKey(String publicKey) {
+        return nodeKey != null && nodeKey.publicKey().hex().equals(publicKey);
+    }
+
+    /** The participant of a key whose hello names none. */
+    String ownerOf(String publicKey) {
+        RegisteredKey key = keys.get(publicKey);
+        return key == null ? genesis.operator() : key.ownerName();
+    }
+
+    KeyPrincipal principal(String name, String publicKey, long token) {
+        return new KeyPrincipal(
+                name, publicKey, bootstrapKeys.contains(publicKey) && !keys.containsKey(publicKey), token);
+    }
+
+    RejectReason admit(String name) {
+        return areKeysRequired || owners.contains(name) ? RejectReason.KEY_REQUIRED : RejectReason.NONE;
+    }
+
+    RejectReason admit(KeyPrincipal principal) {
+        return principal.isBootstrap() && !bootstrapKeys.contains(principal.publicKey())
+                ? RejectReason.UNKNOWN_KEY
+                : RegisteredKey.admit(principal, keys.get(principal.publicKey()));
+    }
+
+    RejectReason admitReader(String publicKey) {
+        RegisteredKey key = keys.get(publicKey);
+        if (isNodeKey(publicKey) || key == null && bootstrapKeys.contains(publicKey)) {
+            return RejectReason.NONE;
+        }
+        if (key == null || key.isRevoked()) {
+            return key == null ? RejectReason.UNKNOWN_KEY : RejectReason.KEY_REVOKED;
+        }
+        return (key.roles() & KeyRole.VIEW.bit()) == 0 ? RejectReason.MISSING_ROLE : RejectReason.NONE;
+    }
+
+    /** Counts every refusal, and logs one a second. */
+    void onRefused(String who, RejectReason reason, long nowMs) {
+        refusals.incrementAndGet(reason.ordinal());
+        if (nowMs >= quietUntilMs) {
+            quietUntilMs = nowMs + TimeUnit.SECONDS.toMillis(1);
+            warnings.accept("refused " + who + ": " + reason);
+        }
+    }
+
+    public long refusals(RejectReason reason) {
+        return refusals.get(reason.ordinal());
+    }
+
+    /** Connections, their keys or the leader have changed. On the service's thread. */
+    public void sweepSoon() {
+        isSweepDue = true;
+    }
+
+    /**
+     * Lets a leader close the connections that it would not admit now; the closes reach the others through the log. On the
+     * service's thread.
+     */
+    public void sweep(Cluster cluster) {
+        if (isSweepDue && cluster.role() == Cluster.Role.LEADER) {
+            isSweepDue = false;
+            for (ClientSession session : List.copyOf(cluster.clientSessions())) {
+                if (!mayStay(session.encodedPrincipal()) && !cluster.closeClientSession(session.id())) {
+                    isSweepDue = true;
+                }
+            }
+        }
+    }
+
+    boolean mayStay(byte[] principal) {
+        KeyPrincipal proof = KeyPrincipal.decode(new UnsafeBuffer(principal), 0, principal.length);
+        if (genesis.rulesVersion() == 1) {
+            return proof == null;
+        }
+        if (proof != null) {
+            return admit(proof) == RejectReason.NONE;
+        }
+        String name = new String(principal, StandardCharsets.US_ASCII);
+        return NodePrincipal.isReserved(name) || admit(name) == RejectReason.NONE;
+    }
+}
