@@ -1,5 +1,9 @@
 package org.tallystick.engine;
 
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.entry.KeyRevocationEncoder;
+import org.tallystick.codecs.entry.KeyListRequestEncoder;
+import org.tallystick.codecs.entry.KeyRegistrationEncoder;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.tallystick.codecs.CommandValidator.ABSENT;
 
@@ -326,7 +330,26 @@ final class EngineFixture {
         return send(message.encodedLength());
     }
 
-    EngineFixture hash() {
+    EngineFixture registerKey(String participant, String client, String publicKey, int roles) {
+KeyRegistrationEncoder message = new KeyRegistrationEncoder().wrapAndApplyHeader(buffer, 0, header);
+fill(message.header());
+KeyRole.encode(roles, message.participant(participant).client(client).publicKey(publicKey).roles());
+return send(message.encodedLength());
+}
+
+EngineFixture revokeKey(String publicKey) {
+KeyRevocationEncoder message = new KeyRevocationEncoder().wrapAndApplyHeader(buffer, 0, header);
+fill(message.header());
+return send(message.publicKey(publicKey).encodedLength());
+}
+
+EngineFixture listKeys(int fromKeyId) {
+KeyListRequestEncoder message = new KeyListRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+fill(message.header());
+return send(message.fromKeyId(fromKeyId).encodedLength());
+}
+
+EngineFixture hash() {
         HashRequestEncoder message = new HashRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
         return send(message.encodedLength());

@@ -88,8 +88,7 @@ final class KeySession implements SessionListener, AutoCloseable {
         String hint = "";
         if (answer == RejectReason.UNKNOWN_PARTICIPANT) {
             listParticipants();
-            List<String> similar = UsageErrors.similar(participant, List.copyOf(seesAllByName.keySet()));
-            hint = similar.isEmpty() ? "" : ". Did you mean " + String.join(" or ", similar) + "?";
+            hint = UsageErrors.similar(participant, seesAllByName.keySet()).map(name -> ". Did you mean " + name + "?").orElse("");
             answer = RejectReason.UNKNOWN_PARTICIPANT;
         }
         throw refusal("key " + key.fingerprint() + " is not registered for " + participant + "/" + client, hint);
