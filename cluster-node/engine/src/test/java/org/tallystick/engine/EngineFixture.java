@@ -1,9 +1,5 @@
 package org.tallystick.engine;
 
-import org.tallystick.codecs.keys.KeyRole;
-import org.tallystick.codecs.entry.KeyRevocationEncoder;
-import org.tallystick.codecs.entry.KeyListRequestEncoder;
-import org.tallystick.codecs.entry.KeyRegistrationEncoder;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.tallystick.codecs.CommandValidator.ABSENT;
 
@@ -21,6 +17,9 @@ import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
 import org.tallystick.codecs.entry.HashRequestEncoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionEncoder;
+import org.tallystick.codecs.entry.KeyListRequestEncoder;
+import org.tallystick.codecs.entry.KeyRegistrationEncoder;
+import org.tallystick.codecs.entry.KeyRevocationEncoder;
 import org.tallystick.codecs.entry.ListRequestEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
@@ -39,6 +38,7 @@ import org.tallystick.codecs.entry.SequenceFillEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -331,25 +331,30 @@ final class EngineFixture {
     }
 
     EngineFixture registerKey(String participant, String client, String publicKey, int roles) {
-KeyRegistrationEncoder message = new KeyRegistrationEncoder().wrapAndApplyHeader(buffer, 0, header);
-fill(message.header());
-KeyRole.encode(roles, message.participant(participant).client(client).publicKey(publicKey).roles());
-return send(message.encodedLength());
-}
+        KeyRegistrationEncoder message = new KeyRegistrationEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        KeyRole.encode(
+                roles,
+                message.participant(participant)
+                        .client(client)
+                        .publicKey(publicKey)
+                        .roles());
+        return send(message.encodedLength());
+    }
 
-EngineFixture revokeKey(String publicKey) {
-KeyRevocationEncoder message = new KeyRevocationEncoder().wrapAndApplyHeader(buffer, 0, header);
-fill(message.header());
-return send(message.publicKey(publicKey).encodedLength());
-}
+    EngineFixture revokeKey(String publicKey) {
+        KeyRevocationEncoder message = new KeyRevocationEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        return send(message.publicKey(publicKey).encodedLength());
+    }
 
-EngineFixture listKeys(int fromKeyId) {
-KeyListRequestEncoder message = new KeyListRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
-fill(message.header());
-return send(message.fromKeyId(fromKeyId).encodedLength());
-}
+    EngineFixture listKeys(int fromKeyId) {
+        KeyListRequestEncoder message = new KeyListRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        return send(message.fromKeyId(fromKeyId).encodedLength());
+    }
 
-EngineFixture hash() {
+    EngineFixture hash() {
         HashRequestEncoder message = new HashRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
         return send(message.encodedLength());

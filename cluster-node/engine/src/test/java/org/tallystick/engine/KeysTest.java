@@ -1,36 +1,36 @@
 package org.tallystick.engine;
 
-import org.tallystick.codecs.types.ChangeKind;
-import java.util.EnumSet;
-import org.tallystick.codecs.schema.WireMessage;
-import org.junit.jupiter.api.BeforeEach;
-import org.tallystick.codecs.types.TimeInForce;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.tallystick.codecs.types.Side;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.agrona.concurrent.UnsafeBuffer;
-import java.nio.charset.StandardCharsets;
-import org.tallystick.codecs.types.ClockMode;
-import org.junit.jupiter.api.AfterEach;
-import org.tallystick.codecs.schema.WireSchema;
-import java.util.Collections;
-import org.tallystick.codecs.types.RejectReason;
-import java.util.TreeMap;
-import org.tallystick.codecs.entry.OrderChangeRequestEncoder;
-import org.tallystick.engine.session.Participant;
-import org.tallystick.codecs.keys.KeyRole;
-import org.tallystick.codecs.keys.KeyPrincipal;
-import org.tallystick.codecs.types.TradingPhase;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import org.tallystick.codecs.types.CancelOnDisconnect;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.codecs.entry.OrderChangeRequestEncoder;
+import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.CancelOnDisconnect;
+import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.EngineFixture.Sender;
-import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.engine.session.Participant;
 
 /** Keys in the state: who may change them, what they allow, and what becomes of their connections. */
 class KeysTest {
@@ -42,13 +42,19 @@ class KeysTest {
     private final EngineFixture log = scenario.log;
     private Sender admin;
 
-    private static String key(int number) { return "%064x".formatted(0xabc000 + number); }
-
-    private static String principal(long connection, String name, int key) {
-        return new String(new KeyPrincipal(name, key(key), key == BOOTSTRAP, -connection << 20).encode(), StandardCharsets.US_ASCII);
+    private static String key(int number) {
+        return "%064x".formatted(0xabc000 + number);
     }
 
-    private static long token(long connection, long attachId) { return KeyPrincipal.attachmentToken(-connection << 20, attachId); }
+    private static String principal(long connection, String name, int key) {
+        return new String(
+                new KeyPrincipal(name, key(key), key == BOOTSTRAP, -connection << 20).encode(),
+                StandardCharsets.US_ASCII);
+    }
+
+    private static long token(long connection, long attachId) {
+        return KeyPrincipal.attachmentToken(-connection << 20, attachId);
+    }
 
     private Sender attach(long connection, String name, int key) {
         log.connect(connection, principal(connection, name, key));
@@ -63,18 +69,27 @@ class KeysTest {
         return sender;
     }
 
-    private void forget() { scenario.events(); scenario.replies(); }
+    private void forget() {
+        scenario.events();
+        scenario.replies();
+    }
 
-    private void expect(String... events) { assertEquals(List.of(events), scenario.events()); }
+    private void expect(String... events) {
+        assertEquals(List.of(events), scenario.events());
+    }
 
-    private void order(long clOrdId) { log.order(2, 1, clOrdId, Side.BUY, 1000, 1, TimeInForce.DAY); }
+    private void order(long clOrdId) {
+        log.order(2, 1, clOrdId, Side.BUY, 1000, 1, TimeInForce.DAY);
+    }
 
     @BeforeEach
     void openWithTheBootstrapKey() {
         log.connect(EngineFixture.CONNECTION, principal(EngineFixture.CONNECTION, "", BOOTSTRAP));
         log.genesis(genesis -> genesis.rulesVersion(2));
         admin = attachOn(EngineFixture.CONNECTION, "OPS");
-        log.participant(2, "FIRM", Participant.TRADER).account(2, 2, "a").participant(3, "GATE", Participant.GATEWAY, 2);
+        log.participant(2, "FIRM", Participant.TRADER)
+                .account(2, 2, "a")
+                .participant(3, "GATE", Participant.GATEWAY, 2);
         log.instrument(1, "ABC").phase(1, TradingPhase.CONTINUOUS);
         forget();
     }
@@ -91,25 +106,49 @@ class KeysTest {
     @Test
     void shouldHaveARoleForEverySequencedRequest() {
         List<WireMessage> requests = WireSchema.orderEntry().messages().stream()
-                .filter(message -> message.fields().get(0).typeName().equals("commandHeader")).toList();
+                .filter(message -> message.fields().get(0).typeName().equals("commandHeader"))
+                .toList();
         assertTrue(requests.size() > 20);
         requests.forEach(request -> assertNotEquals(0, RequiredRoles.of(request.templateId()), request.name()));
     }
 
     @ParameterizedTest
-    @CsvSource({"VIEW, status hash", "TRADE, order cancel status", "RISK, cancel status", "MARKET, phase", "MONEY, account", "ADMIN, participant key"})
+    @CsvSource({
+        "VIEW, status hash",
+        "TRADE, order cancel status",
+        "RISK, cancel status",
+        "MARKET, phase",
+        "MONEY, account",
+        "ADMIN, participant key"
+    })
     void shouldAllowEachRoleItsRequestsAlone(KeyRole role, String allowed) {
         log.registerKey("OPS", "c", key(1), role.bit());
         attach(10, "OPS", 1);
         Map<String, Runnable> requests = new TreeMap<>(Map.of(
-                "order", () -> order(1), "cancel", () -> log.cancel(2, 1, 1), "status", () -> log.status(2, 1, 1, 1), "hash", log::hash,
-                "phase", () -> log.phase(1, TradingPhase.HALTED), "account", () -> log.account(9, "b"),
-                "participant", () -> log.participant(9, "NEW", 1), "key", () -> log.revokeKey(key(9))));
+                "order",
+                () -> order(1),
+                "cancel",
+                () -> log.cancel(2, 1, 1),
+                "status",
+                () -> log.status(2, 1, 1, 1),
+                "hash",
+                log::hash,
+                "phase",
+                () -> log.phase(1, TradingPhase.HALTED),
+                "account",
+                () -> log.account(9, "b"),
+                "participant",
+                () -> log.participant(9, "NEW", 1),
+                "key",
+                () -> log.revokeKey(key(9))));
         requests.forEach((name, request) -> {
             request.run();
-            assertEquals(!allowed.contains(name), scenario.events().equals(List.of("CommandRejected MISSING_ROLE")), name);
+            assertEquals(
+                    !allowed.contains(name), scenario.events().equals(List.of("CommandRejected MISSING_ROLE")), name);
         });
-        assertEquals(requests.size() - allowed.split(" ").length, scenario.engine.counts().rejects(RejectReason.MISSING_ROLE));
+        assertEquals(
+                requests.size() - allowed.split(" ").length,
+                scenario.engine.counts().rejects(RejectReason.MISSING_ROLE));
     }
 
     @Test
@@ -125,13 +164,20 @@ class KeysTest {
 
     @Test
     void shouldRotateWithTwoLiveKeysAndNeverTakeOneBack() {
-        log.registerKey("FIRM", "c", key(1), TRADE).registerKey("FIRM", "c", key(2), TRADE).registerKey("FIRM", "c", key(2), TRADE);
+        log.registerKey("FIRM", "c", key(1), TRADE)
+                .registerKey("FIRM", "c", key(2), TRADE)
+                .registerKey("FIRM", "c", key(2), TRADE);
         expect("KeyRegistered", "KeyRegistered");
         log.registerKey("FIRM", "c", key(3), TRADE).registerKey("GATE", "c", key(1), TRADE);
         expect("CommandRejected TOO_MANY_KEYS", "CommandRejected DUPLICATE_ID");
-        log.revokeKey(key(1)).revokeKey(key(1)).registerKey("FIRM", "c", key(1), TRADE).registerKey("FIRM", "c", key(3), TRADE);
+        log.revokeKey(key(1))
+                .revokeKey(key(1))
+                .registerKey("FIRM", "c", key(1), TRADE)
+                .registerKey("FIRM", "c", key(3), TRADE);
         expect("KeyRevoked", "CommandRejected KEY_REVOKED", "KeyRegistered");
-        log.registerKey("FIRM", "d", "0".repeat(64), TRADE).registerKey("FIRM", "d", key(4), 0).registerKey("NO", "d", key(4), ADMIN);
+        log.registerKey("FIRM", "d", "0".repeat(64), TRADE)
+                .registerKey("FIRM", "d", key(4), 0)
+                .registerKey("NO", "d", key(4), ADMIN);
         expect("CommandRejected BAD_TEXT", "CommandRejected BAD_VALUE", "CommandRejected UNKNOWN_PARTICIPANT");
     }
 
@@ -142,7 +188,8 @@ class KeysTest {
         order(1);
         expect("OrderAccepted");
         log.as(admin).revokeKey(key(1));
-        assertTrue(scenario.events().containsAll(List.of("SessionDetached CONNECTION_CLOSED", "OrderCancelled DISCONNECT")));
+        assertTrue(scenario.events()
+                .containsAll(List.of("SessionDetached CONNECTION_CLOSED", "OrderCancelled DISCONNECT")));
         log.connect(11, principal(11, "FIRM", 1));
         assertEquals(List.of("ConnectionCut KEY_REVOKED", "ConnectionCut KEY_REVOKED"), scenario.replies());
         log.as(firm).negotiate(11, 2, token(11, 2), "FIRM", "late");
@@ -192,7 +239,9 @@ class KeysTest {
         assertEquals(List.of("KeyReport", "AdminReport"), scenario.reports(firm.sessionId));
         log.registerKey("OPS", "c", key(3), ADMIN).revokeKey(key(2)).revokeKey(key(BOOTSTRAP));
         assertEquals(Collections.nCopies(3, "CommandRejected NOT_AUTHORIZED"), scenario.events());
-        log.registerKey("FIRM", "c", key(3), KeyRole.ALL).registerKey("FIRM", "c", key(3), TRADE).connect(11, principal(11, "OPS", 1));
+        log.registerKey("FIRM", "c", key(3), KeyRole.ALL)
+                .registerKey("FIRM", "c", key(3), TRADE)
+                .connect(11, principal(11, "OPS", 1));
         expect("CommandRejected MISSING_ROLE", "KeyRegistered");
         assertFalse(scenario.engine.connections().isKnown(11));
     }
@@ -223,7 +272,9 @@ class KeysTest {
 
     @Test
     void shouldListInPages() {
-        for (int i = 1; i <= 18; i++) { log.registerKey("FIRM", "c" + i, key(i), TRADE); }
+        for (int i = 1; i <= 18; i++) {
+            log.registerKey("FIRM", "c" + i, key(i), TRADE);
+        }
         scenario.reports(1);
         log.listKeys(1);
         assertTrue(scenario.fullReports(1).get(16).contains("entityId=17"));

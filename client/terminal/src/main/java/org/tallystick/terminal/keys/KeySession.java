@@ -1,6 +1,5 @@
 package org.tallystick.terminal.keys;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -88,7 +87,9 @@ final class KeySession implements SessionListener, AutoCloseable {
         String hint = "";
         if (answer == RejectReason.UNKNOWN_PARTICIPANT) {
             listParticipants();
-            hint = UsageErrors.similar(participant, seesAllByName.keySet()).map(name -> ". Did you mean " + name + "?").orElse("");
+            hint = UsageErrors.similar(participant, seesAllByName.keySet())
+                    .map(name -> ". Did you mean " + name + "?")
+                    .orElse("");
             answer = RejectReason.UNKNOWN_PARTICIPANT;
         }
         throw refusal("key " + key.fingerprint() + " is not registered for " + participant + "/" + client, hint);

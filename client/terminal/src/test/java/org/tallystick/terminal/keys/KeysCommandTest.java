@@ -1,42 +1,46 @@
 package org.tallystick.terminal.keys;
 
-import org.agrona.CloseHelper;
-import org.tallystick.client.ConnectionListener;
-import org.tallystick.client.transport.ClientCredentials;
-import org.tallystick.client.access.AccessRefusedException;
-import org.tallystick.client.trading.MarketSetup;
-import org.tallystick.client.trading.TraderConfig;
-import org.tallystick.node.local.LocalClusterConfig;
-import org.tallystick.node.local.LocalCluster;
-import org.junit.jupiter.api.Timeout;
-import java.io.IOException;
-import io.aeron.archive.client.AeronArchive;
-import org.tallystick.client.access.ClientKey;
-import java.nio.file.Files;
-import java.io.StringWriter;
-import org.tallystick.codecs.keys.VerifyingKey;
-import org.agrona.concurrent.IdleStrategy;
-import io.aeron.archive.client.ArchiveException;
-import org.junit.jupiter.api.AfterEach;
-import org.tallystick.node.Durability;
-import org.tallystick.client.access.ExchangeEndpoint;
-import org.tallystick.codecs.types.RejectReason;
-import java.io.PrintWriter;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.node.Threading;
-import org.tallystick.client.access.KeyTable;
-import org.tallystick.terminal.Tally;
-import org.junit.jupiter.api.Test;
-import org.tallystick.client.ExchangeConnection;
-import java.nio.file.Path;
-import org.tallystick.client.EventStreamReader;
-import org.tallystick.embedded.RemoteExchange;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.client.transport.ClientCredentials;
+import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.node.Durability;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.terminal.Tally;
 
 /** {@code tally keys} on three nodes that require keys, with a trader who lives through a failover and a revocation. */
 final class KeysCommandTest {
@@ -46,13 +50,17 @@ final class KeysCommandTest {
     private LocalCluster cluster;
 
     @AfterEach
-    void stop() { CloseHelper.close(cluster); }
+    void stop() {
+        CloseHelper.close(cluster);
+    }
 
     /** Runs a command line, in which {@code ~} is the folder. */
     private String tally(int exitCode, String says, String line) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
-        String[] words = Stream.of(line.split(" ")).map(word -> word.replace("~", dir.toString())).toArray(String[]::new);
+        String[] words = Stream.of(line.split(" "))
+                .map(word -> word.replace("~", dir.toString()))
+                .toArray(String[]::new);
         assertEquals(exitCode, Tally.commandLine().setOut(out).setErr(out).execute(words), text::toString);
         assertTrue(text.toString().contains(says), text::toString);
         return text.toString();
@@ -74,13 +82,19 @@ final class KeysCommandTest {
     @Test
     @Timeout(280)
     void shouldAdmitKeysAloneThroughAFailover() throws IOException {
-        cluster = LocalCluster.prepare(LocalClusterConfig.builder(dir).durability(Durability.MEMORY).threading(Threading.QUIET)
-                .setting("heartbeatTimeout", "1s").setting("connectionTimeout", "2m").jvmFlag("-XX:TieredStopAtLevel=1").build());
+        cluster = LocalCluster.prepare(LocalClusterConfig.builder(dir)
+                .durability(Durability.MEMORY)
+                .threading(Threading.QUIET)
+                .setting("heartbeatTimeout", "1s")
+                .setting("connectionTimeout", "2m")
+                .jvmFlag("-XX:TieredStopAtLevel=1")
+                .build());
         tally(0, "every client needs a key", "cluster start --require-keys --dir ~");
         tally(0, "ALICE", "keys new ~/a.key --participant ALICE");
         tally(1, "Did you mean OPERATOR?", "keys register ~/a.key --participant OPERATR --dir ~");
         tally(1, "UNKNOWN_KEY", "keys list --key ~/a.key --dir ~");
-        try (RemoteExchange exchange = RemoteExchange.at(dir).timeout(LocalCluster.TIMEOUT).open()) {
+        try (RemoteExchange exchange =
+                RemoteExchange.at(dir).timeout(LocalCluster.TIMEOUT).open()) {
             MarketSetup.on(exchange).instrument("ABC").participant("ALICE", "a").close();
             tally(0, "ALICE/main: view,trade", "keys register ~/a.key --dir ~");
             tally(1, "MISSING_ROLE", "keys revoke ~/a.key --key ~/a.key --dir ~");
@@ -109,31 +123,55 @@ final class KeysCommandTest {
 
     private void refuseNamesAndWriters(RemoteExchange exchange) {
         ExchangeEndpoint byName = exchange.withKey(null);
-        assertEquals(RejectReason.KEY_REQUIRED, assertThrows(AccessRefusedException.class, () -> byName.connect("OPERATOR", new ConnectionListener() {})).reason());
+        assertEquals(
+                RejectReason.KEY_REQUIRED,
+                assertThrows(
+                                AccessRefusedException.class,
+                                () -> byName.connect("OPERATOR", new ConnectionListener() {}))
+                        .reason());
         try (EventStreamReader reader = byName.events(new KeyTable())) {
             assertThrows(AccessRefusedException.class, () -> reader.pollUntil(1, LocalCluster.TIMEOUT));
         }
-        try (AeronArchive archive = AeronArchive.connect(new AeronArchive.Context().aeronDirectoryName(exchange.aeronFolder())
-                .controlRequestChannel(exchange.eventStreamConfig().archives().get(0)).controlResponseChannel(exchange.eventStreamConfig().responseChannel())
+        try (AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
+                .aeronDirectoryName(exchange.aeronFolder())
+                .controlRequestChannel(exchange.eventStreamConfig().archives().get(0))
+                .controlResponseChannel(exchange.eventStreamConfig().responseChannel())
                 .credentialsSupplier(ClientCredentials.ofReader(exchange.key())))) {
             assertEquals(0, archive.getStartPosition(0));
-            assertEquals(ArchiveException.UNAUTHORISED_ACTION, assertThrows(ArchiveException.class, () -> archive.purgeRecording(0)).errorCode());
+            assertEquals(
+                    ArchiveException.UNAUTHORISED_ACTION,
+                    assertThrows(ArchiveException.class, () -> archive.purgeRecording(0))
+                            .errorCode());
         }
     }
 
     private void tradeUntilRevoked(ExchangeEndpoint exchange) {
         try (Trader alice = Trader.connect(exchange, TraderConfig.of("ALICE", "desk"))) {
             cluster.kill(cluster.awaitLeader(LocalCluster.TIMEOUT));
-            assertTrue(alice.place(alice.order("ABC").buy(1).limit(10_00)).join().isPlaced());
+            assertTrue(
+                    alice.place(alice.order("ABC").buy(1).limit(10_00)).join().isPlaced());
         }
         KeyTable keys = new KeyTable();
-        IdleStrategy idle = exchange.idleStrategy();
-        try (EventStreamReader reader = exchange.events(keys); ExchangeConnection live = exchange.connect("ALICE", new ConnectionListener() {})) {
-            while (keys.all().isEmpty() && !Thread.interrupted()) { idle.idle(reader.poll() + live.poll()); }
-            tally(0, "of ALICE/main is revoked", "keys revoke " + keys.all().get(0).publicKey().fingerprint() + " --dir ~");
-            while (live.isOpen() && !Thread.interrupted()) { idle.idle(live.poll()); }
+
+        try (EventStreamReader reader = exchange.events(keys);
+                ExchangeConnection live = exchange.connect("ALICE", new ConnectionListener() {})) {
+            await(() -> reader.poll() + live.poll(), () -> !keys.all().isEmpty(), reader::lastFailure);
+            tally(
+                    0,
+                    "of ALICE/main is revoked",
+                    "keys revoke " + keys.all().get(0).publicKey().fingerprint() + " --dir ~");
+            await(live::poll, () -> !live.isOpen(), live::isConnected);
             assertEquals(RejectReason.KEY_REVOKED, live.refusal().reason());
         }
         tally(0, "every node takes part", "cluster start --dir ~");
+    }
+
+    private static void await(IntSupplier poll, BooleanSupplier condition, Supplier<Object> state) {
+        IdleStrategy idle = Threading.QUIET.newIdleStrategy();
+        long deadlineNs = System.nanoTime() + LocalCluster.TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "waited in vain: " + state.get());
+            idle.idle(poll.getAsInt());
+        }
     }
 }

@@ -6,11 +6,13 @@ import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
+import org.tallystick.codecs.entry.ConnectionCutDecoder;
 import org.tallystick.codecs.entry.EstablishmentAckDecoder;
 import org.tallystick.codecs.entry.EstablishmentRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
@@ -41,6 +43,8 @@ import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.KeyRegisteredDecoder;
+import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.MassCancelCompletedDecoder;
 import org.tallystick.codecs.events.MassCancelRejectedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -121,6 +125,8 @@ public final class DecodedText {
             case AttachRefusedDecoder.TEMPLATE_ID -> new AttachRefusedDecoder().wrap(buffer, body, length, version);
             case GenesisAppliedDecoder.TEMPLATE_ID -> new GenesisAppliedDecoder().wrap(buffer, body, length, version);
             case CommandRejectedDecoder.TEMPLATE_ID -> new CommandRejectedDecoder().wrap(buffer, body, length, version);
+            case KeyRegisteredDecoder.TEMPLATE_ID -> new KeyRegisteredDecoder().wrap(buffer, body, length, version);
+            case KeyRevokedDecoder.TEMPLATE_ID -> new KeyRevokedDecoder().wrap(buffer, body, length, version);
             case HashReportedDecoder.TEMPLATE_ID -> new HashReportedDecoder().wrap(buffer, body, length, version);
             case BlockEndedDecoder.TEMPLATE_ID -> new BlockEndedDecoder().wrap(buffer, body, length, version);
             case CancelWindowStartedDecoder.TEMPLATE_ID ->
@@ -160,6 +166,7 @@ public final class DecodedText {
             case BusinessMessageRejectDecoder.TEMPLATE_ID ->
                 new BusinessMessageRejectDecoder().wrap(buffer, body, length, version);
             case AdminReportDecoder.TEMPLATE_ID -> new AdminReportDecoder().wrap(buffer, body, length, version);
+            case KeyReportDecoder.TEMPLATE_ID -> new KeyReportDecoder().wrap(buffer, body, length, version);
             case HashReportDecoder.TEMPLATE_ID -> new HashReportDecoder().wrap(buffer, body, length, version);
             case AuctionIndicativeDecoder.TEMPLATE_ID ->
                 new AuctionIndicativeDecoder().wrap(buffer, body, length, version);
@@ -180,6 +187,7 @@ public final class DecodedText {
             case SequenceDecoder.TEMPLATE_ID -> new SequenceDecoder().wrap(buffer, body, length, version);
             case NotAppliedDecoder.TEMPLATE_ID -> new NotAppliedDecoder().wrap(buffer, body, length, version);
             case AlreadyAppliedDecoder.TEMPLATE_ID -> new AlreadyAppliedDecoder().wrap(buffer, body, length, version);
+            case ConnectionCutDecoder.TEMPLATE_ID -> new ConnectionCutDecoder().wrap(buffer, body, length, version);
             case TerminateDecoder.TEMPLATE_ID -> new TerminateDecoder().wrap(buffer, body, length, version);
             case MessageRejectDecoder.TEMPLATE_ID -> new MessageRejectDecoder().wrap(buffer, body, length, version);
             case GenesisAckDecoder.TEMPLATE_ID -> new GenesisAckDecoder().wrap(buffer, body, length, version);

@@ -1,28 +1,29 @@
 package org.tallystick.node.access;
 
-import java.util.stream.Stream;
-import org.tallystick.engine.session.Participant;
-import org.tallystick.engine.session.RegisteredKey;
-import org.tallystick.codecs.keys.KeyRole;
-import io.aeron.security.SessionProxy;
-import org.tallystick.engine.Genesis;
-import org.tallystick.codecs.keys.KeyPrincipal;
-import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import org.tallystick.codecs.NodePrincipal;
-import org.tallystick.codecs.types.ClockMode;
-import org.tallystick.codecs.keys.SigningKey;
-import java.util.List;
-import io.aeron.cluster.codecs.AdminRequestDecoder;
-import org.tallystick.codecs.types.RejectReason;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.tallystick.codecs.keys.Handshake.Challenge;
+
 import io.aeron.archive.codecs.ReplayRequestDecoder;
 import io.aeron.archive.codecs.TruncateRecordingRequestDecoder;
+import io.aeron.cluster.codecs.AdminRequestDecoder;
+import io.aeron.security.SessionProxy;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.keys.Handshake.Challenge;
+import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.Genesis;
+import org.tallystick.engine.session.Participant;
+import org.tallystick.engine.session.RegisteredKey;
 
 /** Challenge and response, with sessions that are played and a clock that is set. */
 class KeyAuthenticatorTest {
@@ -46,7 +47,9 @@ class KeyAuthenticatorTest {
             authenticator.onConnectedSession(this, nowMs);
         }
 
-        Client sign(SigningKey key) { return respond(challenge.respond(key, 77)); }
+        Client sign(SigningKey key) {
+            return respond(challenge.respond(key, 77));
+        }
 
         Client respond(byte[] response) {
             authenticator.onChallengeResponse(id, response, nowMs);
@@ -63,16 +66,26 @@ class KeyAuthenticatorTest {
         }
 
         @Override
-        public long sessionId() { return id; }
+        public long sessionId() {
+            return id;
+        }
 
         @Override
-        public boolean challenge(byte[] bytes) { challenge = Challenge.decode(bytes); return true; }
+        public boolean challenge(byte[] bytes) {
+            challenge = Challenge.decode(bytes);
+            return true;
+        }
 
         @Override
-        public boolean authenticate(byte[] bytes) { principal = bytes; return true; }
+        public boolean authenticate(byte[] bytes) {
+            principal = bytes;
+            return true;
+        }
 
         @Override
-        public void reject() { isRejected = true; }
+        public void reject() {
+            isRejected = true;
+        }
     }
 
     private void register(KeyRole role, boolean isRevoked) {
@@ -111,7 +124,8 @@ class KeyAuthenticatorTest {
     @Test
     void shouldPaceFailuresWithoutLockingTheKey() {
         register(KeyRole.TRADE, false);
-        List<Client> wrong = Stream.generate(() -> new Client("FIRM", FIRM)).limit(100).toList();
+        List<Client> wrong =
+                Stream.generate(() -> new Client("FIRM", FIRM)).limit(100).toList();
         wrong.forEach(client -> authenticator.onChallengeResponse(client.id, new byte[3], nowMs));
         for (int i = 0; i <= KeyAuthenticator.PATIENCE_MS; i++, nowMs++) {
             wrong.forEach(client -> authenticator.onChallengedSession(client, nowMs));
@@ -137,7 +151,8 @@ class KeyAuthenticatorTest {
     }
 
     private boolean maySnapshot(Client client) {
-        return new IngressAuthenticator(gate).isAuthorised(AdminRequestDecoder.SCHEMA_ID, AdminRequestDecoder.TEMPLATE_ID, null, client.principal);
+        return new IngressAuthenticator(gate)
+                .isAuthorised(AdminRequestDecoder.SCHEMA_ID, AdminRequestDecoder.TEMPLATE_ID, null, client.principal);
     }
 
     @Test
