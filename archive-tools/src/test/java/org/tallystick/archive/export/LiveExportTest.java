@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.export.StoreExport.ExportResult;
 import org.tallystick.archive.reconcile.StoreCheck;
+import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
@@ -95,7 +96,12 @@ final class LiveExportTest {
                         RowStore.at(address),
                         options,
                         (stage, unit, done, total) -> seen.accumulateAndGet(done, Math::max))
-                .live(cluster.archiveEndpoints(), Long.MAX_VALUE, isStopped::get));
+                .live(
+                        cluster.archiveEndpoints().stream()
+                                .map(ArchiveAddress::parse)
+                                .toList(),
+                        Long.MAX_VALUE,
+                        isStopped::get));
     }
 
     @Test

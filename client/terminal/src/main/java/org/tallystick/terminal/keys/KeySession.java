@@ -41,6 +41,7 @@ final class KeySession implements SessionListener, AutoCloseable {
     private ExchangeSession session;
     private RejectReason answer;
     private int entityId;
+    private Listing listing;
 
     KeySession(ConnectionOptions options) {
         this.options = options;
@@ -105,7 +106,7 @@ final class KeySession implements SessionListener, AutoCloseable {
     }
 
     private void listParticipants() {
-        Listing listing = session.listing().begin(ListKind.PARTICIPANTS);
+        listing = session.listing().begin(ListKind.PARTICIPANTS);
         do {
             ask(listing::requestPage);
         } while (answer == RejectReason.NONE && !listing.isComplete());
@@ -177,7 +178,7 @@ final class KeySession implements SessionListener, AutoCloseable {
 
     @Override
     public void onListEnd(ListEndDecoder end) {
-        session.listing().advance(end);
+        listing.advance(end);
         answer = RejectReason.NONE;
     }
 
