@@ -73,7 +73,7 @@ abstract class EventRowWriter implements EventHandler {
         if (message != null) {
             names.learn(templateId, buffer, offset);
         }
-        if (!isSkipped && isWanted(message, buffer, offset)) {
+        if (!isSkipped && seq >= filter.fromSeq && isWanted(message, buffer, offset)) {
             if (!isBegun) {
                 isBegun = true;
                 beginTransaction();

@@ -204,10 +204,18 @@ public final class EventTail {
         return found.isEmpty() ? nextSeq : found.peek();
     }
 
-    private void flush() {
+    /** A reader that its caller polls. It begins with the first event, for the names, and writes what the filter wants. */
+    public EventStreamReader reader(EventStreamConfig config) {
+        rows.begin(output, Long.MAX_VALUE);
+        return new EventStreamReader(config.topics(EventDump.topics(filter)), rows);
+    }
+
+    /** Writes the rows so far; returns whether more are wanted. */
+    public boolean flush() {
         if (!output.flush()) {
             isStopped = true;
         }
+        return !isOver();
     }
 
     private boolean isOver() {

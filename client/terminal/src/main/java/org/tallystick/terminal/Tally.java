@@ -5,7 +5,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,6 +26,14 @@ import org.tallystick.terminal.flow.DemoCommand;
 import org.tallystick.terminal.flow.FlowCommand;
 import org.tallystick.terminal.keys.KeysCommand;
 import org.tallystick.terminal.log.LogCommand;
+import org.tallystick.terminal.order.AlertCommand;
+import org.tallystick.terminal.order.OrderCommand;
+import org.tallystick.terminal.reference.AccountCommand;
+import org.tallystick.terminal.reference.InstrumentCommand;
+import org.tallystick.terminal.reference.ParticipantCommand;
+import org.tallystick.terminal.shell.ShellCommand;
+import org.tallystick.terminal.view.BookCommand;
+import org.tallystick.terminal.view.WatchCommand;
 import org.tallystick.terminal.web.GatewayCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,14 +50,22 @@ import picocli.CommandLine.TypeConversionException;
         mixinStandardHelpOptions = true,
         versionProvider = Tally.Version.class,
         subcommands = {
+            AccountCommand.class,
+            AlertCommand.class,
             BenchCommand.class,
+            BookCommand.class,
             ClusterCommand.class,
             DemoCommand.class,
             FlowCommand.class,
             GatewayCommand.class,
+            InstrumentCommand.class,
             KeysCommand.class,
             LogCommand.class,
-            NodeCommand.class
+            NodeCommand.class,
+            OrderCommand.class,
+            ParticipantCommand.class,
+            ShellCommand.class,
+            WatchCommand.class
         },
         description = "Runs, drives and inspects a Tallystick exchange.",
         exitCodeList = {"0:done", "1:the job failed or found something wrong"})
@@ -74,17 +92,20 @@ public final class Tally implements Runnable {
      * @param args the command line
      */
     public static void main(final String[] args) {
-        // The command that is named alone: to make all of them takes longer than many of them run.
+        final List<String> words = new ArrayList<>(List.of(args));
+        final CommandLine command = takeCommand(words);
+        System.exit(command.execute(words.toArray(String[]::new)));
+    }
+
+    /** Removes the words that name a command, and makes that alone: to make all takes longer than many of them run. */
+    public static CommandLine takeCommand(final List<String> words) {
         Class<?> command = Tally.class;
         final StringJoiner name = new StringJoiner(" ").add(NAME);
-        int words = 0;
-        while (words < args.length && subcommand(command, args[words]) != null) {
-            command = subcommand(command, args[words]);
-            name.add(args[words]);
-            words++;
+        while (!words.isEmpty() && subcommand(command, words.get(0)) != null) {
+            command = subcommand(command, words.get(0));
+            name.add(words.remove(0));
         }
-        final String[] rest = Arrays.copyOfRange(args, words, args.length);
-        System.exit(commandLine(command, name.toString()).execute(rest));
+        return commandLine(command, name.toString());
     }
 
     /** All commands. */
@@ -133,7 +154,8 @@ public final class Tally implements Runnable {
         };
     }
 
-    private static Class<?> subcommand(final Class<?> command, final String name) {
+    /** The command of this name below another, or null. */
+    public static Class<?> subcommand(final Class<?> command, final String name) {
         for (final Class<?> subcommand : command.getAnnotation(Command.class).subcommands()) {
             if (subcommand.getAnnotation(Command.class).name().equals(name)) {
                 return subcommand;
@@ -143,7 +165,7 @@ public final class Tally implements Runnable {
     }
 
     /** A message that says what is wrong; these failures name only the file. */
-    private static String messageOf(final Exception failure) {
+    public static String messageOf(final Exception failure) {
         if (failure instanceof UncheckedIOException unchecked) {
             return messageOf(unchecked.getCause());
         }

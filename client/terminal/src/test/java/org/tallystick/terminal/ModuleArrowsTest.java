@@ -66,6 +66,9 @@ class ModuleArrowsTest {
         if (module.equals("gateway")) {
             allowed.add("org.eclipse.jetty..");
         }
+        if (module.equals("terminal")) {
+            allowed.add("org.jline..");
+        }
         if (module.equals("flow")) {
             allowed.add("com.github.luben.zstd..");
         }

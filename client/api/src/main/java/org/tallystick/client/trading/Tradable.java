@@ -22,7 +22,8 @@ public record Tradable(
         long maxQty,
         TradingPhase phase,
         long lastPrice) {
-    static Tradable of(ListedInstrumentDecoder listed, String suffix) {
+    /** An entry of the list of instruments, with the suffix behind its symbol. */
+    public static Tradable of(ListedInstrumentDecoder listed, String suffix) {
         return new Tradable(
                 listed.instrumentId(),
                 listed.symbol() + suffix,

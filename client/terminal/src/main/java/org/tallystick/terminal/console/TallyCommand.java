@@ -31,6 +31,9 @@ public abstract class TallyCommand implements Callable<Integer> {
         return spec.commandLine().getErr();
     }
 
+    /** Hears of wrong usage, which standard error tells in any case. */
+    protected void onWrongUsage(String problem, String[] arguments) {}
+
     /** Prints one line to standard output. */
     protected final void say(String format, Object... values) {
         out().printf(Locale.ROOT, format + "%n", values);

@@ -41,16 +41,14 @@ public final class TextTable {
      */
     public static List<String> lines(List<List<String>> rows, List<String> left) {
         List<String> headings = rows.get(0);
+        int[] widths = new int[headings.size()];
+        rows.forEach(row -> Arrays.setAll(
+                widths, column -> Math.max(widths[column], row.get(column).length())));
         List<String> lines = new ArrayList<>();
         for (List<String> row : rows) {
             StringBuilder line = new StringBuilder();
             for (int column = 0; column < headings.size(); column++) {
-                int at = column;
-                int width = rows.stream()
-                        .mapToInt(each -> each.get(at).length())
-                        .max()
-                        .orElse(0);
-                String blanks = " ".repeat(width - row.get(column).length());
+                String blanks = " ".repeat(widths[column] - row.get(column).length());
                 boolean isLeft = left.contains(headings.get(column));
                 line.append(column == 0 ? "" : "  ")
                         .append(isLeft ? row.get(column) + blanks : blanks + row.get(column));

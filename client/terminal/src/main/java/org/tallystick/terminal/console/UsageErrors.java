@@ -35,6 +35,9 @@ public final class UsageErrors implements IParameterExceptionHandler {
             err.println(see);
         }
         err.flush();
+        if (command.getCommand() instanceof TallyCommand failed) {
+            failed.onWrongUsage(failure.getMessage(), arguments);
+        }
         return Tally.WRONG_USAGE;
     }
 

@@ -1,0 +1,57 @@
+package org.tallystick.terminal.desk;
+
+import java.util.Collection;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.Tally;
+
+/** Why a command ends without its result: a code for scripts, and a message for people. */
+public final class CommandFailure extends RuntimeException {
+    /** Exit code: a request was sent, and nobody knows yet whether it was applied. */
+    public static final int OUTCOME_UNKNOWN = 3;
+
+    /** Exit code after Ctrl-C, as shells have it. */
+    public static final int INTERRUPTED = 130;
+
+    private static final long serialVersionUID = 1;
+
+    private final String code;
+    private final int exitCode;
+
+    public CommandFailure(RejectReason reason, String message) {
+        this(reason.name(), Tally.FAILED, message);
+    }
+
+    CommandFailure(String code, int exitCode, String message) {
+        super(message);
+        this.code = code;
+        this.exitCode = exitCode;
+    }
+
+    static CommandFailure of(AccessRefusedException refused) {
+        return new CommandFailure(refused.reason(), refused.getMessage());
+    }
+
+    static CommandFailure unavailable(String message) {
+        return new CommandFailure("UNAVAILABLE", Tally.FAILED, message);
+    }
+
+    /** A name that the exchange does not have, with the nearest one that it has. */
+    static CommandFailure unknown(RejectReason reason, String what, String name, Collection<String> names) {
+        String hint = names.isEmpty() ? "Add one with 'tally " + what + " add'." : "See 'tally " + what + " list'.";
+        return new CommandFailure(
+                reason, "There is no " + what + " '" + name + "'.\n" + Wording.didYouMean(name, names) + hint);
+    }
+
+    public String code() {
+        return code;
+    }
+
+    public int exitCode() {
+        return exitCode;
+    }
+
+    public boolean is(RejectReason reason) {
+        return code.equals(reason.name());
+    }
+}

@@ -1,0 +1,364 @@
+package org.tallystick.terminal.desk;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.SessionLease;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.Progress;
+
+/**
+ * A session for a person: one request at a time, and all that it caused. Its name is leased, so that any number of
+ * commands use a few sessions again and again. Its orders stay when it closes.
+ */
+public final class Desk implements AutoCloseable {
+    /** Fewer are read before a line of progress could be. */
+    private static final long MANY_EVENTS = 100_000;
+
+    private final Desks desks;
+    private final RemoteExchange exchange;
+    private final IdleStrategy idle;
+    private final DeskDirectory directory = new DeskDirectory(this);
+    private final ReasonFacts bounds = new ReasonFacts();
+    private Inbox inbox = new Inbox();
+    private SessionLease lease;
+    private ExchangeConnection connection;
+    private ExchangeSession session;
+    private String participant;
+    private Duration timeout;
+    private boolean isClosed;
+    private long eventSeq;
+    private long timeNs;
+
+    /** Null unless the exchange follows version 1 of the rules. */
+    private ListsFromEvents oldLists;
+
+    Desk(Desks desks, ConnectionOptions options) {
+        this.desks = desks;
+        try {
+            exchange = options.open();
+        } catch (IllegalStateException e) {
+            throw CommandFailure.unavailable(e.getMessage());
+        }
+        idle = exchange.idleStrategy();
+    }
+
+    /** Prepares for a command. */
+    void begin(ConnectionOptions options, boolean givesGenesis) {
+        timeout = options.timeout();
+        if (session == null) {
+            lease = exchange.leaseSession("tally");
+            RejectReason refusal = attach(desks.interruptibly(() -> options.participant(exchange)));
+            if (refusal == RejectReason.NO_GENESIS && givesGenesis) {
+                desks.interruptibly(() -> options.ensureGenesis(exchange));
+                refusal = attach(participant);
+            }
+            if (refusal != null) {
+                throw refused(refusal);
+            }
+        }
+        catchUp();
+    }
+
+    /** Returns why the session was refused, or null. */
+    private RejectReason attach(String name) {
+        CloseHelper.quietClose(connection);
+        connection = null;
+        participant = name;
+        inbox = new Inbox();
+        connection = desks.interruptibly(() -> exchange.connect(name, inbox));
+        session = connection.openSession(SessionConfig.of(name, lease.name()), inbox);
+        await(() -> session.isEstablished() || inbox.refusal != null);
+        return session.isEstablished() ? null : inbox.refusal;
+    }
+
+    private CommandFailure refused(RejectReason reason) {
+        String name = participant;
+        if (reason == RejectReason.NO_GENESIS) {
+            return new CommandFailure(reason, "The exchange is empty. Begin with 'tally instrument add ABC'.");
+        }
+        if (reason != RejectReason.UNKNOWN_PARTICIPANT) {
+            return new CommandFailure(reason, "The exchange refuses a session of " + name + ": " + reason + ".");
+        }
+        return CommandFailure.unknown(reason, "participant", name, participantNames());
+    }
+
+    /** For a correction; none where the key does not act for the operator. */
+    private List<String> participantNames() {
+        try {
+            if (attach(ConnectionOptions.OPERATOR) != null) {
+                return List.of();
+            }
+            catchUp();
+            return directory.participants().stream()
+                    .map(DeskDirectory.Firm::name)
+                    .toList();
+        } catch (CommandFailure e) {
+            return List.of();
+        }
+    }
+
+    /** Asks a question that changes nothing. Reports come in order, so all of the requests before it are here then. */
+    private void catchUp() {
+        if (oldLists == null) {
+            Inbox.Answer answer = page(session.listing());
+            if (!answer.isRefused(RejectReason.UNSUPPORTED_RULES)) {
+                new ReasonFacts().check(answer, "CommandRejected", "The exchange gives no list.");
+                learn(answer.first(ListEndDecoder.class));
+                return;
+            }
+            oldLists = new ListsFromEvents(participant, bounds);
+            session.transactTimeNs(0);
+        }
+        ask(() -> session.indicative(1));
+        try (MarketFeed feed = oldLists.feed.connect(exchange.eventStreamConfig())) {
+            read(feed::poll, feed::seq, () -> feed.logPosition() >= inbox.logPosition);
+            eventSeq = feed.seq();
+            timeNs = feed.timeNs();
+        }
+    }
+
+    private void learn(ListEndDecoder end) {
+        eventSeq = end.eventSeq();
+        timeNs = end.header().transactTime();
+        if (end.clockMode() == ClockMode.FLOW) {
+            // The time belongs to the flows: the terminal leaves it where it is.
+            session.transactTimeNs(timeNs);
+        }
+        bounds.with("genesis.rulesVersion", end.rulesVersion())
+                .with("genesis.maxOpenOrders", end.maxOpenOrders())
+                .with("genesis.maxFillsPerCommand", end.maxFillsPerCommand())
+                .with("genesis.maxAuctionOrders", end.maxAuctionOrders())
+                .with("genesis.maxWorkPerStep", end.maxWorkPerStep())
+                .with("genesis.maxInstruments", end.maxInstruments())
+                .with("genesis.maxParticipants", end.maxParticipants())
+                .with("genesis.maxAccounts", end.maxAccounts());
+    }
+
+    /** All entries of a list. */
+    public <T> List<T> list(ListKind kind, Class<T> type) {
+        return list(kind, type, entry -> true);
+    }
+
+    /** The wanted entries of a list. */
+    public <T> List<T> list(ListKind kind, Class<T> type, Predicate<T> isWanted) {
+        if (oldLists != null) {
+            return oldLists.entries(kind).stream()
+                    .map(type::cast)
+                    .filter(isWanted)
+                    .toList();
+        }
+        List<T> entries = new ArrayList<>();
+        Listing listing = session.listing().begin(kind);
+        while (!listing.isComplete()) {
+            Inbox.Answer page = page(listing);
+            bounds.check(page, "CommandRejected", "The exchange gives no list.");
+            page.all(type).stream().filter(isWanted).forEach(entries::add);
+            listing.advance(page.first(ListEndDecoder.class));
+        }
+        return entries;
+    }
+
+    private Inbox.Answer page(Listing listing) {
+        while (true) {
+            long losses = inbox.losses;
+            long seq = send(listing::requestPage);
+            await(() -> inbox.losses > losses || has(seq, ListEndDecoder.class));
+            Inbox.Answer page = inbox.take(seq);
+            if (inbox.losses == losses) {
+                return page;
+            }
+        }
+    }
+
+    private boolean has(long seq, Class<?> last) {
+        return inbox.peek(seq).first(last) != null || inbox.peek(seq).first(Inbox.Refused.class) != null;
+    }
+
+    /** Sends a question that has one answer. */
+    public Inbox.Answer ask(LongSupplier question) {
+        long seq = send(question);
+        await(() -> has(seq, Object.class));
+        return inbox.take(seq);
+    }
+
+    /**
+     * Sends a request and returns all reports of its transaction. If they do not come, the failure names the command that
+     * finds out, without its first word.
+     */
+    public Inbox.Answer request(LongSupplier request, Supplier<String> findOut) {
+        return request(request, findOut, seq -> catchUp());
+    }
+
+    /** Cancels the orders of an account, and waits for the last step of it. */
+    public Inbox.Answer massCancel(int accountId, int instrumentId, Side side) {
+        return request(
+                () -> session.massCancel(accountId, session.nextClientSeq(), instrumentId, side),
+                () -> "order open",
+                seq -> await(() -> has(seq, Inbox.MassCancelled.class)));
+    }
+
+    private Inbox.Answer request(LongSupplier request, Supplier<String> findOut, LongConsumer wait) {
+        desks.checkInterrupt();
+        long seq = send(request);
+        try {
+            wait.accept(seq);
+        } catch (CommandFailure e) {
+            // Else a shell would send it again whenever the exchange comes back.
+            close();
+            throw new CommandFailure(
+                    "OUTCOME_UNKNOWN",
+                    CommandFailure.OUTCOME_UNKNOWN,
+                    e.getMessage()
+                            + "\nThe request was sent, and its outcome is unknown. Before you repeat it, see:\n  tally "
+                            + findOut.get() + " --as " + participant);
+        }
+        return inbox.take(seq);
+    }
+
+    private long send(LongSupplier request) {
+        long[] seq = new long[1];
+        await(() -> (seq[0] = request.getAsLong()) > 0);
+        return seq[0];
+    }
+
+    private void await(BooleanSupplier isDone) {
+        read(() -> 0, () -> 0, isDone);
+    }
+
+    /** Polls a reader until it is done. The time-out begins anew whenever its place moves. */
+    public void read(IntSupplier reader, LongSupplier place, BooleanSupplier isDone) {
+        long seen = place.getAsLong();
+        long seenNs = System.nanoTime();
+        while (!isDone.getAsBoolean()) {
+            if (place.getAsLong() != seen) {
+                seen = place.getAsLong();
+                seenNs = System.nanoTime();
+            } else if (System.nanoTime() - seenNs >= timeout.toNanos()) {
+                throw CommandFailure.unavailable("The exchange did not answer within " + timeout.toSeconds()
+                        + " s. See 'tally cluster status'.");
+            }
+            try {
+                idle(reader.getAsInt());
+            } catch (AccessRefusedException e) {
+                throw CommandFailure.of(e);
+            }
+        }
+    }
+
+    /** Connects a feed, and reads all events up to this desk's last request. The caller closes the feed. */
+    public void read(MarketFeed feed, PrintWriter err) {
+        try (Progress progress = Progress.on(err, "", "", 0)) {
+            feed.connect(exchange.eventStreamConfig());
+            read(feed::poll, feed::seq, () -> {
+                if (feed.seq() > 0 && eventSeq - feed.seq() > MANY_EVENTS) {
+                    progress.onProgress("reading " + 100 * feed.seq() / eventSeq + " % of the events", "", 0, 0);
+                }
+                return feed.seq() >= eventSeq;
+            });
+        }
+    }
+
+    /** One round of waiting, after so much other work. Throws after Ctrl-C, and where the session has ended. */
+    public void idle(int work) {
+        desks.checkInterrupt();
+        if (inbox.end != null || isClosed) {
+            throw CommandFailure.unavailable(
+                    "The connection is lost" + (inbox.end == null ? "" : ": " + inbox.end) + ".");
+        }
+        idle.idle(work + desks.poll());
+    }
+
+    int poll() {
+        return isClosed || connection == null ? 0 : connection.poll();
+    }
+
+    boolean isUsable() {
+        return !isClosed && session.isEstablished() && (oldLists == null || !oldLists.isOutdated());
+    }
+
+    /** Whether the exchange has a leader that this desk reaches. */
+    public boolean isConnected() {
+        return session.isEstablished();
+    }
+
+    List<String> news() {
+        List<String> lines = new ArrayList<>();
+        while (isUsable() && !inbox.news.isEmpty()) {
+            Object report = inbox.news.remove();
+            if (report instanceof ExecutionReportDecoder order) {
+                lines.add(new OrderNews(this, order).line());
+            } else if (report instanceof AlertReportDecoder alert) {
+                lines.add(new AlertNews(this, alert).line());
+            }
+        }
+        return lines;
+    }
+
+    /** What is known of the exchange and the participant, for the sentence of a reason. */
+    public ReasonFacts facts() {
+        return new ReasonFacts()
+                .with(bounds)
+                .with("participant.name", participant)
+                .with("session.participantId", participant)
+                .with("participant.roles", String.join(", ", directory.self().roleNames()));
+    }
+
+    public ExchangeSession session() {
+        return session;
+    }
+
+    public ExchangeEndpoint exchange() {
+        return exchange;
+    }
+
+    public DeskDirectory directory() {
+        return directory;
+    }
+
+    public String participant() {
+        return participant;
+    }
+
+    /** The newest event when the command began, or its last request was answered. */
+    public long eventSeq() {
+        return eventSeq;
+    }
+
+    /** Engine time at that moment. */
+    public long timeNs() {
+        return timeNs;
+    }
+
+    @Override
+    public void close() {
+        if (!isClosed) {
+            isClosed = true;
+            CloseHelper.quietCloseAll(connection, exchange, lease);
+        }
+    }
+}

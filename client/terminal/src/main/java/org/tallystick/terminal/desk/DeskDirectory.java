@@ -1,0 +1,219 @@
+package org.tallystick.terminal.desk;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.schema.Name;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
+
+/** Instruments, participants and accounts by their names. Lists are asked for anew; single entries are remembered. */
+public final class DeskDirectory {
+    /** The roles of a participant, in the order of the bits of the schema's {@code Roles}. */
+    public enum FirmRole {
+        TRADER,
+        GATEWAY,
+        CONSUMER,
+        AUDITOR,
+        OPERATOR
+    }
+
+    /** A participant. */
+    public record Firm(int id, String name, int roles) {
+        public boolean has(FirmRole role) {
+            return (roles & 1 << role.ordinal()) != 0;
+        }
+
+        public List<String> roleNames() {
+            return Arrays.stream(FirmRole.values())
+                    .filter(this::has)
+                    .map(Wording::word)
+                    .toList();
+        }
+    }
+
+    /** An account; its name is empty if it is anonymous. */
+    public record FirmAccount(int id, int participantId, String name) {
+        /** As it is shown and typed. */
+        public String label() {
+            return name.isEmpty() ? ANONYMOUS : name;
+        }
+    }
+
+    /** Stands for the account without a name. */
+    public static final String ANONYMOUS = "-";
+
+    private final Desk desk;
+    private final Map<Integer, Tradable> instruments = new HashMap<>();
+    private final Map<Integer, FirmAccount> accounts = new HashMap<>();
+    private Firm self;
+
+    DeskDirectory(Desk desk) {
+        this.desk = desk;
+    }
+
+    /** By symbol, with their present phases. */
+    public List<Tradable> instruments() {
+        List<Tradable> all = desk.list(ListKind.INSTRUMENTS, Tradable.class);
+        all.forEach(each -> instruments.put(each.id(), each));
+        return all.stream().sorted(Comparator.comparing(Tradable::symbol)).toList();
+    }
+
+    public Tradable instrument(String symbol) {
+        return named(instruments(), Tradable::symbol, symbol, "instrument", RejectReason.UNKNOWN_INSTRUMENT);
+    }
+
+    /** A refused order may name an instrument that does not exist: that one has its number and no decimals. */
+    public Tradable instrument(int id) {
+        if (!instruments.containsKey(id)) {
+            instruments();
+        }
+        return instruments.getOrDefault(id, undefined(id));
+    }
+
+    /** Takes the names in a drop copy's report from its feed, so that nobody waits for a leader to tell it. */
+    public void learn(MarketFeed feed, int instrumentId, int accountId) {
+        Names names = feed.names();
+        if (names.instrument(instrumentId) != Name.UNKNOWN) {
+            instruments.computeIfAbsent(
+                    instrumentId, id -> ListsFromEvents.instrument(feed.market().book(id)));
+        }
+        accounts.put(
+                accountId,
+                new FirmAccount(accountId, names.account(accountId).participantId(), names.accountName(accountId)));
+    }
+
+    private static Tradable undefined(int id) {
+        return new Tradable(
+                id,
+                "instrument:" + id,
+                "",
+                InstrumentKind.SPOT,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                TradingPhase.CLOSED,
+                ExchangeCommands.ABSENT);
+    }
+
+    public List<Firm> participants() {
+        return desk.list(ListKind.PARTICIPANTS, Firm.class);
+    }
+
+    public Firm participant(String name) {
+        return named(participants(), Firm::name, name, "participant", RejectReason.UNKNOWN_PARTICIPANT);
+    }
+
+    public Firm self() {
+        if (self == null) {
+            self = participant(desk.participant());
+        }
+        return self;
+    }
+
+    /** All that the participant may see. */
+    public List<FirmAccount> accounts() {
+        List<FirmAccount> all = desk.list(ListKind.ACCOUNTS, FirmAccount.class);
+        all.forEach(each -> accounts.put(each.id, each));
+        return all;
+    }
+
+    /** The participant's own, its default first: the one with the lowest number. */
+    public List<FirmAccount> ownAccounts() {
+        int own = self().id;
+        return accounts().stream()
+                .filter(account -> account.participantId == own)
+                .sorted(Comparator.comparingInt(FirmAccount::id))
+                .toList();
+    }
+
+    public FirmAccount account(int id) {
+        if (!accounts.containsKey(id)) {
+            accounts();
+        }
+        return accounts.getOrDefault(id, new FirmAccount(id, 0, "account:" + id));
+    }
+
+    /** An own account; for null the default one. An operator without any gets the anonymous one. */
+    public FirmAccount ownAccount(String name) {
+        List<FirmAccount> own = ownAccounts();
+        if (name != null) {
+            return named(own, FirmAccount::label, name, "account", RejectReason.UNKNOWN_ACCOUNT);
+        }
+        if (!own.isEmpty()) {
+            return own.get(0);
+        }
+        if (!self().has(FirmRole.OPERATOR)) {
+            throw new CommandFailure(
+                    RejectReason.UNKNOWN_ACCOUNT,
+                    self.name + " has no account. An operator adds one:\n  tally account add main --participant "
+                            + self.name);
+        }
+        addAccount(self, "");
+        return ownAccounts().get(0);
+    }
+
+    /** Returns its number, or 0 where it exists. */
+    public int addAccount(Firm owner, String name) {
+        return add(
+                "account",
+                this::accounts,
+                FirmAccount::id,
+                each -> each.participantId == owner.id && each.name.equals(name),
+                id -> desk.session().defineAccount(id, owner.id, name));
+    }
+
+    /**
+     * Defines something under the lowest free number, and again if another terminal takes that number first. Returns the
+     * number, or 0 where the name is taken.
+     */
+    public <T> int add(
+            String what,
+            Supplier<List<T>> list,
+            ToIntFunction<T> idOf,
+            Predicate<T> hasName,
+            IntToLongFunction define) {
+        int tried = 0;
+        while (true) {
+            List<T> all = list.get();
+            if (all.stream().anyMatch(hasName)) {
+                return 0;
+            }
+            BitSet taken = new BitSet();
+            all.forEach(each -> taken.set(idOf.applyAsInt(each)));
+            int id = taken.nextClearBit(1);
+            ReasonFacts facts = desk.facts().with("event.entityId", id);
+            Inbox.Answer answer = desk.request(() -> define.applyAsLong(id), () -> what + " list");
+            if (id == tried || !answer.isRefused(RejectReason.DUPLICATE_ID)) {
+                facts.check(answer, "CommandRejected", "The " + what + " was not added.");
+                return id;
+            }
+            tried = id;
+        }
+    }
+
+    private static <T> T named(List<T> all, Function<T, String> nameOf, String name, String what, RejectReason reason) {
+        return all.stream()
+                .filter(each -> nameOf.apply(each).equals(name))
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.unknown(
+                        reason, what, name, all.stream().map(nameOf).toList()));
+    }
+}

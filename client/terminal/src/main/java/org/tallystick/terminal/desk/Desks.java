@@ -1,0 +1,103 @@
+package org.tallystick.terminal.desk;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.terminal.console.ConnectionOptions;
+
+/** The connections of one command, or of a whole shell: one for each cluster, key and participant. One thread at a time. */
+public final class Desks implements AutoCloseable {
+    private static final int MOST = 8;
+
+    /** The one that was used last comes last. */
+    private final Map<List<Object>, Desk> open = new LinkedHashMap<>();
+
+    private volatile boolean isInterrupted;
+
+    /** A desk that has just heard from its exchange. Only who asks for it gives an empty exchange its genesis. */
+    public Desk of(ConnectionOptions options, boolean givesGenesis) {
+        Desk desk = open.remove(options.identity());
+        if (desk == null || !desk.isUsable()) {
+            CloseHelper.quietClose(desk);
+            desk = new Desk(this, options);
+        }
+        if (open.size() == MOST) {
+            open.remove(open.keySet().iterator().next()).close();
+        }
+        open.put(options.identity(), desk);
+        try {
+            desk.begin(options, givesGenesis);
+        } catch (RuntimeException e) {
+            desk.close();
+            throw e;
+        }
+        return desk;
+    }
+
+    /** Keeps all connections alive; returns how much there was to do. */
+    public int poll() {
+        int work = 0;
+        for (Desk desk : open.values()) {
+            work += desk.poll();
+        }
+        return work;
+    }
+
+    /** What others did to the orders and alerts of these sessions since the last call. */
+    public List<String> news() {
+        return open.values().stream().flatMap(desk -> desk.news().stream()).toList();
+    }
+
+    /** Ctrl-C: the command ends where it next waits. Any thread may call it. */
+    public void interrupt() {
+        isInterrupted = true;
+    }
+
+    /** The next command begins. */
+    public void resume() {
+        isInterrupted = false;
+    }
+
+    public void checkInterrupt() {
+        if (isInterrupted) {
+            throw new CommandFailure("INTERRUPTED", CommandFailure.INTERRUPTED, "Interrupted.");
+        }
+    }
+
+    /** Makes a call that waits without looking at Ctrl-C. What it opens too late is closed. */
+    <T> T interruptibly(Supplier<T> call) {
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(call, task -> {
+            Thread thread = new Thread(task, "tally-connect");
+            thread.setDaemon(true);
+            thread.start();
+        });
+        try {
+            while (!result.isDone()) {
+                checkInterrupt();
+                poll();
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+            }
+            return result.join();
+        } catch (CommandFailure e) {
+            result.thenAccept(late -> CloseHelper.quietClose(late instanceof AutoCloseable opened ? opened : null));
+            throw e;
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof AccessRefusedException refused
+                    ? CommandFailure.of(refused)
+                    : CommandFailure.unavailable(String.valueOf(e.getCause().getMessage()));
+        }
+    }
+
+    @Override
+    public void close() {
+        open.values().forEach(Desk::close);
+        open.clear();
+    }
+}

@@ -1,0 +1,278 @@
+package org.tallystick.terminal.desk;
+
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.schema.OrderNumber;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.OrdStatus;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TrailUnit;
+
+/** An execution report in a trader's words and in JSON: the order, what happened to it, and how it stands. */
+public final class OrderNews {
+    private static final long ABSENT = ExchangeCommands.ABSENT;
+
+    private final Desk desk;
+    private final ExecutionReportDecoder report;
+    private final OrderTermsDecoder terms;
+    private final Tradable instrument;
+
+    public OrderNews(Desk desk, ExecutionReportDecoder report) {
+        this.desk = desk;
+        this.report = report;
+        this.terms = report.terms();
+        this.instrument = desk.directory().instrument(report.instrumentId());
+    }
+
+    public ExecutionReportDecoder report() {
+        return report;
+    }
+
+    public Tradable instrument() {
+        return instrument;
+    }
+
+    /** An id as it is typed: without the sign that begins a comment in a shell. Null where it is absent. */
+    public static String number(long id) {
+        return id == ABSENT ? null : OrderNumber.text(id).substring(1);
+    }
+
+    /** The text id of a report's order, or null. */
+    public static String textId(ExecutionReportDecoder report) {
+        return report.terms() == null || report.terms().clOrdText(0) == 0
+                ? null
+                : report.terms().clOrdText();
+    }
+
+    /** {@code order 7: buy 100 ABC at 10.05 post-only}. */
+    public String title() {
+        return (report.orderId() == ABSENT ? "" : "order " + number(report.orderId()) + ": ") + phrase();
+    }
+
+    /** The order as one would enter it. */
+    public String phrase() {
+        String limit = price(report.ordType() == OrdType.PEGGED && terms != null ? terms.pegLimit() : report.price());
+        limit = limit == null && report.ordType() == OrdType.MARKET ? "" : limit;
+        return (side() + " " + quantity(report.orderQty()) + " " + instrument.symbol()
+                        + part("at", limit).stripTrailing() + " " + terms())
+                .strip();
+    }
+
+    public String side() {
+        return report.flags().shortSale() ? "sell short" : Wording.word(report.side());
+    }
+
+    /** All but side, quantity and limit. */
+    public String terms() {
+        StringBuilder text = new StringBuilder();
+        if (report.ordType() == OrdType.MARKET || report.ordType() == OrdType.MARKET_TO_LIMIT) {
+            text.append(Wording.word(report.ordType()));
+        }
+        if (terms != null) {
+            String stop = switch (report.ordType()) {
+                case DARK -> "when";
+                case DARK_ABOVE -> "when above";
+                case DARK_BELOW -> "when below";
+                default -> "stop";
+            };
+            text.append(part(stop, price(terms.stopPx())))
+                    .append(part("trail", trail()))
+                    .append(part("peg", word(terms.pegType())))
+                    .append(part("offset", whole(terms.pegOffset())))
+                    .append(part("display", quantity(terms.displayQty())))
+                    .append(part("min-qty", quantity(terms.minQty())))
+                    .append(part("until", expiry()))
+                    .append(part("self-trade", word(terms.selfTradePrevention())));
+        }
+        if (report.timeInForce() != TimeInForce.DAY && report.timeInForce() != TimeInForce.GTD) {
+            text.append(' ').append(Wording.word(report.timeInForce()));
+        }
+        return text.append(report.flags().postOnly() ? " post-only" : "")
+                .append(part("id", textId(report)))
+                .toString()
+                .strip();
+    }
+
+    /** What happened in this report; null where the state says it all. */
+    public String step() {
+        return switch (report.execType()) {
+            case TRADE ->
+                (report.side() == Side.BUY ? "bought " : "sold ") + quantity(report.lastQty()) + " at "
+                        + price(report.lastPx());
+            case REPLACED -> "replaced";
+            case TRIGGERED -> "triggered";
+            case RESTATED ->
+                report.restateReason() == RestateReason.NULL_VAL
+                        ? "reduced by " + quantity(report.lastQty())
+                        : Wording.word(report.restateReason()).replace('-', ' ');
+            default -> null;
+        };
+    }
+
+    /** One word for where the order is. */
+    public String standing() {
+        return switch (report.ordStatus()) {
+            case CANCELED -> "cancelled";
+            case FILLED, EXPIRED, REJECTED -> Wording.word(report.ordStatus());
+            default ->
+                terms == null || terms.standing() == Standing.ACTIVE ? "resting" : Wording.word(terms.standing());
+        };
+    }
+
+    /** {@code resting: 60 open, 40 filled}. */
+    public String state() {
+        if (report.leavesQty() == 0) {
+            boolean isPartial = report.cumQty() > 0 && report.ordStatus() != OrdStatus.FILLED;
+            return standing() + (isPartial ? " with " + quantity(report.cumQty()) + " filled" : "");
+        }
+        return standing() + (report.ordType() == OrdType.PEGGED ? part("at", price(report.price())) : "") + ": "
+                + quantity(report.leavesQty()) + " open"
+                + (report.cumQty() == 0 ? "" : ", " + quantity(report.cumQty()) + " filled");
+    }
+
+    /** The whole report in a line. */
+    public String line() {
+        String what = report.execType() == ExecType.NEW ? "accepted" : step();
+        if (what == null) {
+            return title() + ": " + state() + (reason() == null ? "" : " (" + Wording.word(reason()) + ")");
+        }
+        boolean isFill = report.execType() == ExecType.TRADE;
+        return title() + ": " + what
+                + (!isFill ? "" : report.leavesQty() == 0 ? ", filled" : ", " + quantity(report.leavesQty()) + " open");
+    }
+
+    private Enum<?> reason() {
+        return report.rejectReason() != RejectReason.NONE ? report.rejectReason() : present(report.cancelReason());
+    }
+
+    /** Why the order was refused, or ended without its owner's wish; else null. */
+    public String why() {
+        return switch (report.ordStatus()) {
+            case REJECTED -> facts().sentence("OrderRejected", report.rejectReason());
+            case EXPIRED -> facts().sentence("OrderExpired", report.timeInForce());
+            case CANCELED ->
+                report.cancelReason() == CancelReason.REQUESTED
+                        ? null
+                        : facts().sentence("OrderCancelled", report.cancelReason());
+            default -> null;
+        };
+    }
+
+    private ReasonFacts facts() {
+        OrderField field = report.rejectField();
+        ReasonFacts facts = desk.facts()
+                .of(instrument)
+                .with("price", price(report.price()))
+                .with("event.price", price(report.price()))
+                .with("quantity", quantity(report.orderQty()))
+                .with("event.orderQty", quantity(report.orderQty()))
+                .with("event.cumQty", quantity(report.cumQty()))
+                .with("event.cancelledQty", quantity(report.orderQty() - report.cumQty()))
+                .with("event.ordType", word(report.ordType()))
+                .with("event.timeInForce", report.timeInForce())
+                .with("event.clOrdId", report.clOrdId())
+                .with("event.clOrdText", textId(report))
+                .with("event.rejectField", field);
+        return terms == null
+                ? facts
+                : facts.with("price", field == OrderField.STOP_PX ? price(terms.stopPx()) : null)
+                        .with("quantity", field == OrderField.DISPLAY_QTY ? quantity(terms.displayQty()) : null)
+                        .with("quantity", field == OrderField.MIN_QTY ? quantity(terms.minQty()) : null)
+                        .with("event.displayQty", quantity(terms.displayQty()))
+                        .with("event.minQty", quantity(terms.minQty()))
+                        .with("event.expireTime", expiry())
+                        .with("event.trailOffset", trail());
+    }
+
+    /** The order as this report leaves it. Terms that it lacks are left out. */
+    public JsonFields json() {
+        JsonFields order = new JsonFields()
+                .put("orderId", number(report.orderId()))
+                .put("clOrdId", report.clOrdId())
+                .optional("textId", textId(report))
+                .put("account", desk.directory().account(report.accountId()).name())
+                .put("symbol", instrument.symbol())
+                .put("side", report.side())
+                .put("type", report.ordType())
+                .put("timeInForce", report.timeInForce())
+                .put("price", price(report.price()))
+                .put("quantity", quantity(report.orderQty()))
+                .put("open", quantity(report.leavesQty()))
+                .put("filled", quantity(report.cumQty()))
+                .put("status", report.ordStatus())
+                .optional(
+                        "standing", report.leavesQty() == 0 ? null : terms == null ? Standing.ACTIVE : terms.standing())
+                .optional("reason", reason())
+                .optional("postOnly", report.flags().postOnly() ? true : null)
+                .optional("shortSale", report.flags().shortSale() ? true : null);
+        return terms == null
+                ? order
+                : order.optional("stopPrice", price(terms.stopPx()))
+                        .optional("display", quantity(terms.displayQty()))
+                        .optional("minQuantity", quantity(terms.minQty()))
+                        .optional("expireTime", expiry())
+                        .optional("trail", trail())
+                        .optional("peg", present(terms.pegType()))
+                        .optional("offsetTicks", whole(terms.pegOffset()))
+                        .optional("pegLimit", price(terms.pegLimit()))
+                        .optional("selfTrade", present(terms.selfTradePrevention()))
+                        .optional("selfTradeGroup", terms.selfTradeGroup() > 0 ? terms.selfTradeGroup() : null)
+                        .optional("ocoOrderId", number(terms.ocoOrderId()))
+                        .optional("bracketOrderId", number(terms.bracketOrderId()));
+    }
+
+    /** The fill that this report tells, or null. */
+    public JsonFields fill() {
+        return report.execType() != ExecType.TRADE
+                ? null
+                : new JsonFields()
+                        .put("tradeId", number(report.tradeId()))
+                        .put("price", price(report.lastPx()))
+                        .put("quantity", quantity(report.lastQty()))
+                        .put("time", EngineTime.text(report.header().transactTime()));
+    }
+
+    private String trail() {
+        return terms.trailOffset() == ABSENT
+                ? null
+                : terms.trailOffset() + (terms.trailUnit() == TrailUnit.BASIS_POINTS ? "bp" : "");
+    }
+
+    private String expiry() {
+        return terms.expireTime() == ABSENT ? null : EngineTime.text(terms.expireTime());
+    }
+
+    private String price(long price) {
+        return Amounts.priceOrNull(instrument, price);
+    }
+
+    private String quantity(long quantity) {
+        return quantity == ABSENT ? null : instrument.quantityText(quantity);
+    }
+
+    private static String whole(long number) {
+        return number == ABSENT ? null : Long.toString(number);
+    }
+
+    private static Enum<?> present(Enum<?> value) {
+        return value.name().equals("NULL_VAL") ? null : value;
+    }
+
+    private static String word(Enum<?> value) {
+        return present(value) == null ? null : Wording.word(value);
+    }
+
+    private static String part(String word, String value) {
+        return value == null ? "" : " " + word + " " + value;
+    }
+}

@@ -1,0 +1,50 @@
+package org.tallystick.terminal.desk;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.tallystick.archive.query.Reasons;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.types.RejectReason;
+
+/** What the terminal knows of a request, to fill the sentences that {@code tally log explain} has for its reasons. */
+public final class ReasonFacts {
+    private final Map<String, String> facts = new HashMap<>();
+
+    /** A fact by its name in the table of {@link Reasons}; null says nothing. */
+    public ReasonFacts with(String name, Object value) {
+        if (value != null) {
+            facts.put(name, value.toString());
+        }
+        return this;
+    }
+
+    ReasonFacts with(ReasonFacts others) {
+        facts.putAll(others.facts);
+        return this;
+    }
+
+    public ReasonFacts of(Tradable instrument) {
+        return with("instrument.tickSize", instrument.priceText(instrument.tickSize()))
+                .with("instrument.lotSize", instrument.quantityText(instrument.lotSize()))
+                .with("instrument.minQty", instrument.quantityText(instrument.minQty()))
+                .with("instrument.maxQty", instrument.quantityText(instrument.maxQty()));
+    }
+
+    /** Why an event of this name happens for this reason. */
+    public String sentence(String event, Enum<?> reason) {
+        boolean isNewer = reason == RejectReason.UNSUPPORTED || reason == RejectReason.BAD_ENUM;
+        if (reason == RejectReason.UNSUPPORTED_RULES || isNewer && "1".equals(facts.get("genesis.rulesVersion"))) {
+            return "The exchange follows version 1 of the rules, and this needs version 2. See 'tally cluster upgrade --help'.";
+        }
+        return Reasons.of(event, reason.name()).text(facts::get);
+    }
+
+    /** Ends the command if the exchange refused its request. */
+    public void check(Inbox.Answer answer, String event, String lead) {
+        Inbox.Refused refused = answer.first(Inbox.Refused.class);
+        if (refused != null) {
+            with("event.rejectField", refused.field());
+            throw new CommandFailure(refused.reason(), lead + " " + sentence(event, refused.reason()));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package org.tallystick.terminal.desk;
+
+import java.io.Console;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.terminal.console.UsageErrors;
+
+/** How the terminal writes names of values, corrections and long sentences. */
+public final class Wording {
+    /** Columns of a terminal that nobody has measured. */
+    public static final int WIDTH = 80;
+
+    private Wording() {}
+
+    /** Whether standard input and output are a terminal. */
+    public static boolean isTerminal() {
+        // Java 22 to 24 have a console without one, too; only they have to be asked.
+        try {
+            return System.console() != null
+                    && (Runtime.version().feature() < 22
+                            || (boolean) Console.class.getMethod("isTerminal").invoke(System.console()));
+        } catch (ReflectiveOperationException e) {
+            return false;
+        }
+    }
+
+    /** {@code PRE_OPEN} as {@code pre-open}. */
+    public static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The words for all values of an enumeration of the schema. */
+    public static List<String> words(Class<? extends Enum<?>> type) {
+        return Arrays.stream(type.getEnumConstants())
+                .map(Wording::word)
+                .filter(word -> !word.equals("null-val") && !word.equals("sbe-unknown"))
+                .toList();
+    }
+
+    /** The value that is written so, in any case; an {@link IllegalArgumentException} lists the others. */
+    public static <T extends Enum<T>> T value(Class<T> type, String what, String typed) {
+        List<String> words = words(type);
+        if (!words.contains(typed.toLowerCase(Locale.ROOT).replace('_', '-'))) {
+            throw new IllegalArgumentException("'" + typed + "' is no " + what + ". " + didYouMean(typed, words)
+                    + "Expected one of: " + String.join(", ", words) + ".");
+        }
+        return Enum.valueOf(type, typed.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /** A question and a blank, or nothing where no name is near. */
+    public static String didYouMean(String typed, Collection<String> names) {
+        Map<String, String> byLowerCase = new HashMap<>();
+        names.forEach(name -> byLowerCase.putIfAbsent(name.toLowerCase(Locale.ROOT), name));
+        return UsageErrors.similar(typed.toLowerCase(Locale.ROOT), byLowerCase.keySet())
+                .map(name -> "Did you mean " + byLowerCase.get(name) + "? ")
+                .orElse("");
+    }
+
+    /** Breaks lines at blanks, and indents what goes on. */
+    public static List<String> wrapped(String text) {
+        List<String> lines = new ArrayList<>();
+        for (String line : text.split("\n")) {
+            String indent = " ".repeat(line.length() - line.stripLeading().length() + 2);
+            String rest = line;
+            while (rest.length() > WIDTH && rest.lastIndexOf(' ', WIDTH) > indent.length()) {
+                int blank = rest.lastIndexOf(' ', WIDTH);
+                lines.add(rest.substring(0, blank));
+                rest = indent + rest.substring(blank + 1);
+            }
+            lines.add(rest);
+        }
+        return lines;
+    }
+
+    /** "1 order", "2 orders". */
+    public static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** The time of day in UTC, to the second. */
+    public static String clock(long timeNs) {
+        return EngineTime.text(timeNs).substring("2026-01-01T".length(), "2026-01-01T00:00:00".length());
+    }
+}

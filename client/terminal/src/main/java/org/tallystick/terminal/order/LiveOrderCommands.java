@@ -1,0 +1,370 @@
+package org.tallystick.terminal.order;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.tallystick.client.EventStreamException;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.schema.OrderNumber;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.QuantityMeaning;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.Inbox;
+import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.ReasonFacts;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands about one order, whichever session of the participant entered it. */
+final class LiveOrderCommands {
+    private static final long ABSENT = ExchangeCommands.ABSENT;
+
+    private LiveOrderCommands() {}
+
+    @Command
+    abstract static class AboutOrder extends StoryCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "ORDER",
+                description = "Its number or text id; cl=N for a client order id, id=7 for a text id that is a number.")
+        String name;
+
+        @Option(
+                names = "--account",
+                paramLabel = "ACCOUNT",
+                description = "Only needed if several accounts use the id.")
+        private String accountName;
+
+        final Predicate<ExecutionReportDecoder> isNamed() {
+            Predicate<ExecutionReportDecoder> hasName;
+            if (name.matches("#?\\d+(-\\d+)?")) {
+                long orderId = OrderNumber.parse(name);
+                hasName = order -> order.orderId() == orderId;
+            } else if (name.startsWith("cl=")) {
+                long clOrdId = Amounts.whole("client order id", name.substring("cl=".length()), Long.MAX_VALUE);
+                hasName = order -> order.clOrdId() == clOrdId;
+            } else {
+                String text = name.replaceFirst("^id=", "");
+                hasName = order -> text.equals(OrderNews.textId(order));
+            }
+            int accountId = accountName == null
+                    ? 0
+                    : directory().ownAccount(accountName).id();
+            return hasName.and(order -> accountId == 0 || order.accountId() == accountId);
+        }
+
+        /** The live order of that name, or null. */
+        final OrderNews find() {
+            Predicate<ExecutionReportDecoder> isNamed = isNamed();
+            List<ExecutionReportDecoder> found =
+                    desk().list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder.class, isNamed);
+            check(found.size() <= 1, "Several accounts have an order '" + name + "': name one with --account");
+            return found.isEmpty() ? null : new OrderNews(desk(), found.get(0));
+        }
+
+        final OrderNews live() {
+            OrderNews order = find();
+            if (order == null) {
+                throw notLive();
+            }
+            return order;
+        }
+
+        private CommandFailure notLive() {
+            List<String> texts = desk()
+                    .list(
+                            ListKind.PARTICIPANT_ORDERS,
+                            ExecutionReportDecoder.class,
+                            order -> OrderNews.textId(order) != null)
+                    .stream()
+                    .map(OrderNews::textId)
+                    .toList();
+            String hint = texts.contains(name)
+                    ? "Did you mean id=" + name + "? "
+                    : name.matches("\\d+") ? "" : Wording.didYouMean(name, texts);
+            return new CommandFailure(
+                    RejectReason.UNKNOWN_ORDER,
+                    desk().participant() + " has no live order " + name + ".\n" + hint
+                            + "If it has ended, 'tally order status " + name + "' tells how.");
+        }
+
+        final Inbox.Answer change(OrderNews order, ReasonFacts facts, LongSupplier request) {
+            String number = OrderNews.number(order.report().orderId());
+            // Whatever the answer needs is asked for first: nothing may fail between a change and its report.
+            directory().account(order.report().accountId());
+            Inbox.Answer answer = desk().request(request, () -> "order status " + number);
+            if (answer.isRefused(RejectReason.UNKNOWN_ORDER)) {
+                throw notLive();
+            }
+            facts.of(order.instrument()).check(answer, "OrderChangeRejected", "Order " + number + " is unchanged.");
+            return answer;
+        }
+
+        final int tell(Inbox.Answer answer, OrderNews order) {
+            return tell(answer, report -> report.orderId() == order.report().orderId());
+        }
+    }
+
+    @Command(
+            name = "cancel",
+            description = "Cancels an order.",
+            footer = {"  tally order cancel 17", "  tally order cancel hedge-7"})
+    static final class Cancel extends AboutOrder {
+        @Override
+        protected int run() {
+            OrderNews order = live();
+            ExecutionReportDecoder was = order.report();
+            return tell(
+                    change(
+                            order,
+                            desk().facts(),
+                            () -> desk().session().cancel(was.accountId(), ABSENT, was.orderId(), was.instrumentId())),
+                    order);
+        }
+    }
+
+    @Command(
+            name = "reduce",
+            description = "Takes a quantity off an order, which keeps its place.",
+            footer = "  tally order reduce 17 by 20")
+    static final class Reduce extends AboutOrder {
+        @Parameters(
+                index = "1..*",
+                paramLabel = "by QUANTITY",
+                hideParamSyntax = true,
+                description = "How much to take off.")
+        private List<String> words = new ArrayList<>();
+
+        @Option(names = "--by", paramLabel = "QUANTITY", description = "The same.")
+        private String option;
+
+        @Override
+        protected int run() {
+            List<String> said = Stream.concat(
+                            words.stream().dropWhile("by"::equalsIgnoreCase), Stream.ofNullable(option))
+                    .toList();
+            check(said.size() == 1, "Say how much to take off, as in 'reduce " + name + " by 20'");
+            String text = Amounts.number("quantity", said.get(0));
+            OrderNews order = live();
+            ExecutionReportDecoder was = order.report();
+            long quantity = Amounts.quantity(order.instrument(), text);
+            return tell(
+                    change(
+                            order,
+                            desk().facts().with("quantity", text),
+                            () -> desk().session()
+                                    .reduce(was.accountId(), ABSENT, was.orderId(), was.instrumentId(), quantity)),
+                    order);
+        }
+    }
+
+    @Command(
+            name = "replace",
+            description = {
+                "Changes the price, quantity or text id of an order.",
+                "With another price or a greater quantity it loses its place, and may trade."
+            },
+            footer = {
+                "  tally order replace 17 at 10.06",
+                "  tally order replace 17 qty 150 at 10.06",
+                "  tally order replace hedge-7 --stop 9.60"
+            })
+    static final class Replace extends AboutOrder {
+        private static final List<String> WORDS =
+                List.of("at", "limit", "price", "qty", "quantity", "open", "stop", "when", "id");
+
+        @Parameters(index = "1..*", paramLabel = "CHANGES", description = "The options below, without the dashes.")
+        private List<String> words = new ArrayList<>();
+
+        @Option(
+                names = {"--at", "--limit", "--price"},
+                paramLabel = "PRICE",
+                description = "The new limit.")
+        private String price;
+
+        @Option(
+                names = {"--qty", "--quantity"},
+                paramLabel = "QUANTITY",
+                description = "The new quantity, with what is filled.")
+        private String total;
+
+        @Option(names = "--open", paramLabel = "QUANTITY", description = "Or the new open quantity.")
+        private String open;
+
+        @Option(
+                names = {"--stop", "--when"},
+                paramLabel = "PRICE",
+                description = "The new stop price, or trigger of a dark order.")
+        private String stop;
+
+        @Option(names = "--id", paramLabel = "TEXT", description = "The new text id.")
+        private String text;
+
+        @Override
+        protected int run() {
+            readWords();
+            OrderNews order = live();
+            ReasonFacts facts = desk().facts()
+                    .with("price", stop)
+                    .with("price", price)
+                    .with("quantity", total)
+                    .with("quantity", open)
+                    .with("event.clOrdText", text);
+            Inbox.Answer answer = change(order, facts, request(order));
+            return tell(withOtherSessions(answer, order.report().orderId()), order);
+        }
+
+        private void readWords() {
+            for (int i = 0; i < words.size(); i += 2) {
+                String word = words.get(i).equals("@") ? "at" : words.get(i).toLowerCase(Locale.ROOT);
+                check(
+                        WORDS.contains(word),
+                        "'" + word + "' is no change. " + Wording.didYouMean(word, WORDS)
+                                + "Say it as in 'replace 17 qty 150 at 10.06'");
+                check(i + 1 < words.size(), "'" + word + "' needs a value");
+                OptionSpec option = spec().findOption("--" + word);
+                check(option.getValue() == null, "'" + word + "' is said twice");
+                option.setValue(words.get(i + 1));
+            }
+            check(
+                    Stream.of(price, total, open, stop, text).anyMatch(Objects::nonNull),
+                    "Say what changes, as in 'replace " + name + " at 10.06'");
+            check(total == null || open == null, "'qty' and 'open' do not go together");
+        }
+
+        private LongSupplier request(OrderNews order) {
+            ExecutionReportDecoder was = order.report();
+            ExchangeSession session = desk().session();
+            long limit = price == null ? ABSENT : Amounts.price(order.instrument(), price);
+            String amount = open == null ? total : open;
+            long quantity = amount == null ? ABSENT : Amounts.quantity(order.instrument(), amount);
+            if (stop == null && text == null) {
+                // Every version of the rules has this message.
+                QuantityMeaning meaning = open == null ? QuantityMeaning.TOTAL : QuantityMeaning.OPEN;
+                return () -> session.replace(
+                        was.accountId(),
+                        ABSENT,
+                        was.orderId(),
+                        ABSENT,
+                        was.instrumentId(),
+                        limit,
+                        quantity,
+                        meaning,
+                        ABSENT);
+            }
+            ChangeBuilder change = session.change(was.instrumentId())
+                    .account(was.accountId())
+                    .orderId(was.orderId())
+                    .limit(limit)
+                    .stop(stop == null ? ABSENT : Amounts.price(order.instrument(), stop))
+                    .newText(text == null ? "" : text);
+            return (open == null ? change.total(quantity) : change.open(quantity))::replace;
+        }
+
+        /** The fills of a replace go to the session that entered the order. If that is another one, the events have them. */
+        private Inbox.Answer withOtherSessions(Inbox.Answer answer, long orderId) {
+            List<ExecutionReportDecoder> own = answer.all(ExecutionReportDecoder.class).stream()
+                    .filter(report -> report.orderId() == orderId)
+                    .toList();
+            if (own.size() != 1 || own.get(0).leavesQty() == 0) {
+                return answer;
+            }
+            ExecutionReportDecoder replaced = own.get(0);
+            String state = new OrderNews(desk(), replaced).state();
+            try {
+                if (desk()
+                        .list(
+                                ListKind.PARTICIPANT_ORDERS,
+                                ExecutionReportDecoder.class,
+                                now -> now.orderId() == orderId)
+                        .stream()
+                        .anyMatch(now -> new OrderNews(desk(), now).state().equals(state))) {
+                    return answer;
+                }
+                List<Object> reports = new ArrayList<>(answer.all(AlertReportDecoder.class));
+                readReports(report -> {
+                    if (report.header().logPosition() == replaced.header().logPosition()) {
+                        reports.add(Inbox.copy(report));
+                    }
+                });
+                return new Inbox.Answer(reports);
+            } catch (CommandFailure | EventStreamException e) {
+                warn("the order was replaced, and may have traded; see 'tally order status " + name + "'. "
+                        + e.getMessage());
+                return answer;
+            }
+        }
+    }
+
+    @Command(
+            name = "status",
+            description = {
+                "Tells how an order stands, or how it ended.",
+                "An ended order is looked up in the event stream, with its fills. Of several that had an id, the last one counts."
+            },
+            footer = {"  tally order status 17", "  tally order status hedge-7 --history --json"})
+    static final class ShowStatus extends AboutOrder {
+        @Option(names = "--history", description = "Look up the fills and changes of a live order, too.")
+        private boolean wantsHistory;
+
+        @Override
+        protected int run() {
+            OrderNews live = find();
+            if (live != null && !wantsHistory) {
+                return tell(new Inbox.Answer(List.of(live.report())), live);
+            }
+            List<ExecutionReportDecoder> reports = lastOrder(live == null ? isNamed() : sameOrder(live.report()));
+            if (reports.isEmpty()) {
+                throw new CommandFailure(
+                        RejectReason.UNKNOWN_ORDER,
+                        desk().participant() + " has never had an order " + name + ". See 'tally order open'.");
+            }
+            if (reports.get(0).execType() == ExecType.REPLACED) {
+                // It began under another name.
+                reports = lastOrder(sameOrder(reports.get(0)));
+            }
+            return tell(new Inbox.Answer(List.copyOf(reports)), report -> true);
+        }
+
+        private static Predicate<ExecutionReportDecoder> sameOrder(ExecutionReportDecoder order) {
+            return report -> report.orderId() == order.orderId();
+        }
+
+        private List<ExecutionReportDecoder> lastOrder(Predicate<ExecutionReportDecoder> isNamed) {
+            List<ExecutionReportDecoder> reports = new ArrayList<>();
+            readReports(report -> {
+                ExecutionReportDecoder last = reports.isEmpty() ? null : reports.get(reports.size() - 1);
+                if (last != null && report.orderId() != ABSENT && last.orderId() == report.orderId()) {
+                    reports.add(Inbox.copy(report));
+                } else if (isNamed.test(report) && takesName(report, last)) {
+                    reports.clear();
+                    reports.add(Inbox.copy(report));
+                }
+            });
+            return reports;
+        }
+
+        /** A refused order does not take the name from one that lives. */
+        private static boolean takesName(ExecutionReportDecoder report, ExecutionReportDecoder holder) {
+            return switch (report.execType()) {
+                case NEW, REPLACED -> true;
+                case REJECTED -> holder == null || holder.leavesQty() == 0;
+                default -> false;
+            };
+        }
+    }
+}

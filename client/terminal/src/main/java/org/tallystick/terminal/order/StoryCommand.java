@@ -1,0 +1,53 @@
+package org.tallystick.terminal.order;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.desk.AlertNews;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.Inbox;
+import org.tallystick.terminal.desk.JsonFields;
+import picocli.CommandLine.Command;
+
+/** A command that answers with what became of orders. */
+@Command
+abstract class StoryCommand extends DeskCommand {
+    /** Tells of the orders that were meant, then of the other orders and the alerts of the session that they affected. */
+    final int tell(Inbox.Answer answer, Predicate<ExecutionReportDecoder> isMeant) {
+        Map<Boolean, List<OrderStory>> stories =
+                OrderStory.of(desk(), answer.all(ExecutionReportDecoder.class)).stream()
+                        .collect(Collectors.partitioningBy(
+                                story -> isMeant.test(story.last().report())));
+        List<AlertNews> alerts = answer.all(AlertReportDecoder.class).stream()
+                .map(report -> new AlertNews(desk(), report))
+                .toList();
+        if (isJson()) {
+            return print(new JsonFields()
+                    .put(
+                            "orders",
+                            stories.get(true).stream().map(OrderStory::json).toList())
+                    .put(
+                            "affected",
+                            stories.get(false).stream().map(OrderStory::json).toList())
+                    .put("alerts", alerts.stream().map(AlertNews::json).toList()));
+        }
+        stories.get(true).forEach(story -> print(story.text()));
+        stories.get(false).forEach(story -> print("your " + story.text()));
+        alerts.forEach(alert -> print("your " + alert.line()));
+        return Tally.DONE;
+    }
+
+    /** Gives the participant's reports from all its sessions, from the first one to now. */
+    final void readReports(Consumer<ExecutionReportDecoder> reader) {
+        try (MarketFeed feed = new MarketFeed()) {
+            feed.dropCopy().subscribe(desk().participant(), (participantId, report) -> reader.accept(report));
+            desk().read(feed, err());
+        }
+    }
+}

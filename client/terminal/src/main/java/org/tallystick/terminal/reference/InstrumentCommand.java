@@ -1,0 +1,227 @@
+package org.tallystick.terminal.reference;
+
+import java.util.List;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.terminal.console.CommandGroup;
+import org.tallystick.terminal.console.TextTable;
+import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.Inbox;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tally instrument}. */
+@Command(
+        name = "instrument",
+        description = "Adds and shows instruments, and sets their trading phases.",
+        subcommands = {
+            InstrumentCommand.Add.class,
+            InstrumentCommand.ListAll.class,
+            InstrumentCommand.Show.class,
+            PhaseCommand.class
+        })
+public final class InstrumentCommand extends CommandGroup {
+    private static JsonFields json(Tradable instrument) {
+        return new JsonFields()
+                .put("instrumentId", instrument.id())
+                .put("symbol", instrument.symbol())
+                .put("description", instrument.description())
+                .put("kind", instrument.kind())
+                .put("phase", instrument.phase())
+                .put("priceDecimals", instrument.priceDecimals())
+                .put("tick", instrument.priceText(instrument.tickSize()))
+                .put("quantityDecimals", instrument.qtyDecimals())
+                .put("lot", instrument.quantityText(instrument.lotSize()))
+                .put("minQuantity", instrument.quantityText(instrument.minQty()))
+                .put("maxQuantity", instrument.quantityText(instrument.maxQty()))
+                .put("lastPrice", Amounts.priceOrNull(instrument, instrument.lastPrice()));
+    }
+
+    @Command(
+            name = "add",
+            description = {
+                "Adds an instrument, and opens it for trading.",
+                "Prices have the decimals of the tick, and quantities those of the lot. None of this can be changed later."
+            },
+            footer = {
+                "  tally instrument add ABC",
+                "  tally instrument add BTC-USD --tick 0.50 --lot 0.0001 --phase pre-open"
+            })
+    static final class Add extends DeskCommand {
+        private static final long MOST_UNITS = 1_000_000_000;
+
+        @Parameters(paramLabel = "NAME", description = "Its symbol, up to 24 characters.")
+        private String symbol;
+
+        @Option(names = "--tick", paramLabel = "PRICE", description = "The step of prices; default: 0.01.")
+        private String tickText = "0.01";
+
+        @Option(names = "--lot", paramLabel = "QUANTITY", description = "The step of quantities; default: 1.")
+        private String lotText = "1";
+
+        @Option(names = "--min-qty", paramLabel = "QUANTITY", description = "The smallest order; default: one lot.")
+        private String minText;
+
+        @Option(names = "--max-qty", paramLabel = "QUANTITY", description = "The largest order; default: a billion.")
+        private String maxText;
+
+        @Option(names = "--spread", description = "Prices may be zero or negative.")
+        private boolean isSpread;
+
+        @Option(names = "--description", paramLabel = "TEXT", description = "Up to 40 characters.")
+        private String description = "";
+
+        @Option(names = "--phase", paramLabel = "PHASE", description = "Its first phase; default: continuous.")
+        private String phaseText = "continuous";
+
+        @Override
+        protected boolean givesGenesis() {
+            return true;
+        }
+
+        @Override
+        protected int run() {
+            checkName("symbol", symbol);
+            checkText("--description", description, MessageLimits.MAX_DESCRIPTION_LENGTH);
+            TradingPhase phase = PhaseCommand.phase(phaseText);
+            int priceDecimals = decimals(tickText);
+            int qtyDecimals = decimals(lotText);
+            long tick = positive("--tick", tickText, priceDecimals);
+            long lot = positive("--lot", lotText, qtyDecimals);
+            long min = minText == null ? lot : positive("--min-qty", minText, qtyDecimals);
+            long most = DecimalText.parse(Long.toString(MOST_UNITS), qtyDecimals);
+            long max = maxText == null
+                    ? Math.max(min, (most > 0 ? most : Long.MAX_VALUE) / lot * lot)
+                    : positive("--max-qty", maxText, qtyDecimals);
+            check(
+                    min % lot == 0 && max % lot == 0,
+                    "--min-qty and --max-qty: expected multiples of the lot " + lotText);
+            check(min <= max, "--max-qty " + maxText + " is below the smallest order");
+            InstrumentKind kind = isSpread ? InstrumentKind.SPREAD : InstrumentKind.SPOT;
+            int id = directory()
+                    .add(
+                            "instrument",
+                            directory()::instruments,
+                            Tradable::id,
+                            each -> each.symbol().equals(symbol),
+                            free -> desk().session()
+                                    .defineInstrument(
+                                            free,
+                                            symbol,
+                                            description,
+                                            kind,
+                                            priceDecimals,
+                                            tick,
+                                            qtyDecimals,
+                                            lot,
+                                            min,
+                                            max));
+            if (id == 0) {
+                throw new CommandFailure(
+                        RejectReason.DUPLICATE_ID,
+                        symbol + " exists already. See 'tally instrument show " + symbol + "'.");
+            }
+            Tradable added = new Tradable(
+                    id,
+                    symbol,
+                    description,
+                    kind,
+                    priceDecimals,
+                    qtyDecimals,
+                    tick,
+                    lot,
+                    min,
+                    max,
+                    phase,
+                    ExchangeCommands.ABSENT);
+            if (phase != TradingPhase.CLOSED) {
+                PhaseCommand.set(desk(), added, phase);
+            }
+            return isJson()
+                    ? print(json(added))
+                    : print("added " + symbol + ": tick " + added.priceText(tick) + ", lot " + added.quantityText(lot)
+                            + ", phase " + Wording.word(phase));
+        }
+
+        private static int decimals(String step) {
+            return step.contains(".") ? Math.min(DecimalText.MAX_DECIMALS, step.length() - step.indexOf('.') - 1) : 0;
+        }
+
+        private long positive(String option, String text, int decimals) {
+            long value = DecimalText.parse(text, decimals);
+            check(
+                    value != DecimalText.TOO_MANY_DECIMALS,
+                    option + " " + text + ": expected at most " + decimals + " decimals");
+            check(
+                    value > 0,
+                    option + " " + text + ": expected a number above 0 with at most 18 digits, like 1 or 0.05");
+            return value;
+        }
+    }
+
+    @Command(name = "list", description = "Lists the instruments.", footer = "  tally instrument list")
+    static final class ListAll extends DeskCommand {
+        @Override
+        protected int run() {
+            List<Tradable> all = orNone(() -> directory().instruments());
+            if (isJson()) {
+                return print(new JsonFields()
+                        .put(
+                                "instruments",
+                                all.stream().map(InstrumentCommand::json).toList()));
+            }
+            TextTable table = new TextTable("symbol", "phase", "last", "tick", "lot");
+            all.forEach(each -> table.row(
+                    each.symbol(),
+                    Wording.word(each.phase()),
+                    each.priceText(each.lastPrice()),
+                    each.priceText(each.tickSize()),
+                    each.quantityText(each.lotSize())));
+            return print(table, "no instruments; add one with 'tally instrument add ABC'", "symbol", "phase");
+        }
+    }
+
+    @Command(
+            name = "show",
+            description = "Shows an instrument, and what an uncross would do.",
+            footer = "  tally instrument show ABC")
+    static final class Show extends DeskCommand {
+        @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
+        private String symbol;
+
+        @Override
+        protected int run() {
+            Tradable it = directory().instrument(symbol);
+            Inbox.Indication auction =
+                    desk().ask(() -> desk().session().indicative(it.id())).first(Inbox.Indication.class);
+            if (isJson()) {
+                return print(json(it).put("indicative", auction == null ? null : auction.json(it)));
+            }
+            TextTable table = new TextTable("symbol", symbol);
+            if (!it.description().isEmpty()) {
+                table.row("description", it.description());
+            }
+            table.row("number", Integer.toString(it.id()))
+                    .row("kind", Wording.word(it.kind()))
+                    .row("phase", Wording.word(it.phase()))
+                    .row("tick", it.priceText(it.tickSize()))
+                    .row("lot", it.quantityText(it.lotSize()))
+                    .row("quantity", it.quantityText(it.minQty()) + " to " + it.quantityText(it.maxQty()))
+                    .row("last price", it.priceText(it.lastPrice()));
+            if (auction != null && auction.volume() > 0) {
+                table.row("indicative", auction.text(it));
+            }
+            return print(table, "", "symbol", symbol);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package org.tallystick.terminal.reference;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.console.CommandGroup;
+import org.tallystick.terminal.console.TextTable;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.DeskDirectory;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tally participant}. */
+@Command(
+        name = "participant",
+        description = "Adds and lists the firms and people who trade.",
+        subcommands = {ParticipantCommand.Add.class, ParticipantCommand.ListAll.class})
+public final class ParticipantCommand extends CommandGroup {
+    private static JsonFields json(DeskDirectory.Firm firm) {
+        return new JsonFields()
+                .put("participantId", firm.id())
+                .put("name", firm.name())
+                .put("roles", firm.roleNames());
+    }
+
+    @Command(
+            name = "add",
+            description = {
+                "Adds a participant. A trader gets an account of the same name.",
+                "On a local cluster, --as acts for it at once. Elsewhere it needs a key: see 'tally keys'."
+            },
+            footer = {
+                "  tally participant add ALICE",
+                "  tally participant add HUB --roles gateway --represents ALICE,BOB"
+            })
+    static final class Add extends DeskCommand {
+        @Parameters(paramLabel = "NAME", description = "Up to 24 characters.")
+        private String name;
+
+        @Option(
+                names = "--roles",
+                paramLabel = "ROLE",
+                split = ",",
+                description = "trader, gateway, consumer, auditor, operator; default: trader.")
+        private List<String> roleNames;
+
+        @Option(
+                names = "--represents",
+                paramLabel = "PARTICIPANT",
+                split = ",",
+                description = "For whom a gateway may open sessions.")
+        private List<String> represented = new ArrayList<>();
+
+        @Option(names = "--no-account", description = "Give it no account.")
+        private boolean getsNoAccount;
+
+        @Override
+        protected boolean givesGenesis() {
+            return true;
+        }
+
+        @Override
+        protected int run() {
+            checkName("name", name);
+            int roles = (roleNames == null ? List.of("trader") : roleNames)
+                    .stream()
+                            .mapToInt(role -> 1
+                                    << Wording.value(DeskDirectory.FirmRole.class, "role", role)
+                                            .ordinal())
+                            .reduce(0, (a, b) -> a | b);
+            check(
+                    represented.isEmpty() || new DeskDirectory.Firm(0, name, roles).has(DeskDirectory.FirmRole.GATEWAY),
+                    "--represents needs --roles gateway");
+            check(
+                    represented.size() <= MessageLimits.MAX_GROUP_ENTRIES,
+                    "--represents: expected at most " + MessageLimits.MAX_GROUP_ENTRIES + " participants");
+            int[] others = represented.stream()
+                    .distinct()
+                    .mapToInt(other -> directory().participant(other).id())
+                    .toArray();
+            int id = directory()
+                    .add(
+                            "participant",
+                            directory()::participants,
+                            DeskDirectory.Firm::id,
+                            each -> each.name().equals(name),
+                            free -> desk().session().defineParticipant(free, name, roles, others));
+            if (id == 0) {
+                throw new CommandFailure(
+                        RejectReason.DUPLICATE_ID, name + " exists already. See 'tally participant list'.");
+            }
+            DeskDirectory.Firm firm = new DeskDirectory.Firm(id, name, roles);
+            boolean getsAccount = firm.has(DeskDirectory.FirmRole.TRADER) && !getsNoAccount;
+            if (getsAccount) {
+                try {
+                    directory().addAccount(firm, name);
+                } catch (CommandFailure e) {
+                    warn(name + " was added. For its account: tally account add " + name + " --participant " + name);
+                    return fail(json(firm), e);
+                }
+            }
+            return isJson()
+                    ? print(json(firm).put("account", getsAccount ? name : null))
+                    : print("added " + name + ": " + String.join(", ", firm.roleNames())
+                            + (getsAccount ? ", with the account " + name : ""));
+        }
+    }
+
+    @Command(
+            name = "list",
+            description = "Lists the participants. A trader sees only itself.",
+            footer = "  tally participant list")
+    static final class ListAll extends DeskCommand {
+        @Override
+        protected int run() {
+            List<DeskDirectory.Firm> all = orNone(() -> directory().participants());
+            if (isJson()) {
+                return print(new JsonFields()
+                        .put(
+                                "participants",
+                                all.stream().map(ParticipantCommand::json).toList()));
+            }
+            TextTable table = new TextTable("number", "participant", "roles");
+            all.forEach(
+                    firm -> table.row(Integer.toString(firm.id()), firm.name(), String.join(", ", firm.roleNames())));
+            return print(table, "no participants; add one with 'tally participant add ALICE'", "participant", "roles");
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package org.tallystick.terminal.shell;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jline.reader.Candidate;
+import org.jline.reader.Completer;
+import org.jline.reader.LineReader;
+import org.jline.reader.ParsedLine;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.SelfTradePrevention;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Topic;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.Desk;
+import org.tallystick.terminal.desk.DeskDirectory;
+import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.order.OrderTerm;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Completes commands and options from their definitions, and a value by its label: a SYMBOL from the exchange's symbols. */
+final class ShellCompleter implements Completer {
+    private static final int MOST_ORDERS = 1_000;
+
+    private final TradingShell shell;
+
+    ShellCompleter(TradingShell shell) {
+        this.shell = shell;
+    }
+
+    @Override
+    public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
+        try {
+            candidates.addAll(after(TradingShell.expanded(line.words().subList(0, line.wordIndex())), line.word()));
+        } catch (CommandFailure | ParameterException e) {
+            // Without the exchange there are no names; the command will say why.
+        }
+    }
+
+    private List<Candidate> after(List<String> before, String word) {
+        if (before.isEmpty() || before.equals(List.of("help"))) {
+            return plain(TradingShell.FIRST_WORDS);
+        }
+        if (!TradingShell.COMMANDS.contains(before.get(0))) {
+            return before.equals(List.of("as")) ? values("PARTICIPANT", List.of(), word) : List.of();
+        }
+        List<String> arguments = new ArrayList<>(before);
+        CommandSpec command = Tally.takeCommand(arguments).getCommandSpec();
+        if (word.startsWith("-")) {
+            return plain(command.options().stream()
+                    .flatMap(option -> Stream.of(option.names()))
+                    .filter(name -> name.startsWith("--"))
+                    .toList());
+        }
+        if (!command.subcommands().isEmpty()) {
+            return plain(command.subcommands().keySet());
+        }
+        int as = arguments.indexOf("--as");
+        return values(
+                label(command, arguments),
+                as >= 0 && as + 1 < arguments.size() ? arguments.subList(as, as + 2) : List.of(),
+                word);
+    }
+
+    /** The label of the value that follows these arguments. */
+    private static String label(CommandSpec command, List<String> arguments) {
+        List<String> words = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            OptionSpec option = command.optionsMap().get(arguments.get(i).split("=", 2)[0]);
+            if (option == null) {
+                words.add(arguments.get(i));
+            } else if (option.arity().min() > 0 && !arguments.get(i).contains("=") && ++i == arguments.size()) {
+                return option.paramLabel();
+            }
+        }
+        String label = command.positionalParameters().stream()
+                .filter(each -> each.index().contains(words.size()))
+                .map(ArgSpec::paramLabel)
+                .findFirst()
+                .orElse("");
+        return label.equals("WORDS") ? labelInOrder(words, command.name().endsWith("new")) : label;
+    }
+
+    private static String labelInOrder(List<String> words, boolean hasSide) {
+        int place = (int) words.stream().filter(word -> !word.equals("short")).count() + (hasSide ? 0 : 1);
+        List<String> head = List.of("SIDE", "QUANTITY", "SYMBOL");
+        if (place < head.size()) {
+            return head.get(place);
+        }
+        OrderTerm last = OrderTerm.of(words.get(words.size() - 1));
+        return last == null || last.label() == null ? "TERM" : last.label();
+    }
+
+    private List<Candidate> values(String label, List<String> options, String word) {
+        return switch (label) {
+            case "SYMBOL" ->
+                ask(
+                        options,
+                        desk -> plain(desk.directory().instruments().stream()
+                                .map(Tradable::symbol)
+                                .toList()));
+            case "PARTICIPANT" ->
+                ask(
+                        options,
+                        desk -> plain(desk.directory().participants().stream()
+                                .map(DeskDirectory.Firm::name)
+                                .toList()));
+            case "ACCOUNT" ->
+                ask(
+                        options,
+                        desk -> plain(desk.directory().ownAccounts().stream()
+                                .map(DeskDirectory.FirmAccount::label)
+                                .toList()));
+            case "ORDER" -> ask(options, desk -> orders(desk, word));
+            case "ALERT" ->
+                ask(
+                        options,
+                        desk -> plain(desk.list(ListKind.ALERTS, AlertReportDecoder.class).stream()
+                                .map(each -> Long.toString(each.alert().alertId()))
+                                .toList()));
+            case "TERM" -> plain(Wording.words(OrderTerm.class));
+            case "SIDE" -> plain(Wording.words(Side.class));
+            case "PHASE" -> plain(Wording.words(TradingPhase.class));
+            case "TOPIC" -> plain(Wording.words(Topic.class));
+            case "TO" -> plain(Wording.words(PegType.class));
+            case "MODE" -> plain(Wording.words(SelfTradePrevention.class));
+            case "CONDITION" -> plain(List.of("at", "above", "below"));
+            case "CHANGES" -> plain(List.of("at", "qty", "open", "stop", "id"));
+            default -> List.of();
+        };
+    }
+
+    /** A key press waits only a moment for an exchange that is gone. */
+    private List<Candidate> ask(List<String> options, Function<Desk, List<Candidate>> question) {
+        return shell.ask(
+                Stream.concat(options.stream(), Stream.of("--timeout=3")).toList(), question);
+    }
+
+    private static List<Candidate> orders(Desk desk, String word) {
+        return desk.list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder.class).stream()
+                .flatMap(order -> Stream.of(OrderNews.number(order.orderId()), textName(order))
+                        .filter(name -> name != null && name.startsWith(word))
+                        .map(name ->
+                                new Candidate(name, name, null, new OrderNews(desk, order).phrase(), null, null, true)))
+                .limit(MOST_ORDERS)
+                .toList();
+    }
+
+    /** A text id that could be taken for another kind of name says what it is. */
+    private static String textName(ExecutionReportDecoder order) {
+        String text = OrderNews.textId(order);
+        return text == null || text.matches("[A-Za-z][^=]*") ? text : "id=" + text;
+    }
+
+    private static List<Candidate> plain(Collection<String> words) {
+        return words.stream().map(Candidate::new).toList();
+    }
+}

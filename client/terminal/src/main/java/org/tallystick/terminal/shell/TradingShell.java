@@ -1,0 +1,297 @@
+package org.tallystick.terminal.shell;
+
+import java.io.BufferedReader;
+import java.io.PrintWriter;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jline.reader.Parser;
+import org.jline.reader.SyntaxError;
+import org.jline.reader.impl.DefaultParser;
+import org.jline.terminal.Terminal;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.Desk;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.Desks;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Runs lines as commands on connections that stay. Between two commands, a thread of its own keeps them alive. */
+final class TradingShell implements AutoCloseable {
+    static final List<String> COMMANDS =
+            List.of("order", "book", "watch", "alert", "instrument", "participant", "account", "keys");
+
+    /** Commands of {@code order} that need not name it. */
+    static final List<String> SHORT =
+            List.of("buy", "sell", "replace", "reduce", "cancel", "mass-cancel", "status", "open");
+
+    static final List<String> FIRST_WORDS = Stream.of(COMMANDS, SHORT, List.of("as", "help", "exit", "quit"))
+            .flatMap(List::stream)
+            .toList();
+
+    private static final String AS = "--as";
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long CLOSE_TIMEOUT_S = 5;
+    private static final String HELP = """
+            buy 100 ABC at 10.05         sell 100 ABC at market       ('order' is optional)
+            replace 17 at 10.06          reduce 17 by 20              cancel 17
+            open                         status 17                    mass-cancel ABC
+            book ABC                     watch                        alert add|list|cancel
+            instrument add|list|show|phase                            participant add|list
+            account add|list|positions   keys ...
+            as ALICE                     act for another participant from now on
+            help COMMAND                 its options and examples
+            exit""";
+
+    private final Desks desks = new Desks();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final DefaultParser parser = new DefaultParser().eofOnUnclosedQuote(true);
+    private final Map<String, String> defaults;
+    private final boolean isJson;
+    private final Terminal terminal;
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private volatile Consumer<String> newsReader;
+    private volatile boolean hasEnded;
+    private String participant = Tally.NAME;
+
+    /** The defaults are values of the connection's options, by their longest names. A script has no terminal. */
+    TradingShell(Map<String, String> defaults, boolean isJson, Terminal terminal, PrintWriter out, PrintWriter err) {
+        this.defaults = new HashMap<>(defaults);
+        this.isJson = isJson;
+        this.terminal = terminal;
+        this.out = out;
+        this.err = err;
+        Thread keeper = new Thread(this::keepAlive, "tally-shell");
+        keeper.setDaemon(true);
+        keeper.start();
+    }
+
+    private void keepAlive() {
+        while (!hasEnded) {
+            List<String> news = List.of();
+            lock.lock();
+            try {
+                desks.poll();
+                news = newsReader == null ? news : desks.news();
+            } catch (CommandFailure e) {
+                // The next command finds the exchange gone, and says so.
+            } finally {
+                lock.unlock();
+            }
+            // Outside the lock: a completion holds the prompt's lock while it waits for this one.
+            news.forEach(line -> newsReader.accept(line));
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+    }
+
+    /** Returns the exit code of the first command that fails. */
+    int runScript(BufferedReader script, boolean keepsGoing) {
+        int firstFailure = Tally.DONE;
+        Iterator<String> lines = script.lines().iterator();
+        for (long number = 1; !hasEnded && lines.hasNext(); number++) {
+            int exitCode = run(lines.next());
+            firstFailure = firstFailure == Tally.DONE ? exitCode : firstFailure;
+            if (exitCode != Tally.DONE && terminal == null && !hasEnded) {
+                err.println("tally: line " + number + (keepsGoing ? " failed" : " failed; the script ends here"));
+                err.flush();
+            }
+            if (exitCode != Tally.DONE && !keepsGoing) {
+                break;
+            }
+        }
+        return firstFailure;
+    }
+
+    /** Runs what was typed, or several lines that were pasted. */
+    int runScript(String text) {
+        return runScript(new BufferedReader(new StringReader(text)), false);
+    }
+
+    private int run(String line) {
+        if (line.isBlank() || line.strip().startsWith("#")) {
+            return Tally.DONE;
+        }
+        try {
+            String command = line.strip();
+            return run(expanded(
+                    parser.parse(command, 0, Parser.ParseContext.ACCEPT_LINE).words()));
+        } catch (SyntaxError e) {
+            return wrongUsage("A quote is not closed: " + line);
+        } catch (ParameterException e) {
+            return wrongUsage(e.getMessage());
+        } catch (CommandFailure e) {
+            return fail(e.code(), e.getMessage(), e.exitCode());
+        }
+    }
+
+    /** The words as the launcher takes them. */
+    static List<String> expanded(List<String> typed) {
+        List<String> words = new ArrayList<>(typed);
+        if (!words.isEmpty() && words.get(0).matches("(\\S*/)?" + Tally.NAME)) {
+            words.remove(0);
+        }
+        if (!words.isEmpty() && SHORT.contains(words.get(0))) {
+            words.add(0, "order");
+        }
+        return words;
+    }
+
+    private int run(List<String> words) {
+        String first = words.isEmpty() ? "help" : words.get(0);
+        switch (first) {
+            case "exit", "quit" -> hasEnded = true;
+            case "as" -> {
+                if (words.size() != 2) {
+                    return wrongUsage("Say for whom to act, as in 'as ALICE'.");
+                }
+                actAs(words.get(1));
+            }
+            case "help", "--help", "?" -> {
+                List<String> command = expanded(words.stream().skip(1).toList());
+                if (!command.isEmpty() && COMMANDS.contains(command.get(0))) {
+                    command.add("--help");
+                    return execute(command);
+                }
+                out.println(HELP);
+                out.flush();
+            }
+            default -> {
+                if (COMMANDS.contains(first)) {
+                    return execute(words);
+                }
+                return wrongUsage(
+                        Tally.subcommand(Tally.class, first) != null
+                                ? "Run 'tally " + first + "' outside this shell."
+                                : "Unknown command: '" + first + "'. " + Wording.didYouMean(first, FIRST_WORDS)
+                                        + "See 'help'.");
+            }
+        }
+        return Tally.DONE;
+    }
+
+    private int execute(List<String> words) {
+        List<String> arguments = new ArrayList<>(words);
+        CommandLine command = Tally.takeCommand(arguments);
+        command.setOut(out).setErr(err).setDefaultValueProvider(this::defaultOf);
+        if (isJson && command.getCommandSpec().findOption("--json") != null && !arguments.contains("--json")) {
+            arguments.add(0, "--json");
+        }
+        if (command.getCommand() instanceof DeskCommand trading) {
+            trading.within(desks, terminal);
+        }
+        return alone(() -> command.execute(arguments.toArray(String[]::new)));
+    }
+
+    private String defaultOf(ArgSpec argument) {
+        return argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null;
+    }
+
+    private <T> T alone(Supplier<T> job) {
+        lock.lock();
+        try {
+            desks.resume();
+            if (hasEnded) {
+                desks.interrupt();
+            }
+            desks.checkInterrupt();
+            return job.get();
+        } finally {
+            desks.resume();
+            lock.unlock();
+        }
+    }
+
+    /** Connects for a participant, or for the key's own if it is null, and makes that the default. */
+    void actAs(String name) {
+        try {
+            participant = ask(name == null ? List.of() : List.of(AS + "=" + name), Desk::participant);
+        } catch (CommandFailure e) {
+            if (name != null || !e.is(RejectReason.NO_GENESIS)) {
+                throw e;
+            }
+        }
+        defaults.put(AS, name);
+    }
+
+    /** Asks the exchange that the defaults and these options name. */
+    <T> T ask(List<String> options, Function<Desk, T> question) {
+        Connecting parsed = new Connecting();
+        new CommandLine(parsed).setDefaultValueProvider(this::defaultOf).parseArgs(options.toArray(String[]::new));
+        return alone(() -> question.apply(desks.of(parsed.options, false)));
+    }
+
+    private int wrongUsage(String message) {
+        return fail(DeskCommand.USAGE, message, Tally.WRONG_USAGE);
+    }
+
+    private int fail(String code, String message, int exitCode) {
+        if (isJson) {
+            out.println(new JsonFields().error(code, message));
+            out.flush();
+        }
+        err.println("tally: " + message);
+        err.flush();
+        return exitCode;
+    }
+
+    void tellNewsTo(Consumer<String> reader) {
+        newsReader = reader;
+    }
+
+    /** Ends the command that runs; any thread may call it. */
+    void interrupt() {
+        desks.interrupt();
+    }
+
+    String participant() {
+        return participant;
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** Any thread may call it, more than once. */
+    @Override
+    public void close() {
+        hasEnded = true;
+        desks.interrupt();
+        try {
+            if (lock.tryLock(CLOSE_TIMEOUT_S, TimeUnit.SECONDS)) {
+                try {
+                    desks.close();
+                } finally {
+                    lock.unlock();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Command
+    private static final class Connecting {
+        @Mixin
+        private ConnectionOptions options;
+    }
+}

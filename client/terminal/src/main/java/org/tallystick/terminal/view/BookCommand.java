@@ -1,0 +1,182 @@
+package org.tallystick.terminal.view;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jline.terminal.Terminal;
+import org.jline.utils.AttributedString;
+import org.jline.utils.AttributedStyle;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tally book}. */
+@Command(
+        name = "book",
+        description = {
+            "Shows a book live, with its trades. A star marks what is yours; q or Ctrl-C ends it.",
+            "Into a pipe or file, or as JSON, it prints the book once."
+        },
+        footer = {"  tally book ABC", "  tally book ABC --once --depth 5", "  tally book ABC --json --follow"})
+public final class BookCommand extends DeskCommand {
+    private static final long FRAME_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A running exchange has an event every second. */
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final int PRINTED = 10;
+    private static final int MOST_ON_SCREEN = 200;
+
+    @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
+    private String symbol;
+
+    @Option(names = "--once", description = "Print the book and end.")
+    private boolean isOnce;
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "Print it again after changes, at most ten times a second.")
+    private boolean isFollowing;
+
+    @Option(names = "--depth", paramLabel = "N", description = "Levels a side; default: 10, or what fits the screen.")
+    private Integer depth;
+
+    @Option(names = "--trades", paramLabel = "N", description = "Last trades; default: 10, or what fits the screen.")
+    private Integer mostTrades;
+
+    private final Deque<BookPicture.Print> trades = new ArrayDeque<>();
+    private MarketFeed feed;
+    private Tradable instrument;
+    private int participantId;
+
+    @Override
+    protected int run() throws IOException {
+        check(!isOnce || !isFollowing, "--once and --follow do not go together");
+        check(depth == null || depth > 0, "--depth " + depth + ": expected 1 or more");
+        check(mostTrades == null || mostTrades >= 0, "--trades " + mostTrades + ": expected 0 or more");
+        instrument = directory().instrument(symbol);
+        participantId = directory().self().id();
+        try (MarketFeed opened = new MarketFeed().tap(tradeKeeper())) {
+            feed = opened;
+            desk().read(feed, err());
+            if (isOnce || isFollowing || isJson()) {
+                return printPages();
+            }
+            try (Terminal own = shellTerminal() == null ? LiveScreen.systemTerminal() : null) {
+                Terminal terminal = own == null ? shellTerminal() : own;
+                return terminal == null || terminal.getType().startsWith(Terminal.TYPE_DUMB)
+                        ? printPages()
+                        : showLive(terminal);
+            }
+        }
+    }
+
+    private EventHandler tradeKeeper() {
+        TradeDecoder trade = new TradeDecoder();
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        trades.clear();
+        return (seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == TradeDecoder.TEMPLATE_ID
+                    && trade.wrapAndApplyHeader(buffer, offset, header).instrumentId() == instrument.id()) {
+                boolean isOwn =
+                        isOwn(trade.buy().accountId()) || isOwn(trade.sell().accountId());
+                trades.addFirst(new BookPicture.Print(
+                        trade.tradeId(), feed.timeNs(), trade.price(), trade.quantity(), trade.aggressor(), isOwn));
+                if (trades.size() > (mostTrades == null ? MOST_ON_SCREEN : mostTrades)) {
+                    trades.removeLast();
+                }
+            }
+        };
+    }
+
+    private boolean isOwn(int accountId) {
+        return feed.names().account(accountId).participantId() == participantId;
+    }
+
+    private BookPicture picture(int levels, int lastTrades) {
+        return BookPicture.of(
+                instrument,
+                feed.book(symbol),
+                levels,
+                this::isOwn,
+                trades.stream().limit(lastTrades).toList());
+    }
+
+    private int printPages() {
+        BookPicture shown = null;
+        while (true) {
+            BookPicture book = picture(
+                    Objects.requireNonNullElse(depth, PRINTED), Objects.requireNonNullElse(mostTrades, PRINTED));
+            if (!book.equals(shown) && isJson()) {
+                print(book.json().put("seq", feed.seq()));
+            } else if (!book.equals(shown)) {
+                out().print(shown == null ? "" : System.lineSeparator());
+                sayAll(text(new Ladder(book, Wording.WIDTH, isUnicode()).page()));
+            }
+            shown = book;
+            if (!isFollowing || isUnread()) {
+                return Tally.DONE;
+            }
+            awaitFrame();
+        }
+    }
+
+    private int showLive(Terminal terminal) throws IOException {
+        try (LiveScreen screen = new LiveScreen(terminal, out(), desks()::interrupt)) {
+            long heardNs = System.nanoTime();
+            while (!screen.isQuit()) {
+                screen.begin();
+                boolean isLive = feed.isCaughtUp() && System.nanoTime() - heardNs < SILENCE_NS;
+                String status = Wording.clock(feed.timeNs()) + " UTC  * " + desk().participant() + "  q quits";
+                int levels = Math.min(Objects.requireNonNullElse(depth, MOST_ON_SCREEN), screen.height() / 2);
+                screen.draw(text(new Ladder(picture(levels, screen.height()), screen.width(), isUnicode())
+                        .screen(
+                                screen.height(),
+                                levels,
+                                isLive
+                                        ? new AttributedString("live  " + status)
+                                        : new AttributedString(
+                                                "STALE: waiting for the cluster  " + status,
+                                                AttributedStyle.INVERSE))));
+                long seq = feed.seq();
+                awaitFrame();
+                heardNs = feed.seq() > seq ? System.nanoTime() : heardNs;
+            }
+        } catch (IOException | IllegalStateException e) {
+            // When the process is told to end, JLine closes the terminal under this thread.
+            desks().checkInterrupt();
+            throw e;
+        }
+        return Tally.DONE;
+    }
+
+    private void awaitFrame() {
+        for (long beganNs = System.nanoTime(); System.nanoTime() - beganNs < FRAME_NS; ) {
+            desk().idle(feed.poll());
+        }
+    }
+
+    private List<String> text(List<AttributedString> lines) {
+        boolean hasColour = Wording.isTerminal()
+                && !Terminal.TYPE_DUMB.equals(System.getenv("TERM"))
+                && spec().commandLine().getColorScheme().ansi().enabled();
+        return lines.stream()
+                .map(line -> (hasColour ? line.toAnsi() : line.toString()).stripTrailing())
+                .toList();
+    }
+
+    private static boolean isUnicode() {
+        return Wording.isTerminal() && "UTF-8".equals(System.getProperty("native.encoding"));
+    }
+}

@@ -1,0 +1,120 @@
+package org.tallystick.terminal.view;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.IntPredicate;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.client.market.ReplicaLevel;
+import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.terminal.desk.Inbox;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.OrderNews;
+
+/** What a participant sees of a book at one moment. Levels begin with the best, trades with the newest. */
+record BookPicture(
+        Tradable instrument,
+        TradingPhase phase,
+        long lastPrice,
+        BigInteger volume,
+        Inbox.Indication indicative,
+        List<Rung> bids,
+        List<Rung> asks,
+        List<Print> trades,
+        List<Long> ownOutside) {
+    /** A level: what it displays, and the participant's orders with all that they have open. */
+    record Rung(long price, BigInteger quantity, int orders, BigInteger own, List<Long> ownOrders) {}
+
+    /** A trade, and whether the participant took part. */
+    record Print(long tradeId, long timeNs, long price, long quantity, AggressorSide aggressor, boolean isOwn) {}
+
+    static BookPicture of(
+            Tradable instrument, ReplicaBook book, int depth, IntPredicate isOwnAccount, Collection<Print> trades) {
+        return new BookPicture(
+                instrument,
+                book.phase(),
+                book.lastPrice(),
+                book.tradedQty(),
+                new Inbox.Indication(book.indicativePrice(), book.indicativeVolume(), book.indicativeSurplus()),
+                rungs(book.bestBid(), depth, isOwnAccount),
+                rungs(book.bestAsk(), depth, isOwnAccount),
+                List.copyOf(trades),
+                book.waitingOrders().stream()
+                        .filter(order -> isOwnAccount.test(order.accountId()))
+                        .map(ReplicaOrder::orderId)
+                        .toList());
+    }
+
+    private static List<Rung> rungs(ReplicaLevel best, int depth, IntPredicate isOwnAccount) {
+        List<Rung> rungs = new ArrayList<>();
+        for (ReplicaLevel level = best; level != null && rungs.size() < depth; level = level.next()) {
+            BigInteger own = BigInteger.ZERO;
+            List<Long> ownOrders = new ArrayList<>();
+            for (ReplicaOrder order = level.first(); order != null; order = order.next()) {
+                if (isOwnAccount.test(order.accountId())) {
+                    own = own.add(BigInteger.valueOf(order.leavesQty()));
+                    ownOrders.add(order.orderId());
+                }
+            }
+            rungs.add(new Rung(level.price(), level.wideQuantity(), level.count(), own, ownOrders));
+        }
+        return rungs;
+    }
+
+    /** The best ask less the best bid; null where a side is empty. */
+    BigDecimal spread() {
+        int decimals = instrument.priceDecimals();
+        return bids.isEmpty() || asks.isEmpty()
+                ? null
+                : BigDecimal.valueOf(asks.get(0).price, decimals)
+                        .subtract(BigDecimal.valueOf(bids.get(0).price, decimals));
+    }
+
+    String quantityText(BigInteger quantity) {
+        return new BigDecimal(quantity, instrument.qtyDecimals()).toPlainString();
+    }
+
+    JsonFields json() {
+        return new JsonFields()
+                .put("symbol", instrument.symbol())
+                .put("phase", phase)
+                .put("lastPrice", Amounts.priceOrNull(instrument, lastPrice))
+                .put("volume", quantityText(volume))
+                .put("spread", spread())
+                .put("indicative", indicative.json(instrument))
+                .put("bids", bids.stream().map(this::json).toList())
+                .put("asks", asks.stream().map(this::json).toList())
+                .put("trades", trades.stream().map(this::json).toList())
+                .put(
+                        "ownOrdersOutside",
+                        ownOutside.stream().map(OrderNews::number).toList());
+    }
+
+    private JsonFields json(Rung level) {
+        return new JsonFields()
+                .put("price", instrument.priceText(level.price))
+                .put("quantity", quantityText(level.quantity))
+                .put("orders", level.orders)
+                .put("own", quantityText(level.own))
+                .put(
+                        "ownOrders",
+                        level.ownOrders.stream().map(OrderNews::number).toList());
+    }
+
+    private JsonFields json(Print trade) {
+        return new JsonFields()
+                .put("tradeId", OrderNews.number(trade.tradeId))
+                .put("time", EngineTime.text(trade.timeNs))
+                .put("price", instrument.priceText(trade.price))
+                .put("quantity", instrument.quantityText(trade.quantity))
+                .put("aggressor", trade.aggressor)
+                .put("own", trade.isOwn);
+    }
+}

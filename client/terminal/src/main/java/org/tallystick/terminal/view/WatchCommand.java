@@ -1,0 +1,227 @@
+package org.tallystick.terminal.view;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.tallystick.archive.dump.DumpFilter;
+import org.tallystick.archive.dump.DumpFormat;
+import org.tallystick.archive.dump.EventTail;
+import org.tallystick.archive.dump.RowOutput;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.market.DropCopyListener;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Topic;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.desk.AlertNews;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code tally watch}. */
+@Command(
+        name = "watch",
+        description = {
+            "Follows your reports, or the event stream by topic.",
+            "Reports are those of all your sessions, alerts included. Events read as in 'tally log tail'.",
+            "When a node is lost it goes on with another, without a gap or a duplicate."
+        },
+        footer = {
+            "  tally watch --as ALICE",
+            "  tally watch --from-seq 1 --once",
+            "  tally watch --topic trades,instruments --symbol ABC --json"
+        })
+public final class WatchCommand extends DeskCommand {
+    @Option(
+            names = "--topic",
+            paramLabel = "TOPIC",
+            split = ",",
+            description =
+                    "Events instead of reports: orders, trades, books, accounts, sessions, instruments, controls, blocks or all.")
+    private List<String> topics = new ArrayList<>();
+
+    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only what concerns this instrument.")
+    private String symbol;
+
+    @Option(
+            names = "--from-seq",
+            paramLabel = "N",
+            description = "Begin with this event; default: the next one, with --once the first.")
+    private Long fromSeq;
+
+    @Option(names = "--once", description = "End at the present.")
+    private boolean isOnce;
+
+    @Option(names = "--limit", paramLabel = "N", description = "End after N lines.")
+    private long limit = Long.MAX_VALUE;
+
+    private int instrumentId;
+    private long firstSeq;
+    private long lastSeq;
+
+    @Override
+    protected int run() {
+        check(fromSeq == null || fromSeq > 0, "--from-seq " + fromSeq + ": expected 1 or more");
+        check(limit > 0, "--limit " + limit + ": expected 1 or more");
+        DumpFilter filter = new DumpFilter().limit(limit);
+        if (topics.stream().noneMatch("all"::equalsIgnoreCase)) {
+            topics.forEach(topic ->
+                    filter.topic(Wording.value(Topic.class, "topic", topic).name()));
+        }
+        instrumentId = symbol == null ? 0 : directory().instrument(symbol).id();
+        firstSeq = fromSeq != null ? fromSeq : isOnce ? 1 : desk().eventSeq() + 1;
+        lastSeq = isOnce ? desk().eventSeq() : Long.MAX_VALUE;
+        if (!isOnce) {
+            warn("watching " + (topics.isEmpty() ? "the reports of " + desk().participant() : String.join(", ", topics))
+                    + "; Ctrl-C ends it");
+        }
+        if (topics.isEmpty()) {
+            watchReports();
+        } else {
+            watchEvents((symbol == null ? filter : filter.symbol(symbol))
+                    .fromSeq(firstSeq)
+                    .toSeq(lastSeq));
+        }
+        return Tally.DONE;
+    }
+
+    private void watchReports() {
+        try (MarketFeed feed = new MarketFeed()) {
+            Reports reports = new Reports(feed);
+            feed.dropCopy().subscribe(desk().participant(), reports);
+            feed.connect(desk().exchange().eventStreamConfig());
+            follow(feed::poll, feed::seq, () -> reports.count >= limit);
+        }
+    }
+
+    private void watchEvents(DumpFilter filter) {
+        ByteArrayOutputStream rows = new ByteArrayOutputStream();
+        try (RowOutput output = RowOutput.to(new PrintStream(rows))) {
+            EventTail tail = new EventTail(filter, isJson() ? DumpFormat.JSONL : DumpFormat.TEXT, output);
+            try (EventStreamReader events = tail.reader(desk().exchange().eventStreamConfig())) {
+                follow(events::poll, () -> events.nextSeq() - 1, () -> {
+                    boolean isFull = !tail.flush();
+                    out().print(rows.toString(StandardCharsets.UTF_8));
+                    out().flush();
+                    rows.reset();
+                    return isFull;
+                });
+            }
+        }
+    }
+
+    /** The past must come in time; the future may take as long as it likes. */
+    private void follow(IntSupplier reader, LongSupplier seq, BooleanSupplier isFull) {
+        BooleanSupplier isOver = () -> isFull.getAsBoolean() || isUnread() || seq.getAsLong() >= lastSeq;
+        desk().read(reader, seq, () -> isOver.getAsBoolean() || seq.getAsLong() >= desk().eventSeq());
+        boolean isConnected = true;
+        while (!isOver.getAsBoolean()) {
+            desk().idle(reader.getAsInt());
+            if (desk().isConnected() != isConnected) {
+                isConnected = !isConnected;
+                warn(isConnected ? "the cluster is back" : "the cluster is lost; waiting for it");
+            }
+        }
+    }
+
+    private final class Reports implements DropCopyListener {
+        private final MarketFeed feed;
+        private long count;
+
+        Reports(MarketFeed feed) {
+            this.feed = feed;
+        }
+
+        private boolean isWanted(int instrument) {
+            return feed.seq() >= firstSeq
+                    && feed.seq() <= lastSeq
+                    && count < limit
+                    && (instrumentId == 0 || instrument == instrumentId || instrument < 0);
+        }
+
+        private void tell(String kind, Supplier<String> line, UnaryOperator<JsonFields> fields) {
+            count++;
+            if (isJson()) {
+                print(fields.apply(new JsonFields()
+                        .put("seq", feed.seq())
+                        .put("time", EngineTime.text(feed.timeNs()))
+                        .put("report", kind)));
+            } else {
+                // In a pipe a report is one line, for grep.
+                String text = Wording.clock(feed.timeNs()) + " " + line.get();
+                sayAll(Wording.isTerminal() ? Wording.wrapped(text) : List.of(text));
+            }
+        }
+
+        @Override
+        public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
+            if (isWanted(report.instrumentId())) {
+                directory().learn(feed, report.instrumentId(), report.accountId());
+                OrderNews order = new OrderNews(desk(), report);
+                tell(
+                        report.execType().name(),
+                        order::line,
+                        json -> json.put("order", order.json()).optional("fill", order.fill()));
+            }
+        }
+
+        @Override
+        public void onAlertReport(int participantId, AlertReportDecoder report) {
+            if (isWanted(report.alert().instrumentId())) {
+                directory()
+                        .learn(
+                                feed,
+                                report.alert().instrumentId(),
+                                report.alert().accountId());
+                AlertNews alert = new AlertNews(desk(), report);
+                tell("ALERT", alert::line, json -> json.put("alert", alert.json()));
+            }
+        }
+
+        @Override
+        public void onOrderCancelReject(int participantId, OrderCancelRejectDecoder reject) {
+            if (isWanted(reject.instrumentId())) {
+                String order = reject.orderId() > 0
+                        ? OrderNews.number(reject.orderId())
+                        : reject.origClOrdId() > 0
+                                ? "cl=" + reject.origClOrdId()
+                                : "id=" + reject.origClOrdText().replaceAll("[^ -~]", "?");
+                tell(
+                        reject.responseTo() + "_REJECTED",
+                        () -> "order " + order + ": " + Wording.word(reject.responseTo()) + " rejected ("
+                                + Wording.word(reject.reason()) + ")",
+                        json -> json.put("named", order).put("reason", reject.reason()));
+            }
+        }
+
+        @Override
+        public void onOrderMassCancelReport(int participantId, OrderMassCancelReportDecoder report) {
+            if (isWanted(report.instrumentId())) {
+                boolean isDone = report.reason() == RejectReason.NONE;
+                int orders = Math.toIntExact(report.totalAffectedOrders());
+                tell(
+                        isDone ? "MASS_CANCEL" : "MASS_CANCEL_REJECTED",
+                        () -> "mass cancel: "
+                                + (isDone
+                                        ? Wording.count(orders, "order")
+                                        : "rejected (" + Wording.word(report.reason()) + ")"),
+                        json -> isDone ? json.put("cancelled", orders) : json.put("reason", report.reason()));
+            }
+        }
+    }
+}
