@@ -1,5 +1,6 @@
 package org.tallystick.gateway;
 
+import org.tallystick.gateway.http.OpenApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -84,7 +85,8 @@ public final class Gateway implements AutoCloseable {
                 own(new HistoryStore(config.folder(), config.exchange() == null ? play() : follow(), config.log()));
         Sites sites = new Sites(address, config.peers(), config.folder());
 
-        routes.get("/health", Access.PUBLIC, call -> Map.of("seq", market.seq()));
+        routes.get("/openapi.json", Access.PUBLIC, call -> OpenApi.describe(routes)).local();
+routes.get("/health", Access.PUBLIC, call -> Map.of("seq", market.seq()));
         new SessionRoutes(config, market, identities, sites).addTo(routes);
         new Clerk(link, trail, market, new History(market, store)).addTo(routes);
         MarketRoutes.add(routes, market);

@@ -1,6 +1,10 @@
 package org.tallystick.gateway.door;
 
-import java.io.File;
+import java.io.ByteArrayInputStream;
+import java.security.KeyStore;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import java.io.ByteArrayInputStream;import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +41,24 @@ public final class Secrets {
         return HexFormat.of().formatHex(sha256(text), 0, bytes);
     }
 
-    static String random(int bytes) {
+        /** {@return TLS with the key and certificate of a PKCS #12 file} */
+public static SSLContext readKeyStore(Path keyStore, String secret) throws IOException {
+        byte[] bytes = Files.readAllBytes(keyStore);
+        char[] password = secret.toCharArray();
+        try {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(new ByteArrayInputStream(bytes), password);
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, password);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), null, null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IOException(keyStore + " is no PKCS #12 file, or the password is wrong", e);
+        }
+    }
+
+static String random(int bytes) {
         byte[] random = new byte[bytes];
         RANDOM.nextBytes(random);
         return HexFormat.of().formatHex(random);

@@ -1,5 +1,7 @@
 package org.tallystick.gateway.http;
 
+import java.util.concurrent.TimeoutException;
+import org.eclipse.jetty.util.thread.Scheduler;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +13,10 @@ final class BodyReader implements Runnable {
     static final int MAX_BYTES = 16 << 10;
     private static final int MAX_SECONDS = 10;
 
-    private final Request request;
+    /** So much is read and dropped, since a client that is still writing would see a reset in place of the refusal. */
+private static final int MAX_DROPPED_BYTES = 16 << 20;
+
+private final Request request; private long length;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final CompletableFuture<byte[]> body = new CompletableFuture<>();
 
@@ -21,7 +26,12 @@ final class BodyReader implements Runnable {
 
     static CompletableFuture<byte[]> read(Request request) {
         BodyReader reader = new BodyReader(request);
-        reader.run();
+        if (request.getLength() > MAX_DROPPED_BYTES) { reader.refuseLength(); }
+reader.run();
+if (!reader.body.isDone()) {
+Scheduler.Task timer = request.getComponents().getScheduler().schedule(() -> request.fail(new TimeoutException()), MAX_SECONDS, TimeUnit.SECONDS);
+reader.body.whenComplete((bytes, failure) -> timer.cancel());
+}
         return reader.body;
     }
 
@@ -36,10 +46,9 @@ final class BodyReader implements Runnable {
             byte[] part = new byte[chunk.remaining()];
             chunk.get(part, 0, part.length);
             chunk.release();
-            bytes.writeBytes(part);
-            if (Math.max(bytes.size(), request.getLength()) > MAX_BYTES) {
-                refuse(413, "BODY_TOO_LARGE", "a body may have " + MAX_BYTES + " bytes at most");
-            } else if (System.nanoTime() - request.getHeadersNanoTime() > TimeUnit.SECONDS.toNanos(MAX_SECONDS)) {
+            length += part.length; if (length <= MAX_BYTES) { bytes.writeBytes(part); }
+if (length > (chunk.isLast() ? MAX_BYTES : MAX_DROPPED_BYTES)) { refuseLength();
+            } else if (chunk.getFailure() instanceof TimeoutException) {
                 refuse(408, "BODY_TOO_SLOW", "the body must arrive within " + MAX_SECONDS + " s");
             } else if (Content.Chunk.isFailure(chunk)) {
                 refuse(400, "INVALID_BODY", "the body is not complete");
@@ -49,7 +58,9 @@ final class BodyReader implements Runnable {
         }
     }
 
-    private void refuse(int status, String code, String message) {
+    private void refuseLength() { refuse(413, "BODY_TOO_LARGE", "a body may have " + MAX_BYTES + " bytes at most"); }
+
+private void refuse(int status, String code, String message) {
         body.completeExceptionally(new ApiException(status, code, message));
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.web;
 
+import org.tallystick.gateway.door.Secrets;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +116,7 @@ public final class GatewayCommand extends TallyCommand {
 
     @Override
     public Integer call() throws Exception {
-        tls = keyStore == null ? null : readKeyStore();
+        tls = keyStore == null ? null : Secrets.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
         // Wrong options are told before anything is reached.
         configure(GatewayConfig.ofRecorded(recorded, data));
         return untilCtrlC(
@@ -186,19 +187,4 @@ public final class GatewayCommand extends TallyCommand {
         return checked("", config::build);
     }
 
-    private SSLContext readKeyStore() throws IOException {
-        byte[] bytes = Files.readAllBytes(keyStore);
-        char[] password = System.getenv().getOrDefault(PASSWORD, "").toCharArray();
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(new ByteArrayInputStream(bytes), password);
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, password);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), null, null);
-            return context;
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IOException(keyStore + " is no PKCS #12 file, or " + PASSWORD + " is not its password", e);
-        }
-    }
 }
