@@ -1,5 +1,7 @@
 package org.tallystick.gateway;
 
+import org.tallystick.gateway.http.ApiException;
+import java.util.Set;
 import org.tallystick.gateway.http.OpenApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +42,7 @@ import org.tallystick.gateway.socket.SocketHub;
 
 /** One gateway: the HTTP API, the WebSocket and the trading page, for a live exchange or a recorded day. */
 public final class Gateway implements AutoCloseable {
-    private static final int ANNOUNCE_SECONDS = 5;
+    private static final int ANNOUNCE_SECONDS = 5; private static final int ATTEMPTS_AT_START = 6;
 
     private final GatewayConfig config;
     private final MarketState market;
@@ -104,7 +106,7 @@ routes.get("/health", Access.PUBLIC, call -> Map.of("seq", market.seq()));
     private Function<EventHandler, EventSource> follow() {
         link = own(new ExchangeLink(config, market, trail, ended::completeExceptionally));
         own(LiveMarket.follow(market, config.exchange()::events, trail, ended::completeExceptionally));
-        long newest = link.newestEvent().join();
+        long newest = newestEvent(ATTEMPTS_AT_START).join();
         CompletableFuture<Object> ready = CompletableFuture.anyOf(market.reached(newest), ended);
         while (ready.copy()
                         .completeOnTimeout(this, ANNOUNCE_SECONDS, TimeUnit.SECONDS)
@@ -115,7 +117,15 @@ routes.get("/health", Access.PUBLIC, call -> Map.of("seq", market.seq()));
         return handler -> EventSource.of(config.exchange().events(handler));
     }
 
-    private Function<EventHandler, EventSource> play() {
+    /** An election may take longer than a request waits. */
+private CompletableFuture<Long> newestEvent(int attempts) {
+return link.newestEvent().exceptionallyCompose(failure -> {
+if (!(failure.getCause() instanceof ApiException error) || !Set.of("TIMEOUT", "UNAVAILABLE").contains(error.code())) { return CompletableFuture.failedFuture(failure); }
+if (attempts == 1) { throw new IllegalStateException("the exchange does not answer; 'tally cluster status' shows whether it has a leader"); }
+return newestEvent(attempts - 1);
+}); }
+
+private Function<EventHandler, EventSource> play() {
         NodeSource node = own(NodeFolder.open(config.recorded()));
         day = own(new RecordedDay(
                 market, node, (seq, topic, templateId, buffer, offset, length) -> {}, ended::completeExceptionally));
