@@ -1,8 +1,5 @@
 package org.tallystick.gateway;
 
-import org.tallystick.gateway.http.ApiException;
-import java.util.Set;
-import org.tallystick.gateway.http.OpenApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -10,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +30,9 @@ import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.history.HistoryRoutes;
 import org.tallystick.gateway.history.HistoryStore;
 import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Dispatcher;
+import org.tallystick.gateway.http.OpenApi;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.LiveMarket;
 import org.tallystick.gateway.market.MarketRoutes;
@@ -42,7 +42,8 @@ import org.tallystick.gateway.socket.SocketHub;
 
 /** One gateway: the HTTP API, the WebSocket and the trading page, for a live exchange or a recorded day. */
 public final class Gateway implements AutoCloseable {
-    private static final int ANNOUNCE_SECONDS = 5; private static final int ATTEMPTS_AT_START = 6;
+    private static final int ANNOUNCE_SECONDS = 5;
+    private static final int ATTEMPTS_AT_START = 6;
 
     private final GatewayConfig config;
     private final MarketState market;
@@ -87,8 +88,9 @@ public final class Gateway implements AutoCloseable {
                 own(new HistoryStore(config.folder(), config.exchange() == null ? play() : follow(), config.log()));
         Sites sites = new Sites(address, config.peers(), config.folder());
 
-        routes.get("/openapi.json", Access.PUBLIC, call -> OpenApi.describe(routes)).local();
-routes.get("/health", Access.PUBLIC, call -> Map.of("seq", market.seq()));
+        routes.get("/openapi.json", Access.PUBLIC, call -> OpenApi.describe(routes))
+                .local();
+        routes.get("/health", Access.PUBLIC, call -> Map.of("seq", market.seq()));
         new SessionRoutes(config, market, identities, sites).addTo(routes);
         new Clerk(link, trail, market, new History(market, store)).addTo(routes);
         MarketRoutes.add(routes, market);
@@ -118,14 +120,21 @@ routes.get("/health", Access.PUBLIC, call -> Map.of("seq", market.seq()));
     }
 
     /** An election may take longer than a request waits. */
-private CompletableFuture<Long> newestEvent(int attempts) {
-return link.newestEvent().exceptionallyCompose(failure -> {
-if (!(failure.getCause() instanceof ApiException error) || !Set.of("TIMEOUT", "UNAVAILABLE").contains(error.code())) { return CompletableFuture.failedFuture(failure); }
-if (attempts == 1) { throw new IllegalStateException("the exchange does not answer; 'tally cluster status' shows whether it has a leader"); }
-return newestEvent(attempts - 1);
-}); }
+    private CompletableFuture<Long> newestEvent(int attempts) {
+        return link.newestEvent().exceptionallyCompose(failure -> {
+            if (!(failure.getCause() instanceof ApiException error)
+                    || !Set.of("TIMEOUT", "UNAVAILABLE").contains(error.code())) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            if (attempts == 1) {
+                throw new IllegalStateException(
+                        "the exchange does not answer; 'tally cluster status' shows whether it has a leader");
+            }
+            return newestEvent(attempts - 1);
+        });
+    }
 
-private Function<EventHandler, EventSource> play() {
+    private Function<EventHandler, EventSource> play() {
         NodeSource node = own(NodeFolder.open(config.recorded()));
         day = own(new RecordedDay(
                 market, node, (seq, topic, templateId, buffer, offset, length) -> {}, ended::completeExceptionally));

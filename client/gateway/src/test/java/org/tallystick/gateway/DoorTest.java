@@ -1,56 +1,58 @@
 package org.tallystick.gateway;
 
-import org.tallystick.client.ExchangeSession;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Test;
-import org.agrona.concurrent.IdleStrategy;
-import javax.net.ssl.SSLContext;
-import java.util.concurrent.CompletionException;
-import org.tallystick.client.ConnectionListener;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.ToLongFunction;
-import java.io.IOException;
-import org.tallystick.gateway.door.Secrets;
-import java.util.concurrent.atomic.AtomicLong;
-import java.nio.file.Path;
-import java.net.Socket;
-import org.tallystick.client.access.ClientKey;
-import org.tallystick.client.SessionConfig;
-import java.net.http.WebSocket;
-import java.net.http.HttpResponse;
-import org.junit.jupiter.api.AfterAll;
-import java.security.GeneralSecurityException;
-import java.net.http.HttpHeaders;
-import java.time.InstantSource;
-import java.util.Set;
-import org.tallystick.client.ExchangeConnection;
-import org.tallystick.codecs.keys.KeyRole;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.concurrent.TimeUnit;
-import java.util.Map;
-import java.net.http.HttpClient;
-import javax.net.ssl.TrustManagerFactory;
-import java.net.http.HttpRequest;
-import java.util.List;
-import java.time.ZoneOffset;
-import java.time.Duration;
-import java.util.concurrent.CompletionStage;
-import java.net.URI;
-import org.tallystick.gateway.door.Sites;
-import java.nio.file.Files;
-import java.security.KeyStore;
-import org.tallystick.gateway.door.ApiTokens;
-import java.nio.charset.StandardCharsets;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Clock;
-import java.time.Instant;
-import org.tallystick.client.SessionListener;
-import org.junit.jupiter.api.BeforeEach;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.agrona.concurrent.IdleStrategy;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.door.Secrets;
+import org.tallystick.gateway.door.Sites;
+
 /** Who gets in, at two gateways whose clock the test sets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DoorTest {
@@ -60,8 +62,10 @@ class DoorTest {
     private final AtomicLong nowMs = new AtomicLong(System.currentTimeMillis());
     private final Clock clock = ((InstantSource) () -> Instant.ofEpochMilli(nowMs.get())).withZone(ZoneOffset.UTC);
     private final GatewayFixture fixture = new GatewayFixture();
-    private final WebClient one = new WebClient(fixture.start(config -> config.clock(clock)).address());
-    private final WebClient two = new WebClient(fixture.start(config -> config.clock(clock).rateLimit(10)).address());
+    private final WebClient one =
+            new WebClient(fixture.start(config -> config.clock(clock)).address());
+    private final WebClient two = new WebClient(
+            fixture.start(config -> config.clock(clock).rateLimit(10)).address());
 
     @BeforeEach
     void refillBuckets() {
@@ -82,10 +86,13 @@ class DoorTest {
 
     private void administer(ToLongFunction<ExchangeSession> command) {
         try (ExchangeConnection connection = fixture.admin().connect("OPERATOR", new ConnectionListener() {})) {
-            ExchangeSession session = connection.openSession(SessionConfig.of("OPERATOR", "keys"), new SessionListener() {});
+            ExchangeSession session =
+                    connection.openSession(SessionConfig.of("OPERATOR", "keys"), new SessionListener() {});
             assertTrue(connection.awaitEstablished(session) && command.applyAsLong(session) > 0);
             IdleStrategy idle = fixture.admin().idleStrategy();
-            for (long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1); session.unacknowledged() > 0; idle.idle(connection.poll())) {
+            for (long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+                    session.unacknowledged() > 0;
+                    idle.idle(connection.poll())) {
                 assertTrue(System.nanoTime() < deadlineNs);
             }
         }
@@ -106,15 +113,31 @@ class DoorTest {
         ClientKey key = register("SIGNER", KeyRole.TRADE);
         WebClient signer = one.signing(key, nowMs.get() - 5000, "POST", MAKE, BID);
         signer.post(MAKE, BID).ok();
-        assertEquals("401 BAD_SIGNATURE Tally-Signature", signer.post(MAKE, BID.replace('9', '8')).error());
-        assertEquals("401 BAD_SIGNATURE Tally-Signature", signer.post(MAKE + "?account=main", BID).error());
-        assertEquals("401 BAD_SIGNATURE Tally-Signature", signer.with("Tally-Signature", "?").post(MAKE, BID).error());
+        assertEquals(
+                "401 BAD_SIGNATURE Tally-Signature",
+                signer.post(MAKE, BID.replace('9', '8')).error());
+        assertEquals(
+                "401 BAD_SIGNATURE Tally-Signature",
+                signer.post(MAKE + "?account=main", BID).error());
+        assertEquals(
+                "401 BAD_SIGNATURE Tally-Signature",
+                signer.with("Tally-Signature", "?").post(MAKE, BID).error());
         for (long offMs : List.of(-5001, 5001)) {
-            assertEquals("401 STALE_TIMESTAMP Tally-Timestamp", one.signing(key, nowMs.get() + offMs, "POST", MAKE, BID).post(MAKE, BID).error());
+            assertEquals(
+                    "401 STALE_TIMESTAMP Tally-Timestamp",
+                    one.signing(key, nowMs.get() + offMs, "POST", MAKE, BID)
+                            .post(MAKE, BID)
+                            .error());
         }
-        assertEquals("401 UNKNOWN_KEY Tally-Key", signed(one, ClientKey.generate(), MAKE, BID).error());
-        assertEquals("403 MISSING_ROLE", signed(one, register("VIEWER", KeyRole.VIEW), MAKE, BID).error());
-        assertEquals("OPERATOR", signed(one, fixture.exchange().developmentKey(), "/session", "").text("user/participant"));
+        assertEquals(
+                "401 UNKNOWN_KEY Tally-Key",
+                signed(one, ClientKey.generate(), MAKE, BID).error());
+        assertEquals(
+                "403 MISSING_ROLE",
+                signed(one, register("VIEWER", KeyRole.VIEW), MAKE, BID).error());
+        assertEquals(
+                "OPERATOR",
+                signed(one, fixture.exchange().developmentKey(), "/session", "").text("user/participant"));
     }
 
     @Test
@@ -125,9 +148,16 @@ class DoorTest {
         signed(one, key, "/orders/cancelAfter", "{'timeout':0}").ok();
         JsonNode order = signed(one, key, MAKE, BID).ok();
 
-        assertEquals(order, two.signing(key, nowMs.get(), "POST", MAKE, BID).with("Tally-Key", key.fingerprint()).post(MAKE, BID).ok());
+        assertEquals(
+                order,
+                two.signing(key, nowMs.get(), "POST", MAKE, BID)
+                        .with("Tally-Key", key.fingerprint())
+                        .post(MAKE, BID)
+                        .ok());
         assertEquals("0", signed(two, key, "/orders/cancelAll", "").text("cancelled"));
-        assertEquals("401 REPLAYED", signed(two, key, "/orders/cancelAfter", "{'timeout':0}").error());
+        assertEquals(
+                "401 REPLAYED",
+                signed(two, key, "/orders/cancelAfter", "{'timeout':0}").error());
         assertEquals("401 REPLAYED", signed(two, key, "/session", "").error());
         assertEquals(1, page.get("/orders/open").ok().size());
     }
@@ -138,12 +168,13 @@ class DoorTest {
         WebClient page = withCookie(signed(one, key, "/session", ""));
         CompletableFuture<Integer> closed = new CompletableFuture<>();
         socket(page, new WebSocket.Listener() {
-            @Override
-            public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
-                closed.complete(code);
-                return null;
-            }
-        }).join();
+                    @Override
+                    public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+                        closed.complete(code);
+                        return null;
+                    }
+                })
+                .join();
         page.post(MAKE, BID).ok();
         administer(session -> session.revokeKey(key.publicKey()));
         assertEquals("401 UNAUTHENTICATED", page.post(MAKE, BID).error());
@@ -160,12 +191,17 @@ class DoorTest {
     @Test
     void shouldEndACookieByLogOutByTimeAndWithItsToken() throws IOException {
         String token = fixture.token("ALICE");
-        assertFalse(Files.readString(fixture.folder().resolve("tokens/" + ApiTokens.idOf(token))).contains(token));
+        assertFalse(Files.readString(fixture.folder().resolve("tokens/" + ApiTokens.idOf(token)))
+                .contains(token));
         Supplier<WebClient> logIn = () -> withCookie(one.post("/session", "{'api_key':'" + token + "'}"));
         WebClient page = logIn.get();
         assertEquals("ALICE main", page.get("/session").text("user/participant", "user/accounts/0/name"));
         assertEquals(401, page.post("/session", "").status());
-        assertEquals(401, page.with("Cookie", page.headers().get("Cookie").replaceFirst("\\.", ".9")).get("/orders/open").status());
+        assertEquals(
+                401,
+                page.with("Cookie", page.headers().get("Cookie").replaceFirst("\\.", ".9"))
+                        .get("/orders/open")
+                        .status());
         page.at(one.address()).send("DELETE", "/session", "").join().ok();
         assertEquals(401, page.get("/orders/open").status());
 
@@ -177,8 +213,11 @@ class DoorTest {
         page.get("/orders/open").ok();
         new ApiTokens(fixture.folder()).revoke(ApiTokens.idOf(token));
         assertEquals(401, page.get("/orders/open").status());
-        assertEquals("401 BAD_API_KEY api_key", one.bearing(token).post(MAKE, BID).error());
-        assertEquals("401 UNAUTHENTICATED demoUser", one.post("/session", "{'demoUser':'ALICE'}").error());
+        assertEquals(
+                "401 BAD_API_KEY api_key", one.bearing(token).post(MAKE, BID).error());
+        assertEquals(
+                "401 UNAUTHENTICATED demoUser",
+                one.post("/session", "{'demoUser':'ALICE'}").error());
     }
 
     @Test
@@ -202,7 +241,9 @@ class DoorTest {
         for (int i = 0; i < 10; i++) {
             assertEquals(401, one.post("/session", "{'api_key':'wrong'}").status());
         }
-        assertEquals("429 TOO_MANY_FAILURES", one.post("/session", "{'api_key':'wrong'}").error());
+        assertEquals(
+                "429 TOO_MANY_FAILURES",
+                one.post("/session", "{'api_key':'wrong'}").error());
         one.bearing(fixture.token("ALICE")).post("/session", "").ok();
     }
 
@@ -210,7 +251,8 @@ class DoorTest {
     void shouldLetOnlyItsOwnPagesAndThoseOfPeersCall() throws IOException {
         String peer = two.address().toString();
         assertTrue(one.get("/session").ok().get("peers").toString().contains(peer));
-        assertEquals(peer, one.with("Origin", peer).send("OPTIONS", MAKE, "").join().header("Access-Control-Allow-Origin"));
+        assertEquals(
+                peer, one.with("Origin", peer).send("OPTIONS", MAKE, "").join().header("Access-Control-Allow-Origin"));
         one.with("Origin", one.address().toString()).get("/session").ok();
         for (String origin : List.of("null", "http://127.0.0.1:1", "http://other.invalid")) {
             WebClient stranger = one.bearing(fixture.token("ALICE")).with("Origin", origin);
@@ -219,7 +261,10 @@ class DoorTest {
         }
         assertTrue(raw("GET /", "other.invalid", "\r\n").contains("BAD_HOST"));
         String page = raw("GET /", "localhost", "\r\n");
-        assertTrue(page.contains("script-src 'self';") && page.contains(" ws://localhost:" + two.address().getPort()), page);
+        assertTrue(
+                page.contains("script-src 'self';")
+                        && page.contains(" ws://localhost:" + two.address().getPort()),
+                page);
     }
 
     @Test
@@ -229,9 +274,15 @@ class DoorTest {
         assertEquals("401 UNAUTHENTICATED", one.post(MAKE, BID).error());
         assertEquals("400 BAD_VALUE api_key", one.get("/orders/open?api_key=x").error());
         assertEquals("413 BODY_TOO_LARGE", one.post(MAKE, " ".repeat(500_000)).error());
-        assertTrue(raw("POST /api/v1/session", "localhost", "Content-Length: 9999999999\r\n\r\n").contains("BODY_TOO_LARGE"));
-        assertTrue(raw("POST /api/v1/session", "localhost", "Transfer-Encoding: chunked\r\n\r\n5000\r\n" + " ".repeat(0x5000) + "\r\n0\r\n\r\n").contains("BODY_TOO_LARGE"));
-        for (String line : List.of("GET /%zz", "GET /api/v1/health?a=%", "GET /../x.txt", "GET /" + "x".repeat(9000), "NO HTTP AT ALL")) {
+        assertTrue(raw("POST /api/v1/session", "localhost", "Content-Length: 9999999999\r\n\r\n")
+                .contains("BODY_TOO_LARGE"));
+        assertTrue(raw(
+                        "POST /api/v1/session",
+                        "localhost",
+                        "Transfer-Encoding: chunked\r\n\r\n5000\r\n" + " ".repeat(0x5000) + "\r\n0\r\n\r\n")
+                .contains("BODY_TOO_LARGE"));
+        for (String line : List.of(
+                "GET /%zz", "GET /api/v1/health?a=%", "GET /../x.txt", "GET /" + "x".repeat(9000), "NO HTTP AT ALL")) {
             assertTrue(raw(line, "localhost", "\r\n").contains("{\"code\":\"BAD_REQUEST\""), line);
         }
     }
@@ -239,15 +290,19 @@ class DoorTest {
     private String raw(String line, String host, String rest) throws IOException {
         try (Socket socket = new Socket(one.address().getHost(), one.address().getPort())) {
             socket.setSoTimeout(60_000);
-            socket.getOutputStream().write((line + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n" + rest).getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream()
+                    .write((line + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n" + rest)
+                            .getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
     @Test
     void shouldRefuseAConfigurationThatLeavesLoopbackUnasked() throws GeneralSecurityException {
-        GatewayConfig.Builder config = GatewayConfig.of(fixture.admin(), "OPERATOR", fixture.folder()).host("0.0.0.0");
-        Supplier<String> refusal = () -> assertThrows(IllegalArgumentException.class, config::build).getMessage();
+        GatewayConfig.Builder config =
+                GatewayConfig.of(fixture.admin(), "OPERATOR", fixture.folder()).host("0.0.0.0");
+        Supplier<String> refusal = () ->
+                assertThrows(IllegalArgumentException.class, config::build).getMessage();
         assertTrue(refusal.get().contains("--tls-keystore"));
         config.allowPlain(true);
         assertTrue(refusal.get().contains("--url"));
@@ -259,22 +314,48 @@ class DoorTest {
 
     @Test
     void shouldSayWhatToDoAboutAPortInUse() {
-        String message = assertThrows(IllegalStateException.class, () -> fixture.start(config -> config.port(one.address().getPort()))).getMessage();
+        String message = assertThrows(
+                        IllegalStateException.class,
+                        () -> fixture.start(config -> config.port(one.address().getPort())))
+                .getMessage();
         assertTrue(message.contains(one.address().getAuthority()) && message.contains("--port"), message);
     }
 
     @Test
     void shouldSpeakTls(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("tls.p12");
-        assertEquals(0, new ProcessBuilder(System.getProperty("java.home") + "/bin/keytool", "-genkeypair", "-keyalg", "EC", "-dname", "CN=test", "-ext", "san=ip:127.0.0.1", "-storepass", "secret", "-keystore", file.toString()).start().waitFor());
+        assertEquals(
+                0,
+                new ProcessBuilder(
+                                System.getProperty("java.home") + "/bin/keytool",
+                                "-genkeypair",
+                                "-keyalg",
+                                "EC",
+                                "-dname",
+                                "CN=test",
+                                "-ext",
+                                "san=ip:127.0.0.1",
+                                "-storepass",
+                                "secret",
+                                "-keystore",
+                                file.toString())
+                        .start()
+                        .waitFor());
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(KeyStore.getInstance(file.toFile(), "secret".toCharArray()));
         SSLContext client = SSLContext.getInstance("TLS");
         client.init(null, trust.getTrustManagers(), null);
         SSLContext server = Secrets.readKeyStore(file, "secret");
         try (Gateway gateway = fixture.start(config -> config.tls(server))) {
-            HttpRequest logIn = HttpRequest.newBuilder(gateway.address().resolve("/api/v1/session")).header("Authorization", "Bearer " + fixture.token("ALICE")).POST(HttpRequest.BodyPublishers.noBody()).build();
-            HttpHeaders headers = HttpClient.newBuilder().sslContext(client).build().send(logIn, HttpResponse.BodyHandlers.discarding()).headers();
+            HttpRequest logIn = HttpRequest.newBuilder(gateway.address().resolve("/api/v1/session"))
+                    .header("Authorization", "Bearer " + fixture.token("ALICE"))
+                    .POST(HttpRequest.BodyPublishers.noBody())
+                    .build();
+            HttpHeaders headers = HttpClient.newBuilder()
+                    .sslContext(client)
+                    .build()
+                    .send(logIn, HttpResponse.BodyHandlers.discarding())
+                    .headers();
             assertTrue(headers.firstValue("Set-Cookie").orElseThrow().contains("; Secure"));
         }
     }

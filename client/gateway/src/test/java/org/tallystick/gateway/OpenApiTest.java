@@ -1,28 +1,41 @@
 package org.tallystick.gateway;
 
-import org.tallystick.gateway.http.Access;
-import java.util.Set;
-import org.tallystick.gateway.http.ApiJson;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Locale;
-import java.util.List;
-import org.tallystick.gateway.http.Route;
-import java.util.TreeSet;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.tallystick.gateway.http.Routes;
-import org.junit.jupiter.api.AfterAll;
 import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.tallystick.gateway.http.Access;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.Route;
+import org.tallystick.gateway.http.Routes;
+
 /** The description that a gateway serves, against its routes, its answers and the fields that it takes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenApiTest {
     private static final String BID = "{'side':'buy','type':'limit','qty':10,'limit':10,'oco':{'stopPrice':20}}";
-    private static final Map<String, String> BODIES = Map.of("makeOrder", BID, "replaceOrder", "{'limit':11}", "reduceOrder", "{'qty':1}",
-            "cancelAfter", "{'timeout':0}", "makeAlert", "{'triggerPrice':30}", "setPhase", "{'phase':'closing_auction'}");
+    private static final Map<String, String> BODIES = Map.of(
+            "makeOrder",
+            BID,
+            "replaceOrder",
+            "{'limit':11}",
+            "reduceOrder",
+            "{'qty':1}",
+            "cancelAfter",
+            "{'timeout':0}",
+            "makeAlert",
+            "{'triggerPrice':30}",
+            "setPhase",
+            "{'phase':'closing_auction'}");
 
     private final GatewayFixture fixture = new GatewayFixture();
     private final Gateway gateway = fixture.start();
@@ -37,39 +50,79 @@ class OpenApiTest {
     @Test
     void shouldDescribeExactlyTheRoutes() {
         Set<String> described = new TreeSet<>();
-        api.get("paths").properties().forEach(path -> path.getValue().fieldNames().forEachRemaining(method -> described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
-        assertEquals(gateway.routes().all().stream().map(route -> route.method() + " " + route.path()).sorted().toList(), List.copyOf(described));
-        assertEquals(described.size(), Set.copyOf(api.findValuesAsText("operationId")).size());
-        api.findValuesAsText("$ref").forEach(reference -> assertTrue(api.at(reference.substring(1)).isObject(), reference));
+        api.get("paths")
+                .properties()
+                .forEach(path -> path.getValue()
+                        .fieldNames()
+                        .forEachRemaining(
+                                method -> described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
+        assertEquals(
+                gateway.routes().all().stream()
+                        .map(route -> route.method() + " " + route.path())
+                        .sorted()
+                        .toList(),
+                List.copyOf(described));
+        assertEquals(
+                described.size(),
+                Set.copyOf(api.findValuesAsText("operationId")).size());
+        api.findValuesAsText("$ref")
+                .forEach(reference -> assertTrue(api.at(reference.substring(1)).isObject(), reference));
     }
 
     @Test
     void shouldDescribeWhatEveryRouteTakesAndAnswers() {
-        fixture.user("BOB", gateway).post("/assets/ABC/orders/makeOrder", "{'side':'sell','type':'limit','qty':1000,'limit':11}").ok();
-        user.post("/assets/ABC/orders/makeOrder", "{'side':'buy','type':'market','qty':1,'clientOrderID':'mine'}").ok();
-        assertAll(gateway.routes().all().stream().filter(route -> !route.path().endsWith("/ws")).map(route -> () -> check(route)));
+        fixture.user("BOB", gateway)
+                .post("/assets/ABC/orders/makeOrder", "{'side':'sell','type':'limit','qty':1000,'limit':11}")
+                .ok();
+        user.post("/assets/ABC/orders/makeOrder", "{'side':'buy','type':'market','qty':1,'clientOrderID':'mine'}")
+                .ok();
+        assertAll(gateway.routes().all().stream()
+                .filter(route -> !route.path().endsWith("/ws"))
+                .map(route -> () -> check(route)));
     }
 
     private void check(Route route) {
-        JsonNode operation = api.get("paths").get(route.path()).get(route.method().toLowerCase(Locale.ROOT));
+        JsonNode operation =
+                api.get("paths").get(route.path()).get(route.method().toLowerCase(Locale.ROOT));
         String name = operation.get("operationId").asText();
-        user.post("/assets/ABC/admin/phase", name.equals("uncross") ? BODIES.get("setPhase") : "{'phase':'continuous'}").ok();
-        String path = route.path().substring(Routes.PREFIX.length()).replace("{assetID}", "ABC").replace("{clientOrderID}", "mine")
-                .replace("{orderID}", user.post("/assets/ABC/orders/makeOrder", BID).text("orderID"))
-                .replace("{alertID}", user.post("/assets/ABC/alerts/makeAlert", BODIES.get("makeAlert")).text("alertID"));
+        user.post("/assets/ABC/admin/phase", name.equals("uncross") ? BODIES.get("setPhase") : "{'phase':'continuous'}")
+                .ok();
+        String path = route.path()
+                .substring(Routes.PREFIX.length())
+                .replace("{assetID}", "ABC")
+                .replace("{clientOrderID}", "mine")
+                .replace(
+                        "{orderID}",
+                        user.post("/assets/ABC/orders/makeOrder", BID).text("orderID"))
+                .replace(
+                        "{alertID}",
+                        user.post("/assets/ABC/alerts/makeAlert", BODIES.get("makeAlert"))
+                                .text("alertID"));
         String body = BODIES.getOrDefault(name, "");
         if (route.access() != Access.PUBLIC) {
-            WebClient.Answer refusal = new WebClient(gateway.address()).send(route.method(), path, body).join();
+            WebClient.Answer refusal = new WebClient(gateway.address())
+                    .send(route.method(), path, body)
+                    .join();
             assertEquals(401, refusal.status(), name);
             assertFits(api.at("/components/schemas/Error"), refusal.json(), name);
         }
         if (route.isCommand() && operation.has("requestBody")) {
-            String taken = user.post(path + "?unknown=1", body).json().get("message").asText().split(" takes ")[1];
+            String taken = user.post(path + "?unknown=1", body)
+                    .json()
+                    .get("message")
+                    .asText()
+                    .split(" takes ")[1];
             Set<String> described = new TreeSet<>();
-            flat(operation.at("/requestBody/content/application~1json/schema")).get("properties").fieldNames().forEachRemaining(described::add);
+            flat(operation.at("/requestBody/content/application~1json/schema"))
+                    .get("properties")
+                    .fieldNames()
+                    .forEachRemaining(described::add);
             assertEquals(new TreeSet<>(List.of(taken.split(", "))), described, name);
         }
-        assertFits(operation.at("/responses/200/content/application~1json/schema"), user.send(route.method(), path, body).join().ok(), name);
+        assertFits(
+                operation.at("/responses/200/content/application~1json/schema"),
+                user.send(route.method(), path, body).join().ok(),
+                name);
     }
 
     /** A schema without {@code $ref} and {@code allOf} at its top. */
@@ -79,7 +132,8 @@ class OpenApiTest {
         }
         ObjectNode joined = ApiJson.object().put("type", "object");
         for (JsonNode part : schema.path("allOf")) {
-            joined.withObjectProperty("properties").setAll((ObjectNode) flat(part).get("properties"));
+            joined.withObjectProperty("properties")
+                    .setAll((ObjectNode) flat(part).get("properties"));
             flat(part).path("required").forEach(joined.withArrayProperty("required")::add);
         }
         return schema.has("allOf") ? joined : schema;
@@ -87,14 +141,22 @@ class OpenApiTest {
 
     private void assertFits(JsonNode described, JsonNode value, String where) {
         JsonNode schema = flat(described);
-        String type = value.isIntegralNumber() ? "integer" : value.getNodeType().name().toLowerCase(Locale.ROOT);
-        assertTrue(schema.path("type").toString().contains(type), () -> where + " is " + value + ", described as " + schema);
+        String type = value.isIntegralNumber()
+                ? "integer"
+                : value.getNodeType().name().toLowerCase(Locale.ROOT);
+        assertTrue(
+                schema.path("type").toString().contains(type),
+                () -> where + " is " + value + ", described as " + schema);
         assertTrue(!schema.has("enum") || schema.get("enum").valueStream().anyMatch(value::equals), where);
         if (value.isArray()) {
             value.forEach(item -> assertFits(schema.path("items"), item, where + "[]"));
         } else if (value.isObject() && schema.has("properties")) {
             schema.path("required").forEach(field -> assertTrue(value.has(field.asText()), where + " lacks " + field));
-            value.properties().forEach(field -> assertFits(schema.get("properties").path(field.getKey()), field.getValue(), where + "." + field.getKey()));
+            value.properties()
+                    .forEach(field -> assertFits(
+                            schema.get("properties").path(field.getKey()),
+                            field.getValue(),
+                            where + "." + field.getKey()));
         }
     }
 }

@@ -1,21 +1,23 @@
 package org.tallystick.gateway;
 
-import java.util.stream.IntStream;
-import org.tallystick.gateway.http.ApiJson;
-import org.tallystick.gateway.door.ApiTokens;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Test;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterAll;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.http.ApiJson;
+
 /** Orders over HTTP, through two gateways. Each test has an asset of its own, with a tick of 0.05 and a lot of 10. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OrderEntryTest {
@@ -45,7 +47,8 @@ class OrderEntryTest {
     }
 
     private String limit(WebClient user, String side, int quantity, String price) {
-        return user.post(make, "{'side':'%s','type':'limit','qty':%d,'limit':%s}".formatted(side, quantity, price)).text("orderID");
+        return user.post(make, "{'side':'%s','type':'limit','qty':%d,'limit':%s}".formatted(side, quantity, price))
+                .text("orderID");
     }
 
     private void tradeAtTen() {
@@ -57,17 +60,26 @@ class OrderEntryTest {
     @Test
     void shouldAnswerASimpleClientWithAllFills() {
         WebClient plain = new WebClient(one.address());
-        String body = "{'qty':50,'type':'market','side':'buy','limit':1,'time_in_force':'day','api_key':'" + fixture.token("ALICE") + "'}";
+        String body = "{'qty':50,'type':'market','side':'buy','limit':1,'time_in_force':'day','api_key':'"
+                + fixture.token("ALICE") + "'}";
         assertEquals("409 EMPTY_BOOK", plain.post(make, body).error());
         limit(bob, "sell", 10, "10");
         limit(bob, "sell", 20, "10.05");
-        assertEquals("CANCELED MARKET_REMAINDER 30 10.00 10.05", plain.post(make, body).text("status", "reason", "filledQty", "fills/0/price", "fills/1/price"));
+        assertEquals(
+                "CANCELED MARKET_REMAINDER 30 10.00 10.05",
+                plain.post(make, body).text("status", "reason", "filledQty", "fills/0/price", "fills/1/price"));
     }
 
     @Test
     void shouldAnswerWithMoreFillsThanTheRingOfReportsHolds() {
-        bob.post(make, "{'side':'sell','type':'limit','qty':20000,'limit':10,'displayQty':10}").ok();
-        assertEquals(2000, alice.post(make, "{'side':'buy','type':'market','qty':20000,'clientOrderID':'sweep'}").ok().get("fills").size());
+        bob.post(make, "{'side':'sell','type':'limit','qty':20000,'limit':10,'displayQty':10}")
+                .ok();
+        assertEquals(
+                2000,
+                alice.post(make, "{'side':'buy','type':'market','qty':20000,'clientOrderID':'sweep'}")
+                        .ok()
+                        .get("fills")
+                        .size());
     }
 
     @Test
@@ -89,8 +101,11 @@ class OrderEntryTest {
                 'dark','triggerPrice':9,'direction':'at_or_above','limit':10 | type status | DARK_ABOVE FILLED
                 'limit','limit':9,'oco':{'stopPrice':11} | linked/0/type linked/0/side linked/0/qty | STOP BUY 20
                 'market','takeProfit':{'limit':12},'stopLoss':{'stopPrice':8} | status linked/0/side linked/1/standing | FILLED SELL SLEEPING
-                """.lines().map(line -> line.split(" \\| ")).map(row -> () ->
-                        assertEquals(row[2], alice.post(make, "{'side':'buy','qty':20,'type':" + row[0] + "}").text(row[1].split(" ")), row[0])));
+                """.lines().map(line -> line.split(" \\| ")).map(row -> () -> assertEquals(
+                row[2],
+                alice.post(make, "{'side':'buy','qty':20,'type':" + row[0] + "}")
+                        .text(row[1].split(" ")),
+                row[0])));
     }
 
     @Test
@@ -122,14 +137,17 @@ class OrderEntryTest {
                 'oco':{'stopPrice':11.01} | 400 PRICE_OFF_TICK oco.stopPrice | 11.01
                 'takeProfit':{'limit':12} | 400 MISSING_FIELD stopLoss | missing
                 """.lines().map(line -> line.split(" \\| ")).map(row -> () -> {
-                    WebClient.Answer answer = alice.post(make, json(BID).setAll(json(row[0])).toString());
-                    assertEquals(row[1], answer.error(), row[0]);
-                    assertTrue(answer.json().get("message").asText().contains(row[2]), answer.json()::toString);
-                }));
+            WebClient.Answer answer =
+                    alice.post(make, json(BID).setAll(json(row[0])).toString());
+            assertEquals(row[1], answer.error(), row[0]);
+            assertTrue(answer.json().get("message").asText().contains(row[2]), answer.json()::toString);
+        }));
         for (String body : List.of("{", "[]", "{'qty':1,'qty':2}", "{} {}", "qty=1", "[".repeat(5000))) {
             assertEquals("400 INVALID_BODY", alice.post(make, body).error());
         }
-        assertEquals("404 UNKNOWN_INSTRUMENT assetID", alice.post("/assets/NONE/orders/makeOrder", "{" + BID + "}").error());
+        assertEquals(
+                "404 UNKNOWN_INSTRUMENT assetID",
+                alice.post("/assets/NONE/orders/makeOrder", "{" + BID + "}").error());
         assertEquals(0, alice.get(asset + "/orders/open").ok().size());
     }
 
@@ -141,10 +159,19 @@ class OrderEntryTest {
     void shouldGiveEveryRepetitionTheFirstOutcome() {
         limit(bob, "sell", 30, "9");
         String body = "{" + BID + ",'clientOrderID':'a/b %<i>'}";
-        List<WebClient.Answer> answers = IntStream.range(0, 20).mapToObj(i -> (i % 2 == 0 ? alice : aliceAtTwo).send("POST", make, body)).toList().stream().map(CompletableFuture::join).toList();
+        List<WebClient.Answer> answers = IntStream.range(0, 20)
+                .mapToObj(i -> (i % 2 == 0 ? alice : aliceAtTwo).send("POST", make, body))
+                .toList()
+                .stream()
+                .map(CompletableFuture::join)
+                .toList();
         JsonNode first = answers.get(0).ok();
         answers.forEach(answer -> assertEquals(first, answer.ok()));
-        assertEquals(1, answers.stream().filter(answer -> answer.header("Tally-Repeated") == null).count());
+        assertEquals(
+                1,
+                answers.stream()
+                        .filter(answer -> answer.header("Tally-Repeated") == null)
+                        .count());
         String offTick = "{'side':'buy','type':'limit','qty':10,'limit':9.01,'clientOrderID':'off'}";
         JsonNode refusal = alice.post(make, offTick).json();
         for (int i = 0; i < 40; i++) {
@@ -153,10 +180,17 @@ class OrderEntryTest {
 
         try (Gateway forgetful = fixture.start(config -> config.window(4))) {
             WebClient later = alice.at(forgetful.address());
-            assertEquals(first, later.post(make, body.replace("'limit':'9.00'", "'price': 9")).ok());
+            assertEquals(
+                    first,
+                    later.post(make, body.replace("'limit':'9.00'", "'price': 9"))
+                            .ok());
             assertEquals(refusal, later.post(make, offTick).json());
-            assertEquals("409 DUPLICATE_CL_ORD_ID clientOrderID", later.post(make, body.replace("100", "110")).error());
-            assertEquals("FILLED 10", later.get("/orders/by-client-id/a%2Fb%20%25%3Ci%3E").text("status", "fills/7/qty"));
+            assertEquals(
+                    "409 DUPLICATE_CL_ORD_ID clientOrderID",
+                    later.post(make, body.replace("100", "110")).error());
+            assertEquals(
+                    "FILLED 10",
+                    later.get("/orders/by-client-id/a%2Fb%20%25%3Ci%3E").text("status", "fills/7/qty"));
         }
         assertNotEquals(first.get("orderID").asText(), bob.post(make, body).text("orderID"));
     }
@@ -168,16 +202,26 @@ class OrderEntryTest {
         String replace = asset + "/orders/replaceOrder/" + id;
         String cancel = asset + "/orders/cancelOrder/" + id;
         limit(bob, "sell", 20, "9.5");
-        assertEquals("400 PRICE_OFF_TICK limit", aliceAtTwo.post(replace, "{'limit':9.01}").error());
-        assertEquals("409 STALE_FILLED_QUANTITY filledQty", alice.post(replace, "{'openQty':10,'filledQty':10}").error());
+        assertEquals(
+                "400 PRICE_OFF_TICK limit",
+                aliceAtTwo.post(replace, "{'limit':9.01}").error());
+        assertEquals(
+                "409 STALE_FILLED_QUANTITY filledQty",
+                alice.post(replace, "{'openQty':10,'filledQty':10}").error());
         assertEquals("400 MISSING_FIELD limit", alice.post(replace, "{}").error());
         for (WebClient user : List.of(aliceAtTwo, alice)) {
             assertEquals("70", user.post(reduce, "{'qty':30,'requestID':'r1'}").text("openQty"));
-            assertEquals("50 20", user.post(replace, "{'limit':9.5,'requestID':'r2'}").text("openQty", "fills/0/qty"));
-            assertEquals("60 renamed", user.post(replace, "{'qty':80,'clientOrderID':'renamed'}").text("openQty", "clientOrderID"));
+            assertEquals(
+                    "50 20",
+                    user.post(replace, "{'limit':9.5,'requestID':'r2'}").text("openQty", "fills/0/qty"));
+            assertEquals(
+                    "60 renamed",
+                    user.post(replace, "{'qty':80,'clientOrderID':'renamed'}").text("openQty", "clientOrderID"));
             assertEquals("CANCELED", user.post(cancel, "{'requestID':'r3'}").text("status"));
         }
-        assertEquals("409 REQUEST_KEY_REUSED requestID", alice.post(reduce, "{'qty':10,'requestID':'r1'}").error());
+        assertEquals(
+                "409 REQUEST_KEY_REUSED requestID",
+                alice.post(reduce, "{'qty':10,'requestID':'r1'}").error());
         assertEquals("404 UNKNOWN_ORDER orderID", alice.post(cancel, "").error());
     }
 
@@ -195,7 +239,9 @@ class OrderEntryTest {
     void shouldHideOrdersFromOthers() {
         String id = alice.post(make, "{" + BID + ",'clientOrderID':'secret'}").text("orderID");
         for (String action : List.of("cancelOrder/", "reduceOrder/", "replaceOrder/")) {
-            assertEquals("404 UNKNOWN_ORDER orderID", bob.post(asset + "/orders/" + action + id, "{'qty':10}").error());
+            assertEquals(
+                    "404 UNKNOWN_ORDER orderID",
+                    bob.post(asset + "/orders/" + action + id, "{'qty':10}").error());
         }
         assertEquals(404, bob.get("/orders/" + id).status());
         assertEquals(404, bob.get("/orders/by-client-id/secret").status());
@@ -213,7 +259,10 @@ class OrderEntryTest {
         for (String cancelled : List.of("2", "0")) {
             carol.post(make, "{" + BID + "}").ok();
             carol.post(make, "{" + BID + ",'account':'b'}").ok();
-            assertEquals(cancelled, carol.post("/orders/cancelAll", "{'side':'buy','requestID':'all'}").text("cancelled"));
+            assertEquals(
+                    cancelled,
+                    carol.post("/orders/cancelAll", "{'side':'buy','requestID':'all'}")
+                            .text("cancelled"));
         }
         assertEquals("1", carol.post("/orders/cancelAll?account=b", "").text("cancelled"));
         assertEquals(2, carol.get("/orders/open").ok().size());
@@ -223,7 +272,11 @@ class OrderEntryTest {
     void shouldCancelAfterTheLastTimeoutThatAnyGatewayHasSet() {
         String kept = limit(bob, "sell", 10, "12");
         String id = limit(alice, "buy", 10, "9");
-        IntStream.range(0, 6).mapToObj(i -> (i % 2 == 0 ? alice : aliceAtTwo).send("POST", "/orders/cancelAfter", "{'timeout':3600}")).toList().forEach(answer -> answer.join().ok());
+        IntStream.range(0, 6)
+                .mapToObj(
+                        i -> (i % 2 == 0 ? alice : aliceAtTwo).send("POST", "/orders/cancelAfter", "{'timeout':3600}"))
+                .toList()
+                .forEach(answer -> answer.join().ok());
         bob.post("/orders/cancelAfter", "{'timeout':3600}").ok();
         bob.post("/orders/cancelAfter", "{'timeout':0}").ok();
         assertEquals("NEW", alice.get("/orders/" + id).text("status"));
@@ -235,14 +288,22 @@ class OrderEntryTest {
     @Test
     void shouldSetAndCancelAlerts() {
         String set = asset + "/alerts/makeAlert";
-        assertEquals("409 NO_REFERENCE_PRICE", alice.post(set, "{'triggerPrice':11}").error());
+        assertEquals(
+                "409 NO_REFERENCE_PRICE", alice.post(set, "{'triggerPrice':11}").error());
         tradeAtTen();
-        assertEquals("400 PRICE_OFF_TICK triggerPrice", alice.post(set, "{'triggerPrice':11.01}").error());
-        assertEquals("TRIGGERED", alice.post(set, "{'triggerPrice':11,'direction':'at_or_below'}").text("status"));
+        assertEquals(
+                "400 PRICE_OFF_TICK triggerPrice",
+                alice.post(set, "{'triggerPrice':11.01}").error());
+        assertEquals(
+                "TRIGGERED",
+                alice.post(set, "{'triggerPrice':11,'direction':'at_or_below'}").text("status"));
         String id = alice.post(set, "{'triggerPrice':11,'note':'<b>'}").text("alertID");
         assertEquals("AT_OR_ABOVE <b>", aliceAtTwo.get("/alerts/open").text("0/direction", "0/note"));
-        assertEquals("404 UNKNOWN_ALERT alertID", bob.post("/alerts/cancelAlert/" + id, "").error());
-        assertEquals("CANCELLED", aliceAtTwo.post("/alerts/cancelAlert/" + id, "").text("status"));
+        assertEquals(
+                "404 UNKNOWN_ALERT alertID",
+                bob.post("/alerts/cancelAlert/" + id, "").error());
+        assertEquals(
+                "CANCELLED", aliceAtTwo.post("/alerts/cancelAlert/" + id, "").text("status"));
     }
 
     @Test
@@ -250,14 +311,19 @@ class OrderEntryTest {
         WebClient operator = fixture.user("OPERATOR", one);
         assertEquals("403 MISSING_ROLE", alice.post(asset + "/admin/halt", "").error());
         String boastful = new ApiTokens(fixture.folder()).create("ALICE", ApiTokens.ROLES, "");
-        assertEquals("403 NOT_AUTHORIZED", alice.bearing(boastful).post(asset + "/admin/halt", "").error());
+        assertEquals(
+                "403 NOT_AUTHORIZED",
+                alice.bearing(boastful).post(asset + "/admin/halt", "").error());
         assertEquals("HALTED", operator.post(asset + "/admin/halt", "").text("phase"));
-        assertEquals("409 NOT_ALLOWED_IN_PHASE", alice.post(make, "{" + BID + "}").error());
+        assertEquals(
+                "409 NOT_ALLOWED_IN_PHASE", alice.post(make, "{" + BID + "}").error());
         operator.post(asset + "/admin/phase", "{'phase':'opening_auction'}").ok();
         assertEquals("0", operator.post(asset + "/admin/uncross", "").text("volume"));
         limit(operator, "buy", 30, "10");
         limit(bob, "sell", 20, "10");
-        assertEquals("409 BOOK_CROSSED", operator.post(asset + "/admin/phase", "{'phase':'continuous'}").error());
+        assertEquals(
+                "409 BOOK_CROSSED",
+                operator.post(asset + "/admin/phase", "{'phase':'continuous'}").error());
         assertEquals("10.00 20", operator.post(asset + "/admin/uncross", "").text("price", "volume"));
     }
 }

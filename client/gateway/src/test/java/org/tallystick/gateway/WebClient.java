@@ -1,14 +1,7 @@
 package org.tallystick.gateway;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import org.tallystick.client.access.ClientKey;
-import org.tallystick.gateway.door.Secrets;
-import java.util.Base64;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -18,12 +11,19 @@ import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Routes;
 
@@ -75,22 +75,30 @@ public record WebClient(URI address, Map<String, String> headers) {
     }
 
     /** {@return a client with the headers that sign one request} */
-public WebClient signing(ClientKey key, long timeMs, String method, String path, String body) {
-String text = timeMs + "\n" + method + "\n" + Routes.PREFIX + path + "\n" + Secrets.hash(body.replace('\'', '"'), 32);
-return with("Tally-Key", key.publicKey().hex()).with("Tally-Timestamp", Long.toString(timeMs)).with("Tally-Signature", Base64.getEncoder().encodeToString(key.sign(text.getBytes(StandardCharsets.UTF_8))));
-}
+    public WebClient signing(ClientKey key, long timeMs, String method, String path, String body) {
+        String text =
+                timeMs + "\n" + method + "\n" + Routes.PREFIX + path + "\n" + Secrets.hash(body.replace('\'', '"'), 32);
+        return with("Tally-Key", key.publicKey().hex())
+                .with("Tally-Timestamp", Long.toString(timeMs))
+                .with(
+                        "Tally-Signature",
+                        Base64.getEncoder().encodeToString(key.sign(text.getBytes(StandardCharsets.UTF_8))));
+    }
 
-/** Asks until the answer is the wanted one. */
-public Answer await(String path, Predicate<Answer> isWanted) {
-long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-while (true) {
-Answer answer = get(path);
-if (isWanted.test(answer)) { return answer; }
-assertTrue(System.nanoTime() < deadlineNs, answer::toString);
-LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-} }
+    /** Asks until the answer is the wanted one. */
+    public Answer await(String path, Predicate<Answer> isWanted) {
+        long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (true) {
+            Answer answer = get(path);
+            if (isWanted.test(answer)) {
+                return answer;
+            }
+            assertTrue(System.nanoTime() < deadlineNs, answer::toString);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+    }
 
-public Answer get(String path) {
+    public Answer get(String path) {
         return send("GET", path, "").join();
     }
 

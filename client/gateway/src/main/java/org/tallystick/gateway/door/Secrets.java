@@ -1,10 +1,7 @@
 package org.tallystick.gateway.door;
 
 import java.io.ByteArrayInputStream;
-import java.security.KeyStore;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import java.io.ByteArrayInputStream;import java.io.File;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -13,10 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 
 /** Makes, hashes and stores what must not be guessed. */
 public final class Secrets {
@@ -41,8 +41,8 @@ public final class Secrets {
         return HexFormat.of().formatHex(sha256(text), 0, bytes);
     }
 
-        /** {@return TLS with the key and certificate of a PKCS #12 file} */
-public static SSLContext readKeyStore(Path keyStore, String secret) throws IOException {
+    /** {@return TLS with the key and certificate of a PKCS #12 file} */
+    public static SSLContext readKeyStore(Path keyStore, String secret) throws IOException {
         byte[] bytes = Files.readAllBytes(keyStore);
         char[] password = secret.toCharArray();
         try {
@@ -58,7 +58,7 @@ public static SSLContext readKeyStore(Path keyStore, String secret) throws IOExc
         }
     }
 
-static String random(int bytes) {
+    static String random(int bytes) {
         byte[] random = new byte[bytes];
         RANDOM.nextBytes(random);
         return HexFormat.of().formatHex(random);

@@ -1,13 +1,14 @@
 package org.tallystick.gateway.http;
 
-import java.io.InputStream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
 /** Joins the descriptions in the resources, and adds what the table of routes knows: parameters of paths, roles and errors. */
 public final class OpenApi {
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
@@ -32,14 +33,29 @@ public final class OpenApi {
     }
 
     private static void complete(ObjectNode operation, Route route) {
-        PARAMETER.matcher(route.path()).results().forEach(name -> operation.withArrayProperty("parameters").addObject()
-                .put("name", name.group(1)).put("in", "path").put("required", true).putObject("schema").put("type", "string"));
+        PARAMETER
+                .matcher(route.path())
+                .results()
+                .forEach(name -> operation
+                        .withArrayProperty("parameters")
+                        .addObject()
+                        .put("name", name.group(1))
+                        .put("in", "path")
+                        .put("required", true)
+                        .putObject("schema")
+                        .put("type", "string"));
         operation.withObjectProperty("responses").putObject("default").put("$ref", "#/components/responses/Error");
         ArrayNode ways = operation.putArray("security");
-        List<String> roles = route.access() == Access.PUBLIC ? List.of() : List.of(route.access().role());
+        List<String> roles = route.access() == Access.PUBLIC
+                ? List.of()
+                : List.of(route.access().role());
         if (roles.isEmpty()) {
             ways.addObject();
         }
-        ways.addPOJO(Map.of("token", roles)).addObject().putPOJO("key", roles).putPOJO("timestamp", List.of()).putPOJO("signature", List.of());
+        ways.addPOJO(Map.of("token", roles))
+                .addObject()
+                .putPOJO("key", roles)
+                .putPOJO("timestamp", List.of())
+                .putPOJO("signature", List.of());
     }
 }

@@ -1,24 +1,20 @@
 package org.tallystick.terminal.web;
 
-import org.tallystick.gateway.door.Secrets;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
@@ -116,7 +112,9 @@ public final class GatewayCommand extends TallyCommand {
 
     @Override
     public Integer call() throws Exception {
-        tls = keyStore == null ? null : Secrets.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
+        tls = keyStore == null
+                ? null
+                : Secrets.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
         // Wrong options are told before anything is reached.
         configure(GatewayConfig.ofRecorded(recorded, data));
         return untilCtrlC(
@@ -186,5 +184,4 @@ public final class GatewayCommand extends TallyCommand {
                 .log(news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news));
         return checked("", config::build);
     }
-
 }

@@ -61,6 +61,12 @@ public final class WebDemo implements Callable<Integer> {
         }
     }
 
+    private void tell(String news) {
+        if (stopped.getCount() > 0) {
+            log.accept(news);
+        }
+    }
+
     public void stop() {
         stopped.countDown();
     }
@@ -95,7 +101,7 @@ public final class WebDemo implements Callable<Integer> {
                     Gateway gateway = Gateway.launch(GatewayConfig.of(admin, DemoCrowd.OPERATOR, folder)
                             .port(port)
                             .demoUsers(users)
-                            .log(log)
+                            .log(this::tell)
                             .build())) {
                 port = gateway.address().getPort();
                 out.accept(List.of(

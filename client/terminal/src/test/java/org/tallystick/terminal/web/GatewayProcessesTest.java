@@ -1,35 +1,37 @@
 package org.tallystick.terminal.web;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.node.Durability;
-import java.util.stream.Stream;
-import java.util.List;
-import java.io.StringWriter;
-import java.io.BufferedReader;
-import org.tallystick.gateway.door.ApiTokens;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import org.tallystick.gateway.WebClient;
-import org.tallystick.terminal.Tally;
-import java.io.PrintWriter;
-import org.junit.jupiter.api.Timeout;
-import org.tallystick.node.local.LocalCluster;
-import org.tallystick.node.Threading;
-import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.client.trading.MarketSetup;
-import java.io.IOException;
-import org.junit.jupiter.api.io.TempDir;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URI;
-import java.nio.file.Path;
-import java.util.HashMap;
-import org.tallystick.node.local.LocalClusterConfig;
-import org.tallystick.gateway.door.Sites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.gateway.WebClient;
+import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.door.Sites;
+import org.tallystick.node.Durability;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.terminal.Tally;
+
 /** Gateways as processes before three nodes, which die and stall under a stream of orders. */
 class GatewayProcessesTest {
     private static final String MAKE = "/assets/ABC/orders/makeOrder";
@@ -52,10 +54,15 @@ class GatewayProcessesTest {
     @Test
     @Timeout(280)
     void shouldLoseAndDoubleNothing() throws Exception {
-        try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder).nodes(3).durability(Durability.MEMORY).threading(Threading.QUIET).build())) {
+        try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
+                .nodes(3)
+                .durability(Durability.MEMORY)
+                .threading(Threading.QUIET)
+                .build())) {
             Running first = start();
             Running second = start();
-            try (RemoteExchange exchange = RemoteExchange.at(cluster).open(); MarketSetup market = MarketSetup.on(exchange)) {
+            try (RemoteExchange exchange = RemoteExchange.at(cluster).open();
+                    MarketSetup market = MarketSetup.on(exchange)) {
                 market.instrument("ABC").participant("ALICE");
             }
             String token = tally("new", "ALICE").strip();
@@ -68,11 +75,17 @@ class GatewayProcessesTest {
 
             Running third = start();
             outcomes.forEach((body, outcome) -> assertEquals(outcome, insist(alice.at(third.address()), MAKE, body)));
-            assertEquals(outcomes.size(), alice.await("/orders/open", answer -> answer.status() == 200).ok().size());
+            assertEquals(
+                    outcomes.size(),
+                    alice.await("/orders/open", answer -> answer.status() == 200)
+                            .ok()
+                            .size());
 
             insist(alice.at(third.address()), "/orders/cancelAfter", "{'timeout':1}");
             third.process().destroyForcibly();
-            alice.await("/orders/open", answer -> answer.status() == 200 && answer.json().isEmpty());
+            alice.await(
+                    "/orders/open",
+                    answer -> answer.status() == 200 && answer.json().isEmpty());
 
             assertTrue(tally("list").contains(ApiTokens.idOf(token) + "  ALICE"));
             tally("revoke", token);
@@ -89,7 +102,8 @@ class GatewayProcessesTest {
             String body = order(outcomes.size() + i);
             sent.put(body, alice.at(gateway.address()).send("POST", MAKE, body).exceptionally(lost -> null));
             if (i == BATCH * 3 / 4) {
-                CompletableFuture.anyOf(sent.values().toArray(CompletableFuture<?>[]::new)).join();
+                CompletableFuture.anyOf(sent.values().toArray(CompletableFuture<?>[]::new))
+                        .join();
                 fault.run();
             }
         }
@@ -110,7 +124,9 @@ class GatewayProcessesTest {
         String error = alice.post(MAKE, order(id)).error();
         assertEquals("503 UNAVAILABLE", health.join().error());
         cluster.resume(leader);
-        if (alice.await("/orders/by-client-id/o" + id, answer -> answer.status() < 500).status() == 200) {
+        if (alice.await("/orders/by-client-id/o" + id, answer -> answer.status() < 500)
+                        .status()
+                == 200) {
             assertEquals("504 TIMEOUT", error);
             outcomes.put(order(id), insist(alice, MAKE, order(id)));
         } else {
@@ -123,24 +139,53 @@ class GatewayProcessesTest {
     }
 
     private static JsonNode insist(WebClient client, String path, String body) {
-        return Stream.generate(() -> client.post(path, body)).limit(30).filter(answer -> answer.status() < 503).findFirst().orElseThrow().ok();
+        return Stream.generate(() -> client.post(path, body))
+                .limit(30)
+                .filter(answer -> answer.status() < 503)
+                .findFirst()
+                .orElseThrow()
+                .ok();
     }
 
     private String tally(String... words) {
         StringWriter out = new StringWriter();
-        String[] line = Stream.concat(Stream.of(words), Stream.of("--cluster", folder.toString())).toArray(String[]::new);
-        assertEquals(0, Tally.commandLine(TokenCommand.class, "token").setOut(new PrintWriter(out)).execute(line));
+        String[] line = Stream.concat(Stream.of(words), Stream.of("--cluster", folder.toString()))
+                .toArray(String[]::new);
+        assertEquals(
+                0,
+                Tally.commandLine(TokenCommand.class, "token")
+                        .setOut(new PrintWriter(out))
+                        .execute(line));
         return out.toString();
     }
 
     private Running start() throws IOException {
-        Process process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                        "--add-opens=java.base/java.util.zip=ALL-UNNAMED", "-XX:+UseSerialGC", "-Djava.io.tmpdir=" + folder, "-cp", System.getProperty("java.class.path"), Tally.class.getName(),
-                        "gateway", "--cluster", folder.toString(), "--port", Integer.toString(GatewayFixture.freePort()), "--answer-timeout", "2s")
-                .redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                        "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+                        "-XX:+UseSerialGC",
+                        "-Djava.io.tmpdir=" + folder,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Tally.class.getName(),
+                        "gateway",
+                        "--cluster",
+                        folder.toString(),
+                        "--port",
+                        Integer.toString(GatewayFixture.freePort()),
+                        "--answer-timeout",
+                        "2s")
+                .redirectErrorStream(true)
+                .start();
         processes.add(process);
         List<String> said = new ArrayList<>();
-        String line = process.inputReader().lines().peek(said::add).filter(text -> text.startsWith("Trading page")).findFirst().orElseThrow(() -> new AssertionError(said));
+        String line = process.inputReader()
+                .lines()
+                .peek(said::add)
+                .filter(text -> text.startsWith("Trading page"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(said));
         return new Running(process, process.inputReader(), Sites.origin(line.substring(line.indexOf("http"))));
     }
 }

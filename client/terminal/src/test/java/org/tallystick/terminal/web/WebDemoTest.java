@@ -1,18 +1,20 @@
 package org.tallystick.terminal.web;
 
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
-import org.tallystick.gateway.GatewayFixture;
-import java.net.URI;
-import java.util.regex.Pattern;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
-import org.tallystick.gateway.WebClient;
-import java.util.regex.Matcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.gateway.WebClient;
+
 class WebDemoTest {
     private final BlockingQueue<List<String>> said = new LinkedBlockingQueue<>();
     private final int port = GatewayFixture.freePort();
@@ -27,12 +29,23 @@ class WebDemoTest {
             assertTrue(curl.find());
             WebClient visitor = new WebClient(URI.create(curl.group(1)));
             assertEquals("FILLED", visitor.post(curl.group(2), curl.group(3)).text("status"));
-            assertEquals(100, visitor.await("/assets/GOLD/data/priceHistory?timescale=1m", answer -> answer.status() == 200).ok().get("candles").size());
+            assertEquals(
+                    100,
+                    visitor.await("/assets/GOLD/data/priceHistory?timescale=1m", answer -> answer.status() == 200)
+                            .ok()
+                            .get("candles")
+                            .size());
             visitor.await("/assets/AUCT", asset -> asset.text("phase").equals("OPENING_AUCTION"));
 
-            WebClient bob = visitor.with("Cookie", visitor.post("/session", "{'demoUser':'BOB'}").header("Set-Cookie").split(";")[0]);
-            bob.post(curl.group(2), "{'side':'buy','type':'limit','qty':100000,'limit':99,'displayQty':1}").ok();
-            bob.send("POST", curl.group(2), "{'side':'sell','type':'market','qty':8000}");
+            WebClient bob = visitor.with(
+                    "Cookie",
+                    visitor.post("/session", "{'demoUser':'BOB'}")
+                            .header("Set-Cookie")
+                            .split(";")[0]);
+            bob.post(curl.group(2), "{'side':'buy','type':'limit','qty':100000,'limit':99,'displayQty':1}")
+                    .ok();
+            visitor.send(
+                    "POST", curl.group(2), curl.group(3).replace("buy", "sell").replace(":10,", ":8000,"));
             assertTrue(next().contains("afresh"));
             assertTrue(next().contains(curl.group()));
             assertEquals(0, bob.get("/orders/open").ok().size());
