@@ -18,6 +18,7 @@
     <module>api</module>
     <module>embedded</module>
     <module>flow</module>
+    <module>connector</module>
     <module>gateway</module>
     <module>examples</module>
     <module>terminal</module>

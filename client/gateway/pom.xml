@@ -57,6 +57,11 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-connector</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

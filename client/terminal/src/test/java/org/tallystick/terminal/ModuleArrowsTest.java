@@ -34,6 +34,7 @@ class ModuleArrowsTest {
         "client,   'codecs',                              true",
         "embedded, 'codecs engine node client',           true",
         "flow,     'codecs engine node client embedded',  false",
+        "connector, 'codecs client',                      false",
         "archive,  'codecs engine node client embedded',  true",
         "gateway,  'codecs engine node client embedded archive', false",
         "perf,     'codecs engine node client embedded flow archive gateway', true",
@@ -60,7 +61,7 @@ class ModuleArrowsTest {
         if (module.equals("node")) {
             allowed.add("com.sun.net.httpserver..");
         }
-        if (List.of("flow", "archive", "gateway", "perf", "terminal").contains(module)) {
+        if (List.of("flow", "connector", "archive", "gateway", "perf", "terminal").contains(module)) {
             allowed.add("com.fasterxml.jackson..");
         }
         if (module.equals("gateway")) {

@@ -1,0 +1,202 @@
+package org.tallystick.connector;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.trading.Dialog;
+import org.tallystick.client.trading.DialogListener;
+import org.tallystick.client.trading.Ending;
+import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+final class PollingConnectorTest implements DialogListener {
+    private static final OrderTicket BUY = OrderTicket.limit("ABC", Side.BUY, 10, 100);
+
+    private final Map<Long, String> told = new HashMap<>();
+    private final List<String> log = new ArrayList<>();
+    private UnrulyExchange exchange;
+    private PollingConnector connector;
+    private Runnable afterFill = () -> {};
+
+    PollingConnectorTest() {
+        connect(0, ConnectorConfig.defaults());
+    }
+
+    private void connect(long seed, ConnectorConfig config) {
+        told.clear();
+        exchange = new UnrulyExchange(seed);
+        connector = new PollingConnector(exchange, config, this, () -> exchange.nowNs).logTo(log::add);
+    }
+
+    @Override
+    public void onPlaced(Dialog order) {
+        told.merge(order.id(), "placed ", String::concat);
+    }
+
+    @Override
+    public void onFill(Dialog order, long price, long quantity) {
+        told.merge(order.id(), quantity + "@" + (price == Dialog.ABSENT ? "?" : price) + " ", String::concat);
+        afterFill.run();
+    }
+
+    @Override
+    public void onChangeRefused(Dialog order, ChangeKind request, RejectReason reason) {
+        told.merge(order.id(), reason + " ", String::concat);
+    }
+
+    @Override
+    public void onEnded(Dialog order) {
+        told.merge(order.id(), order.ending().name(), String::concat);
+    }
+
+    private void run(long ms) {
+        for (long i = 0; i < ms; i += 10) {
+            connector.poll();
+            exchange.advance(10);
+        }
+    }
+
+    private long placed() {
+        long id = connector.place(BUY);
+        run(100);
+        return id;
+    }
+
+    @Test
+    void shouldTellEveryDialogAsItWasWhateverTheAnswers() {
+        int orders = 150;
+        for (int seed = 1; seed <= Integer.getInteger("tallystick.seeds", 60); seed++) {
+            connect(seed, ConnectorConfig.defaults().timeout(Duration.ofMillis(300)));
+            exchange.faults = 0.1 * (seed % 3 + 1);
+            exchange.hasVersions = seed % 2 == 0;
+            Random random = exchange.random;
+            List<Long> books = new ArrayList<>();
+            connector.watch("ABC", 5, book -> books.add(book.version()));
+            for (int sent = 1; sent <= orders; sent++) {
+                connector.place(OrderTicket.limit("ABC", Side.BUY, random.nextInt(20), 100));
+                connector.cancel(random.nextInt(3) == 0 ? sent - random.nextInt(20) : -1);
+                for (int i = 0; i < 5 && !exchange.histories.isEmpty(); i++) {
+                    exchange.change(1 + random.nextInt(exchange.histories.size()), 1 + random.nextInt(4), random.nextInt(30) == 0 ? Ending.EXPIRED : null);
+                }
+                run(random.nextInt(300));
+            }
+            connector.unwatch("ABC");
+            connector.liveOrders().forEach(order -> connector.cancel(order.id()));
+            for (int second = 0; second < 600 && connector.questions.size() > 0; second++) {
+                run(1000);
+            }
+
+            for (long id = 1; id <= orders; id++) {
+                assertEquals(truth(id), told.get(id), "seed " + seed + ", dialog " + id);
+            }
+            assertEquals(0, connector.liveOrders().size() + connector.questions.size(), "seed " + seed);
+            assertFalse(books.isEmpty());
+            assertEquals(books.stream().distinct().sorted().toList(), books);
+        }
+    }
+
+    private String truth(long id) {
+        Long orderId = exchange.orderIds.get(connector.clientId(id));
+        if (orderId == null) {
+            return "REJECTED";
+        }
+        PolledOrder order = exchange.truth(orderId);
+        return order.fills().stream().map(fill -> fill.quantity() + "@" + fill.price() + " ").collect(Collectors.joining("", "placed ", String.valueOf(order.ending())));
+    }
+
+    @Test
+    void shouldKeepAnOrderThatTheListLacksAndEndOneThatItStillShows() {
+        exchange.frozenList = List.of();
+        long id = placed();
+        run(120_000);
+        assertEquals("placed ", told.get(id));
+
+        exchange.frozenList = List.of(exchange.truth(1));
+        run(1000);
+        exchange.change(1, 4, Ending.CANCELLED);
+        run(31_000);
+        assertEquals("placed 4@100 CANCELLED", told.get(id));
+    }
+
+    @Test
+    void shouldAskForNoInfoWhileTheListShowsNoChangeAndMakeFillsFromVolumes() {
+        exchange.hasFillPrices = false;
+        long id = placed();
+        run(5000);
+        assertFalse(exchange.requests.contains("info"));
+        exchange.change(1, 4, null);
+        run(500);
+        assertEquals("placed 4@? ", told.get(id));
+    }
+
+    @Test
+    void shouldHoldAnEarlyCancelAndLogUnknownAndLateOnes() {
+        long id = connector.place(BUY);
+        assertTrue(connector.cancel(id));
+        run(100);
+        assertFalse(connector.cancel(id) || connector.cancel(77));
+        run(50);
+
+        assertEquals(Map.of(id, "placed CANCELLED"), told);
+        assertEquals(List.of("place", "cancel", "info"), exchange.requests);
+        assertEquals(List.of("ignored a cancel of dialog 1: it has ended", "ignored a cancel of dialog 77: it is unknown"), log);
+    }
+
+    @Test
+    void shouldSendOnlyCancelsWhileThrottledAndTellTheirRefusal() {
+        long id = placed();
+        exchange.outage = new PolledExchange.Throttled(Duration.ofSeconds(5));
+        run(300);
+        exchange.outage = new PolledExchange.Refusal(RejectReason.NOT_ALLOWED_IN_PHASE, "");
+        exchange.requests.clear();
+        connector.cancel(id);
+        run(4000);
+        assertEquals(List.of("cancel"), exchange.requests);
+        assertEquals("placed NOT_ALLOWED_IN_PHASE ", told.get(id));
+    }
+
+    @Test
+    void shouldEndNothingInAnOutageAndBelieveALastingDenialAfterIt() {
+        long lost = placed();
+        exchange.outage = new IllegalStateException("down");
+        long old = connector.place(BUY);
+        run(600_000);
+        assertEquals(2, connector.liveOrders().size());
+        assertEquals(1, log.size());
+
+        exchange.outage = null;
+        exchange.histories.clear();
+        run(70_000);
+        assertEquals(Map.of(lost, "placed GONE", old, "GIVEN_UP"), told);
+        assertEquals(Map.of(), exchange.histories);
+    }
+
+    @Test
+    void shouldBoundItsOrdersAndFinishDialogsWhenAListenerClosesAndThrows() {
+        connect(0, ConnectorConfig.defaults().maxOrders(2));
+        long first = placed();
+        long second = placed();
+        assertEquals(ExchangeSession.BACK_PRESSURED, connector.place(BUY));
+        exchange.change(1, 4, null);
+        exchange.change(1, 6, null);
+        afterFill = () -> {
+            connector.close();
+            throw new ArithmeticException();
+        };
+
+        assertThrows(ArithmeticException.class, () -> run(1000));
+        assertEquals(Map.of(first, "placed 4@100 6@99 FILLED", second, "placed SESSION_ENDED"), told);
+        assertEquals(ExchangeSession.CLOSED, connector.place(BUY));
+    }
+}
