@@ -14,48 +14,74 @@ import java.util.Map;
  * @param maxRequests   under way at once; as many cancels may be under way beside them
  * @param maxOrders     dialogs that have not ended
  */
-public record ConnectorConfig(Duration pollInterval, Duration timeout, Duration auditInterval, Duration maxAge, Duration goneAfter, int maxRequests, int maxOrders) {
+public record ConnectorConfig(
+        Duration pollInterval,
+        Duration timeout,
+        Duration auditInterval,
+        Duration maxAge,
+        Duration goneAfter,
+        int maxRequests,
+        int maxOrders) {
     public ConnectorConfig {
-        Map.of("pollInterval", pollInterval, "timeout", timeout, "auditInterval", auditInterval, "maxAge", maxAge, "goneAfter", goneAfter)
+        Map.of(
+                        "pollInterval",
+                        pollInterval,
+                        "timeout",
+                        timeout,
+                        "auditInterval",
+                        auditInterval,
+                        "maxAge",
+                        maxAge,
+                        "goneAfter",
+                        goneAfter)
                 .forEach((name, time) -> {
                     if (time.isNegative() || time.isZero() || time.toHours() >= 24) {
-                        throw new IllegalArgumentException(name + " " + time + ": expected more than 0, and less than a day");
+                        throw new IllegalArgumentException(
+                                name + " " + time + ": expected more than 0, and less than a day");
                     }
                 });
         if (maxRequests < 1 || maxOrders < 1) {
-            throw new IllegalArgumentException("maxRequests " + maxRequests + ", maxOrders " + maxOrders + ": expected 1 or more");
+            throw new IllegalArgumentException(
+                    "maxRequests " + maxRequests + ", maxOrders " + maxOrders + ": expected 1 or more");
         }
     }
 
     public static ConnectorConfig defaults() {
-        return new ConnectorConfig(Duration.ofMillis(200), Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(5), Duration.ofMinutes(1), 16, 10_000);
+        return new ConnectorConfig(
+                Duration.ofMillis(200),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(30),
+                Duration.ofMinutes(5),
+                Duration.ofMinutes(1),
+                16,
+                10_000);
     }
 
-public ConnectorConfig pollInterval(Duration value) {
-return new ConnectorConfig(value, timeout, auditInterval, maxAge, goneAfter, maxRequests, maxOrders);
-}
+    public ConnectorConfig pollInterval(Duration value) {
+        return new ConnectorConfig(value, timeout, auditInterval, maxAge, goneAfter, maxRequests, maxOrders);
+    }
 
-public ConnectorConfig timeout(Duration value) {
-return new ConnectorConfig(pollInterval, value, auditInterval, maxAge, goneAfter, maxRequests, maxOrders);
-}
+    public ConnectorConfig timeout(Duration value) {
+        return new ConnectorConfig(pollInterval, value, auditInterval, maxAge, goneAfter, maxRequests, maxOrders);
+    }
 
-public ConnectorConfig auditInterval(Duration value) {
-return new ConnectorConfig(pollInterval, timeout, value, maxAge, goneAfter, maxRequests, maxOrders);
-}
+    public ConnectorConfig auditInterval(Duration value) {
+        return new ConnectorConfig(pollInterval, timeout, value, maxAge, goneAfter, maxRequests, maxOrders);
+    }
 
-public ConnectorConfig maxAge(Duration value) {
-return new ConnectorConfig(pollInterval, timeout, auditInterval, value, goneAfter, maxRequests, maxOrders);
-}
+    public ConnectorConfig maxAge(Duration value) {
+        return new ConnectorConfig(pollInterval, timeout, auditInterval, value, goneAfter, maxRequests, maxOrders);
+    }
 
-public ConnectorConfig goneAfter(Duration value) {
-return new ConnectorConfig(pollInterval, timeout, auditInterval, maxAge, value, maxRequests, maxOrders);
-}
+    public ConnectorConfig goneAfter(Duration value) {
+        return new ConnectorConfig(pollInterval, timeout, auditInterval, maxAge, value, maxRequests, maxOrders);
+    }
 
-public ConnectorConfig maxRequests(int value) {
-return new ConnectorConfig(pollInterval, timeout, auditInterval, maxAge, goneAfter, value, maxOrders);
-}
+    public ConnectorConfig maxRequests(int value) {
+        return new ConnectorConfig(pollInterval, timeout, auditInterval, maxAge, goneAfter, value, maxOrders);
+    }
 
-public ConnectorConfig maxOrders(int value) {
-return new ConnectorConfig(pollInterval, timeout, auditInterval, maxAge, goneAfter, maxRequests, value);
-}
+    public ConnectorConfig maxOrders(int value) {
+        return new ConnectorConfig(pollInterval, timeout, auditInterval, maxAge, goneAfter, maxRequests, value);
+    }
 }

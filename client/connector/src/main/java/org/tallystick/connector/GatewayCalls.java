@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.RejectReason;
-import java.net.ConnectException;
 
 /** Blocking calls of the HTTP API, from any thread. They stay with one gateway until it fails, then go to the next. */
 final class GatewayCalls {
@@ -35,19 +35,24 @@ final class GatewayCalls {
     private final AtomicInteger turn = new AtomicInteger();
 
     // The callers have threads of their own, so the client needs no pool.
-    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run).build();
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(Runnable::run)
+            .build();
 
     GatewayCalls(List<URI> gateways, HttpCredentials credentials) {
-        if (gateways.isEmpty() || !gateways.stream().allMatch(each -> each.toString().matches("https?://[^/?#@]+/?"))) {
-            throw new IllegalArgumentException("gateways " + gateways + ": expected addresses like http://127.0.0.1:8080");
+        if (gateways.isEmpty()
+                || !gateways.stream().allMatch(each -> each.toString().matches("https?://[^/?#@]+/?"))) {
+            throw new IllegalArgumentException(
+                    "gateways " + gateways + ": expected addresses like http://127.0.0.1:8080");
         }
         this.gateways = List.copyOf(gateways);
         this.credentials = credentials;
     }
 
     void use(int index) {
-turn.set(index);
-}
+        turn.set(index);
+    }
 
     /** A GET, or with a body a POST, below {@code /api/v1}. An interrupt ends it. */
     Reply call(String path, JsonNode body) throws IOException, InterruptedException {
@@ -57,7 +62,12 @@ turn.set(index);
             return send(gateway, "/api/v1" + path, body);
         } catch (IOException e) {
             turn.compareAndSet(myTurn, myTurn + 1);
-            throw new IOException(gateway + ": " + (e instanceof ConnectException ? "no connection; is a gateway running there?" : e.getMessage()), e);
+            throw new IOException(
+                    gateway + ": "
+                            + (e instanceof ConnectException
+                                    ? "no connection; is a gateway running there?"
+                                    : e.getMessage()),
+                    e);
         } catch (InterruptedException e) {
             turn.compareAndSet(myTurn, myTurn + 1);
             throw e;
@@ -73,17 +83,22 @@ turn.set(index);
         }
         credentials.headers(method, target, bytes).forEach(request::header);
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
-        HttpResponse<Void> response = client.send(request.build(), HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> {
-            part.ifPresent(answer::writeBytes);
-            if (answer.size() > MAX_ANSWER_BYTES) {
-                throw new IllegalStateException("the answer is longer than " + MAX_ANSWER_BYTES + " bytes");
-            }
-        }));
+        HttpResponse<Void> response =
+                client.send(request.build(), HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> {
+                    part.ifPresent(answer::writeBytes);
+                    if (answer.size() > MAX_ANSWER_BYTES) {
+                        throw new IllegalStateException("the answer is longer than " + MAX_ANSWER_BYTES + " bytes");
+                    }
+                }));
         if (response.statusCode() == 429) {
-            long seconds = DecimalText.parse(response.headers().firstValue("Retry-After").orElse(""), 0);
-            throw new PolledExchange.Throttled(Duration.ofSeconds(seconds < 0 ? 1 : Math.min(seconds, LONGEST_PAUSE_S)));
+            long seconds = DecimalText.parse(
+                    response.headers().firstValue("Retry-After").orElse(""), 0);
+            throw new PolledExchange.Throttled(
+                    Duration.ofSeconds(seconds < 0 ? 1 : Math.min(seconds, LONGEST_PAUSE_S)));
         }
-        return new Reply(judge(response.statusCode(), answer.toByteArray()), response.headers().firstValue("Tally-Next").orElse(null));
+        return new Reply(
+                judge(response.statusCode(), answer.toByteArray()),
+                response.headers().firstValue("Tally-Next").orElse(null));
     }
 
     private static JsonNode judge(int status, byte[] answer) throws IOException {
@@ -111,6 +126,9 @@ turn.set(index);
 
     /** A newer gateway may know more reasons. */
     static <T extends Enum<T>> T named(String name, T[] values, T other) {
-        return Arrays.stream(values).filter(value -> value.name().equals(name)).findFirst().orElse(other);
+        return Arrays.stream(values)
+                .filter(value -> value.name().equals(name))
+                .findFirst()
+                .orElse(other);
     }
 }

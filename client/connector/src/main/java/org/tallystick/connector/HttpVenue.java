@@ -19,12 +19,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Ending;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
-import java.util.concurrent.TimeoutException;
 
 /** A Tallystick exchange through the HTTP API of its gateways. Each request under way has a thread. */
 public final class HttpVenue implements PolledExchange, AutoCloseable {
@@ -56,7 +56,8 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     }
 
     /** Checks credentials and account, and reads the assets. Tries each gateway once, and fails with what each said. */
-    public static HttpVenue connect(List<URI> gateways, HttpCredentials credentials, String account) throws IOException {
+    public static HttpVenue connect(List<URI> gateways, HttpCredentials credentials, String account)
+            throws IOException {
         HttpVenue venue = new HttpVenue(new GatewayCalls(gateways, credentials), account);
         StringJoiner problems = new StringJoiner("; ", "cannot connect: ", "");
         for (int i = 0; i < gateways.size() && !Thread.currentThread().isInterrupted(); i++) {
@@ -91,7 +92,8 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     public CompletableFuture<PolledOrder> place(String clientId, OrderTicket ticket) {
         return begin(() -> {
             Units units = units(ticket.symbol());
-            ObjectNode body = GatewayCalls.JSON.createObjectNode()
+            ObjectNode body = GatewayCalls.JSON
+                    .createObjectNode()
                     .put("clientOrderID", clientId)
                     .put("side", ticket.side().name())
                     .put("type", ticket.price() == Dialog.ABSENT ? "market" : "limit")
@@ -106,14 +108,17 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
             if (account != null) {
                 body.put("account", account);
             }
-            return order(calls.call("/assets/" + units.assetId + "/orders/makeOrder", body).json());
+            return order(calls.call("/assets/" + units.assetId + "/orders/makeOrder", body)
+                    .json());
         });
     }
 
     @Override
     public CompletableFuture<Void> cancel(String symbol, long orderId) {
         return begin(() -> {
-            calls.call("/assets/" + units(symbol).assetId + "/orders/cancelOrder/" + orderId, GatewayCalls.JSON.createObjectNode());
+            calls.call(
+                    "/assets/" + units(symbol).assetId + "/orders/cancelOrder/" + orderId,
+                    GatewayCalls.JSON.createObjectNode());
             return null;
         });
     }
@@ -159,8 +164,13 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     public CompletableFuture<PolledBook> book(String symbol, int depth) {
         return begin(() -> {
             Units units = units(symbol);
-            JsonNode json = calls.call("/assets/" + units.assetId + "/data/LOBSnapshot?depth=" + depth, null).json();
-            return new PolledBook(symbol, number(json, "seq", 0), quotes(json.required("bids"), units), quotes(json.required("asks"), units));
+            JsonNode json = calls.call("/assets/" + units.assetId + "/data/LOBSnapshot?depth=" + depth, null)
+                    .json();
+            return new PolledBook(
+                    symbol,
+                    number(json, "seq", 0),
+                    quotes(json.required("bids"), units),
+                    quotes(json.required("asks"), units));
         });
     }
 
@@ -185,7 +195,10 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
 
     private void readAssets() throws IOException, InterruptedException {
         for (JsonNode asset : calls.call("/assets/all", null).json()) {
-            assets.put(asset.required("ticker").asText(), new Units((int) number(asset, "assetID", 0), (int) number(asset, "priceDecimals", 0), (int) number(asset, "qtyDecimals", 0)));
+            assets.put(
+                    asset.required("ticker").asText(),
+                    new Units((int) number(asset, "assetID", 0), (int) number(asset, "priceDecimals", 0), (int)
+                            number(asset, "qtyDecimals", 0)));
         }
     }
 
@@ -207,13 +220,19 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
             case "FILLED" -> Ending.FILLED;
             case "CANCELED" -> Ending.CANCELLED;
             case "EXPIRED" -> Ending.EXPIRED;
-            case "REJECTED" -> throw new Refusal(GatewayCalls.named(reason, RejectReason.values(), RejectReason.BAD_VALUE), "the order was rejected");
+            case "REJECTED" ->
+                throw new Refusal(
+                        GatewayCalls.named(reason, RejectReason.values(), RejectReason.BAD_VALUE),
+                        "the order was rejected");
             default -> throw new IOException("an order of the answer has the status '" + status + "'");
         };
         Units units = units(json.required("ticker").asText());
         List<PolledOrder.Part> fills = new ArrayList<>();
         for (JsonNode fill : json.path("fills")) {
-            fills.add(new PolledOrder.Part(number(fill, "price", units.priceDecimals), number(fill, "qty", units.qtyDecimals), number(fill, "filledQty", units.qtyDecimals)));
+            fills.add(new PolledOrder.Part(
+                    number(fill, "price", units.priceDecimals),
+                    number(fill, "qty", units.qtyDecimals),
+                    number(fill, "filledQty", units.qtyDecimals)));
         }
         return new PolledOrder(
                 json.path("clientOrderID").asText(),
@@ -231,8 +250,12 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     private static List<PolledBook.Quote> quotes(JsonNode levels, Units units) throws IOException {
         List<PolledBook.Quote> quotes = new ArrayList<>();
         for (JsonNode level : levels) {
-            boolean isHuge = DecimalText.parse(level.path("volume").asText(), units.qtyDecimals) == DecimalText.TOO_LARGE;
-            quotes.add(new PolledBook.Quote(number(level, "price", units.priceDecimals), isHuge ? Long.MAX_VALUE : number(level, "volume", units.qtyDecimals), (int) number(level, "orders", 0)));
+            boolean isHuge =
+                    DecimalText.parse(level.path("volume").asText(), units.qtyDecimals) == DecimalText.TOO_LARGE;
+            quotes.add(new PolledBook.Quote(
+                    number(level, "price", units.priceDecimals),
+                    isHuge ? Long.MAX_VALUE : number(level, "volume", units.qtyDecimals),
+                    (int) number(level, "orders", 0)));
         }
         return List.copyOf(quotes);
     }

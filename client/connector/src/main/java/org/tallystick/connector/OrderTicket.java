@@ -10,7 +10,8 @@ import org.tallystick.codecs.types.TimeInForce;
  *
  * @param price the limit; {@link Dialog#ABSENT} for a market order
  */
-public record OrderTicket(String symbol, Side side, long quantity, long price, TimeInForce timeInForce, boolean isPostOnly) {
+public record OrderTicket(
+        String symbol, Side side, long quantity, long price, TimeInForce timeInForce, boolean isPostOnly) {
     public OrderTicket {
         Objects.requireNonNull(symbol, "symbol");
         Objects.requireNonNull(side, "side");

@@ -124,7 +124,7 @@ final class PolledDialog implements Dialog {
     }
 
     private void end(Ending how) {
-fillTo(knownFilled, ABSENT);
+        fillTo(knownFilled, ABSENT);
         ending = how;
         inquiry.drop();
         if (cancellation != null) {
@@ -137,7 +137,8 @@ fillTo(knownFilled, ABSENT);
 
     /** Places the order, and asks for its info. After an unknown outcome, it looks the order up before it repeats it. */
     private final class Inquiry extends Questions.Question<PolledOrder> {
-        private final long tooOldNs = connector.questions.nowNs() + connector.config.maxAge().toNanos();
+        private final long tooOldNs =
+                connector.questions.nowNs() + connector.config.maxAge().toNanos();
         private boolean isPlacing;
         private int timesSent;
         private PolledExchange.Refusal verdict;
@@ -180,13 +181,14 @@ fillTo(knownFilled, ABSENT);
             long nowNs = connector.questions.nowNs();
             deniedSinceNs = denials++ == 0 ? nowNs : deniedSinceNs;
             verdict = isPlacing || refusal.reason() != RejectReason.UNKNOWN_ORDER ? refusal : verdict;
-            boolean isBelieved = denials >= DENIALS_TO_BELIEVE && nowNs - deniedSinceNs >= connector.config.goneAfter().toNanos();
+            boolean isBelieved = denials >= DENIALS_TO_BELIEVE
+                    && nowNs - deniedSinceNs >= connector.config.goneAfter().toNanos();
             if (!isPlaced() && verdict != null && (isBelieved || isFinal(verdict.reason()))) {
                 rejectReason = verdict.reason();
-if (rejectReason == RejectReason.BAD_VALUE || rejectReason == RejectReason.NOT_AUTHORIZED) {
-// These reasons alone do not say what to mend.
-connector.warn(PolledDialog.this + " is rejected: " + verdict.getMessage());
-}
+                if (rejectReason == RejectReason.BAD_VALUE || rejectReason == RejectReason.NOT_AUTHORIZED) {
+                    // These reasons alone do not say what to mend.
+                    connector.warn(PolledDialog.this + " is rejected: " + verdict.getMessage());
+                }
                 end(Ending.REJECTED);
             } else if (isBelieved) {
                 connector.warn("the exchange keeps denying " + PolledDialog.this + ": " + refusal.getMessage());
@@ -229,88 +231,89 @@ connector.warn(PolledDialog.this + " is rejected: " + verdict.getMessage());
                 onAnswer(null);
             } else {
                 cancellation = null;
-                connector.tell(listener -> listener.onChangeRefused(PolledDialog.this, ChangeKind.CANCEL, refusal.reason()));
+                connector.tell(
+                        listener -> listener.onChangeRefused(PolledDialog.this, ChangeKind.CANCEL, refusal.reason()));
             }
         }
     }
 
-@Override
-public long id() {
-return id;
-}
+    @Override
+    public long id() {
+        return id;
+    }
 
-@Override
-public long clOrdId() {
-return id;
-}
+    @Override
+    public long clOrdId() {
+        return id;
+    }
 
-@Override
-public long orderId() {
-return orderId;
-}
+    @Override
+    public long orderId() {
+        return orderId;
+    }
 
-@Override
-public int accountId() {
-return accountId;
-}
+    @Override
+    public int accountId() {
+        return accountId;
+    }
 
-@Override
-public String symbol() {
-return ticket.symbol();
-}
+    @Override
+    public String symbol() {
+        return ticket.symbol();
+    }
 
-@Override
-public Side side() {
-return ticket.side();
-}
+    @Override
+    public Side side() {
+        return ticket.side();
+    }
 
-@Override
-public long price() {
-return price;
-}
+    @Override
+    public long price() {
+        return price;
+    }
 
-@Override
-public long quantity() {
-return quantity;
-}
+    @Override
+    public long quantity() {
+        return quantity;
+    }
 
-@Override
-public long filled() {
-return filled;
-}
+    @Override
+    public long filled() {
+        return filled;
+    }
 
-@Override
-public double averagePrice() {
-return notional / pricedQty;
-}
+    @Override
+    public double averagePrice() {
+        return notional / pricedQty;
+    }
 
-@Override
-public boolean isPlaced() {
-return orderId != ABSENT;
-}
+    @Override
+    public boolean isPlaced() {
+        return orderId != ABSENT;
+    }
 
-@Override
-public boolean isCancelPending() {
-return cancellation != null;
-}
+    @Override
+    public boolean isCancelPending() {
+        return cancellation != null;
+    }
 
-@Override
-public Ending ending() {
-return ending;
-}
+    @Override
+    public Ending ending() {
+        return ending;
+    }
 
-@Override
-public RejectReason rejectReason() {
-return rejectReason;
-}
+    @Override
+    public RejectReason rejectReason() {
+        return rejectReason;
+    }
 
-@Override
-public CancelReason cancelReason() {
-return cancelReason;
-}
+    @Override
+    public CancelReason cancelReason() {
+        return cancelReason;
+    }
 
-@Override
-public String toString() {
-return "order " + clientId + " (" + side() + " " + quantity + " " + symbol() + ", " + filled + " filled)";
-}
+    @Override
+    public String toString() {
+        return "order " + clientId + " (" + side() + " " + quantity + " " + symbol() + ", " + filled + " filled)";
+    }
 }

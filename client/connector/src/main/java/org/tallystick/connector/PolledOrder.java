@@ -14,7 +14,17 @@ import org.tallystick.codecs.types.CancelReason;
  * @param ending       null while the order is open
  * @param cancelReason null unless it was cancelled for a known reason
  */
-public record PolledOrder(String clientId, long orderId, int accountId, long version, long price, long quantity, long filled, List<Part> fills, Ending ending, CancelReason cancelReason) {
+public record PolledOrder(
+        String clientId,
+        long orderId,
+        int accountId,
+        long version,
+        long price,
+        long quantity,
+        long filled,
+        List<Part> fills,
+        Ending ending,
+        CancelReason cancelReason) {
     /**
      * A fill.
      *

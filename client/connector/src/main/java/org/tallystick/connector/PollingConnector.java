@@ -82,7 +82,10 @@ public final class PollingConnector implements AutoCloseable {
         if (order != null && order.cancel()) {
             return true;
         }
-        warn("ignored a cancel of dialog " + id + ": " + (order != null ? "it is being cancelled" : id > 0 && id <= lastId ? "it has ended" : "it is unknown"));
+        warn("ignored a cancel of dialog " + id + ": "
+                + (order != null
+                        ? "it is being cancelled"
+                        : id > 0 && id <= lastId ? "it has ended" : "it is unknown"));
         return false;
     }
 
@@ -224,7 +227,9 @@ public final class PollingConnector implements AutoCloseable {
         void onAnswer(PolledBook book) {
             rest(config.pollInterval());
             if (last == null || book.version() >= last.version()) {
-                boolean isSame = last != null && last.bids().equals(book.bids()) && last.asks().equals(book.asks());
+                boolean isSame = last != null
+                        && last.bids().equals(book.bids())
+                        && last.asks().equals(book.asks());
                 last = book;
                 if (!isSame) {
                     tell(any -> bookListener.accept(book));

@@ -8,9 +8,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
-import java.util.concurrent.TimeoutException;
+
 /** Asks an exchange what is due: a bounded number of requests at a time, each again until it has an answer. */
 final class Questions {
     private static final long FIRST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -84,7 +85,10 @@ final class Questions {
         int send() {
             int before = running.size();
             long nowNs = nowNs();
-            while (nowNs >= pausedUntilNs && running.size() < config.maxRequests() && !waiting.isEmpty() && waiting.first().dueNs <= nowNs) {
+            while (nowNs >= pausedUntilNs
+                    && running.size() < config.maxRequests()
+                    && !waiting.isEmpty()
+                    && waiting.first().dueNs <= nowNs) {
                 waiting.pollFirst().start();
             }
             return running.size() - before;
@@ -174,7 +178,8 @@ final class Questions {
             Throwable failure = null;
             if (!answer.isDone() || answer.isCancelled()) {
                 answer.cancel(true);
-                failure = new TimeoutException("no answer within " + config.timeout().toMillis() + " ms");
+                failure = new TimeoutException(
+                        "no answer within " + config.timeout().toMillis() + " ms");
             } else {
                 try {
                     value = answer.join();

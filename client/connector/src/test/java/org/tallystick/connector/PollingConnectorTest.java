@@ -1,5 +1,10 @@
 package org.tallystick.connector;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,10 +20,6 @@ import org.tallystick.client.trading.Ending;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class PollingConnectorTest implements DialogListener {
     private static final OrderTicket BUY = OrderTicket.limit("ABC", Side.BUY, 10, 100);
@@ -87,7 +88,10 @@ final class PollingConnectorTest implements DialogListener {
                 connector.place(OrderTicket.limit("ABC", Side.BUY, random.nextInt(20), 100));
                 connector.cancel(random.nextInt(3) == 0 ? sent - random.nextInt(20) : -1);
                 for (int i = 0; i < 5 && !exchange.histories.isEmpty(); i++) {
-                    exchange.change(1 + random.nextInt(exchange.histories.size()), 1 + random.nextInt(4), random.nextInt(30) == 0 ? Ending.EXPIRED : null);
+                    exchange.change(
+                            1 + random.nextInt(exchange.histories.size()),
+                            1 + random.nextInt(4),
+                            random.nextInt(30) == 0 ? Ending.EXPIRED : null);
                 }
                 run(random.nextInt(300));
             }
@@ -112,7 +116,9 @@ final class PollingConnectorTest implements DialogListener {
             return "REJECTED";
         }
         PolledOrder order = exchange.truth(orderId);
-        return order.fills().stream().map(fill -> fill.quantity() + "@" + fill.price() + " ").collect(Collectors.joining("", "placed ", String.valueOf(order.ending())));
+        return order.fills().stream()
+                .map(fill -> fill.quantity() + "@" + fill.price() + " ")
+                .collect(Collectors.joining("", "placed ", String.valueOf(order.ending())));
     }
 
     @Test
@@ -150,7 +156,9 @@ final class PollingConnectorTest implements DialogListener {
 
         assertEquals(Map.of(id, "placed CANCELLED"), told);
         assertEquals(List.of("place", "cancel", "info"), exchange.requests);
-        assertEquals(List.of("ignored a cancel of dialog 1: it has ended", "ignored a cancel of dialog 77: it is unknown"), log);
+        assertEquals(
+                List.of("ignored a cancel of dialog 1: it has ended", "ignored a cancel of dialog 77: it is unknown"),
+                log);
     }
 
     @Test

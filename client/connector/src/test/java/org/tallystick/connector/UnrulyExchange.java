@@ -61,12 +61,21 @@ final class UnrulyExchange implements PolledExchange {
             if (most > 0 && hasFillPrices) {
                 fills.add(new PolledOrder.Part(old.price() - fills.size(), filled - old.filled(), filled));
             }
-            histories.get(orderId).add(copy(old, hasVersions ? old.version() + 1 : 0, filled, fills, filled == old.quantity() ? Ending.FILLED : ending));
+            histories
+                    .get(orderId)
+                    .add(copy(
+                            old,
+                            hasVersions ? old.version() + 1 : 0,
+                            filled,
+                            fills,
+                            filled == old.quantity() ? Ending.FILLED : ending));
         }
     }
 
-    private static PolledOrder copy(PolledOrder old, long version, long filled, List<PolledOrder.Part> fills, Ending ending) {
-        return new PolledOrder(old.clientId(), old.orderId(), 1, version, old.price(), old.quantity(), filled, fills, ending, null);
+    private static PolledOrder copy(
+            PolledOrder old, long version, long filled, List<PolledOrder.Part> fills, Ending ending) {
+        return new PolledOrder(
+                old.clientId(), old.orderId(), 1, version, old.price(), old.quantity(), filled, fills, ending, null);
     }
 
     private boolean isFaulty() {
@@ -89,7 +98,10 @@ final class UnrulyExchange implements PolledExchange {
             later(() -> {
                 try {
                     T value = work.get();
-                    later(isFaulty() ? () -> answer.completeExceptionally(new IOException("reset")) : () -> answer.complete(value));
+                    later(
+                            isFaulty()
+                                    ? () -> answer.completeExceptionally(new IOException("reset"))
+                                    : () -> answer.complete(value));
                 } catch (Refusal e) {
                     later(() -> answer.completeExceptionally(e));
                 }
@@ -114,7 +126,8 @@ final class UnrulyExchange implements PolledExchange {
                 throw new Refusal(RejectReason.DUPLICATE_CL_ORD_ID, clientId);
             }
             long id = orderIds.computeIfAbsent(clientId, any -> orderIds.size() + 1L);
-            PolledOrder first = new PolledOrder(clientId, id, 1, 0, ticket.price(), ticket.quantity(), 0, List.of(), null, null);
+            PolledOrder first =
+                    new PolledOrder(clientId, id, 1, 0, ticket.price(), ticket.quantity(), 0, List.of(), null, null);
             histories.putIfAbsent(id, new ArrayList<>(List.of(first)));
             return isFaulty() ? truth(id) : first;
         });
@@ -133,18 +146,24 @@ final class UnrulyExchange implements PolledExchange {
 
     @Override
     public CompletableFuture<List<PolledOrder>> openOrders() {
-        return serve("list", () -> frozenList != null ? frozenList : histories.values().stream()
-                .map(this::anyState)
-                .filter(order -> order != null && order.ending() == null)
-                .map(order -> copy(order, order.version(), order.filled(), List.of(), null))
-                .toList());
+        return serve(
+                "list",
+                () -> frozenList != null
+                        ? frozenList
+                        : histories.values().stream()
+                                .map(this::anyState)
+                                .filter(order -> order != null && order.ending() == null)
+                                .map(order -> copy(order, order.version(), order.filled(), List.of(), null))
+                                .toList());
     }
 
     @Override
     public CompletableFuture<PolledOrder> orderInfo(String clientId, long orderId) {
-        return serve("info", () -> Optional.ofNullable(histories.get(orderIds.get(clientId)))
-                .map(this::anyState)
-                .orElseThrow(() -> new Refusal(RejectReason.UNKNOWN_ORDER, clientId)));
+        return serve(
+                "info",
+                () -> Optional.ofNullable(histories.get(orderIds.get(clientId)))
+                        .map(this::anyState)
+                        .orElseThrow(() -> new Refusal(RejectReason.UNKNOWN_ORDER, clientId)));
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.UsageErrors;
 import org.tallystick.terminal.flow.DemoCommand;
 import org.tallystick.terminal.flow.FlowCommand;
+import org.tallystick.terminal.flow.PaperCommand;
 import org.tallystick.terminal.keys.KeysCommand;
 import org.tallystick.terminal.log.LogCommand;
 import org.tallystick.terminal.order.AlertCommand;
@@ -63,6 +64,7 @@ import picocli.CommandLine.TypeConversionException;
             LogCommand.class,
             NodeCommand.class,
             OrderCommand.class,
+            PaperCommand.class,
             ParticipantCommand.class,
             ShellCommand.class,
             WatchCommand.class

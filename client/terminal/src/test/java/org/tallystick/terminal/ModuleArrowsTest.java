@@ -61,7 +61,8 @@ class ModuleArrowsTest {
         if (module.equals("node")) {
             allowed.add("com.sun.net.httpserver..");
         }
-        if (List.of("flow", "connector", "archive", "gateway", "perf", "terminal").contains(module)) {
+        if (List.of("flow", "connector", "archive", "gateway", "perf", "terminal")
+                .contains(module)) {
             allowed.add("com.fasterxml.jackson..");
         }
         if (module.equals("gateway")) {

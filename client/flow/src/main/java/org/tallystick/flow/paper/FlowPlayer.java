@@ -33,7 +33,9 @@ import org.tallystick.flow.run.RowSender;
  */
 public final class FlowPlayer implements AutoCloseable {
     private static final int OPERATOR_ID = 1;
-    private static final int ROWS_A_POLL = 256;
+
+    /** Fewer than a feed reads in a poll, so that one in the same loop keeps up. */
+    private static final int ROWS_A_POLL = 32;
 
     private final PaperFlow flow;
     private final ClockMode clock;

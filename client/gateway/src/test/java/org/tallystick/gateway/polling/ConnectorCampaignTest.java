@@ -1,5 +1,8 @@
 package org.tallystick.gateway.polling;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,8 +34,6 @@ import org.tallystick.connector.OrderTicket;
 import org.tallystick.connector.PollingConnector;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two connectors trade with each other through unruly proxies, while their gateways restart. The events judge them. */
 final class ConnectorCampaignTest {
@@ -56,7 +57,10 @@ final class ConnectorCampaignTest {
         private final ArrayDeque<Long> recent = new ArrayDeque<>();
 
         Strategy(HttpVenue venue) {
-            ConnectorConfig config = ConnectorConfig.defaults().timeout(Duration.ofSeconds(2)).maxRequests(32).maxOrders(400);
+            ConnectorConfig config = ConnectorConfig.defaults()
+                    .timeout(Duration.ofSeconds(2))
+                    .maxRequests(32)
+                    .maxOrders(400);
             connector = new PollingConnector(venue, config, this).logTo(line -> {});
         }
 
@@ -75,7 +79,8 @@ final class ConnectorCampaignTest {
 
         private OrderTicket ticket() {
             Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
-            OrderTicket limit = OrderTicket.limit("ABC", side, 1 + random.nextInt(100), (side == Side.BUY ? 995 : 998) + random.nextInt(8));
+            OrderTicket limit = OrderTicket.limit(
+                    "ABC", side, 1 + random.nextInt(100), (side == Side.BUY ? 995 : 998) + random.nextInt(8));
             return switch (random.nextInt(16)) {
                 case 0 -> OrderTicket.market("ABC", side, limit.quantity());
                 case 1 -> limit.timeInForce(TimeInForce.IOC);
@@ -116,7 +121,9 @@ final class ConnectorCampaignTest {
     private static Map<String, String> happened(GatewayFixture fixture) {
         Map<String, String> stories = new HashMap<>();
         try (MarketFeed feed = new MarketFeed().connect(fixture.admin().eventStreamConfig())) {
-            feed.dropCopy().subscribeAll((participantId, report) -> stories.merge(report.terms().clOrdText(), step(report), String::concat));
+            feed.dropCopy()
+                    .subscribeAll((participantId, report) ->
+                            stories.merge(report.terms().clOrdText(), step(report), String::concat));
             assertTrue(feed.awaitCaughtUp(PATIENCE));
         }
         return stories;
@@ -125,7 +132,9 @@ final class ConnectorCampaignTest {
     private static String step(ExecutionReportDecoder report) {
         return switch (report.execType()) {
             case NEW -> "placed as " + report.orderId();
-            case TRADE -> ", " + report.lastQty() + " at " + report.lastPx() + " leaves " + report.leavesQty() + (report.leavesQty() == 0 ? ", FILLED null" : "");
+            case TRADE ->
+                ", " + report.lastQty() + " at " + report.lastPx() + " leaves " + report.leavesQty()
+                        + (report.leavesQty() == 0 ? ", FILLED null" : "");
             case CANCELED -> ", CANCELLED " + report.cancelReason();
             default -> ", " + report.execType() + " " + report.rejectReason();
         };
@@ -142,8 +151,10 @@ final class ConnectorCampaignTest {
             Gateway[] gateways = {start(fixture, GatewayFixture.freePort()), start(fixture, GatewayFixture.freePort())};
             try (UnrulyProxy one = new UnrulyProxy(gateways[0].address(), SEED, mischief);
                     UnrulyProxy two = new UnrulyProxy(gateways[1].address(), -SEED, mischief);
-                    HttpVenue alice = HttpVenue.connect(List.of(one.address(), two.address()), HttpCredentials.token(fixture.token("ALICE")));
-                    HttpVenue bob = HttpVenue.connect(List.of(one.address()), HttpCredentials.token(fixture.token("BOB")))) {
+                    HttpVenue alice = HttpVenue.connect(
+                            List.of(one.address(), two.address()), HttpCredentials.token(fixture.token("ALICE")));
+                    HttpVenue bob =
+                            HttpVenue.connect(List.of(one.address()), HttpCredentials.token(fixture.token("BOB")))) {
                 one.isUnruly = true;
                 two.isUnruly = true;
                 trade(new Strategy(alice), new Strategy(bob), turn -> {
@@ -158,7 +169,9 @@ final class ConnectorCampaignTest {
             happened.forEach((clientId, story) -> assertEquals(story, told.get(clientId), clientId));
             assertEquals(Set.of(Ending.FILLED, Ending.CANCELLED, Ending.REJECTED), endings.keySet());
             assertEquals(Set.of(UnrulyProxy.Mischief.values()), mischief.keySet());
-            System.out.printf("%d dialogs equal the events: %d fills, %s; %d restarts; requests %s%n", ORDERS, fills, endings, RESTARTS, new TreeMap<>(mischief));
+            System.out.printf(
+                    "%d dialogs equal the events: %d fills, %s; %d restarts; requests %s%n",
+                    ORDERS, fills, endings, RESTARTS, new TreeMap<>(mischief));
         }
     }
 
@@ -171,7 +184,9 @@ final class ConnectorCampaignTest {
             int before = ended;
             idle.idle(alice.work() + bob.work());
             progressNs = ended > before ? System.nanoTime() : progressNs;
-            assertTrue(System.nanoTime() - progressNs < PATIENCE.toNanos(), () -> "stuck with " + alice.connector.liveOrders() + bob.connector.liveOrders());
+            assertTrue(
+                    System.nanoTime() - progressNs < PATIENCE.toNanos(),
+                    () -> "stuck with " + alice.connector.liveOrders() + bob.connector.liveOrders());
             if (restarts < RESTARTS && ended > ORDERS / (RESTARTS + 2) * (restarts + 1)) {
                 int turn = restarts++;
                 restarting = restarting.thenRunAsync(() -> restart.accept(turn));

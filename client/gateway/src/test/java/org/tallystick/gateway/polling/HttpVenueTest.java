@@ -1,16 +1,15 @@
 package org.tallystick.gateway.polling;
 
-import java.util.Set;
-import org.tallystick.client.ConnectionListener;
-import org.tallystick.client.ExchangeConnection;
-import org.tallystick.client.ExchangeSession;
-import org.tallystick.client.SessionConfig;
-import org.tallystick.client.SessionListener;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -18,6 +17,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.DialogListener;
@@ -31,9 +35,6 @@ import org.tallystick.connector.PolledExchange;
 import org.tallystick.connector.PollingConnector;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(120)
 final class HttpVenueTest implements DialogListener {
@@ -79,14 +80,16 @@ final class HttpVenueTest implements DialogListener {
     @Test
     void shouldTradeWithSignedRequests() throws IOException {
         ClientKey key = ClientKey.generate("BOB");
-try (ExchangeConnection admin = fixture.admin().connect(GatewayFixture.OPERATOR, new ConnectionListener() {})) {
-ExchangeSession session = admin.openSession(SessionConfig.of(GatewayFixture.OPERATOR, "keys"), new SessionListener() {});
-admin.awaitEstablished(session);
-assertTrue(session.registerKey("BOB", "connector", key.publicKey(), Set.of(KeyRole.VIEW, KeyRole.TRADE)) > 0);
-while (session.unacknowledged() > 0 && !Thread.currentThread().isInterrupted()) {
-fixture.admin().idleStrategy().idle(admin.poll());
-}
-}
+        try (ExchangeConnection admin = fixture.admin().connect(GatewayFixture.OPERATOR, new ConnectionListener() {})) {
+            ExchangeSession session =
+                    admin.openSession(SessionConfig.of(GatewayFixture.OPERATOR, "keys"), new SessionListener() {});
+            admin.awaitEstablished(session);
+            assertTrue(
+                    session.registerKey("BOB", "connector", key.publicKey(), Set.of(KeyRole.VIEW, KeyRole.TRADE)) > 0);
+            while (session.unacknowledged() > 0 && !Thread.currentThread().isInterrupted()) {
+                fixture.admin().idleStrategy().idle(admin.poll());
+            }
+        }
         try (HttpVenue venue = HttpVenue.connect(List.of(gateway.address()), HttpCredentials.key(key));
                 PollingConnector connector = new PollingConnector(venue, ConnectorConfig.defaults(), this)) {
             connector.place(OrderTicket.market("ABC", Side.BUY, 5));
@@ -97,7 +100,11 @@ fixture.admin().idleStrategy().idle(admin.poll());
             fixture.setUp(market -> market.instrument("NEW"));
             long id = connector.place(OrderTicket.limit("NEW", Side.BUY, 5, 10_05));
             expect(connector, "placed");
-            fixture.user("BOB", gateway).post("/assets/NEW/orders/reduceOrder/" + connector.dialog(id).orderId(), "{\"qty\":2}");
+            fixture.user("BOB", gateway)
+                    .post(
+                            "/assets/NEW/orders/reduceOrder/"
+                                    + connector.dialog(id).orderId(),
+                            "{\"qty\":2}");
             expect(connector, "changed to 3");
             connector.watch("NEW", 5, book -> told.add(book.bids().toString()));
             expect(connector, "[Quote[price=1005, quantity=3, orders=1]]");
@@ -111,8 +118,12 @@ fixture.admin().idleStrategy().idle(admin.poll());
     void shouldSayWhyItCannotConnect() {
         List<URI> address = List.of(gateway.address());
         HttpCredentials alice = HttpCredentials.token(fixture.token("ALICE"));
-        assertTrue(assertThrows(IOException.class, () -> HttpVenue.connect(address, HttpCredentials.token("wrong"))).getMessage().contains("401"));
-        assertTrue(assertThrows(IOException.class, () -> HttpVenue.connect(address, alice, "none")).getMessage().contains("no account"));
+        assertTrue(assertThrows(IOException.class, () -> HttpVenue.connect(address, HttpCredentials.token("wrong")))
+                .getMessage()
+                .contains("401"));
+        assertTrue(assertThrows(IOException.class, () -> HttpVenue.connect(address, alice, "none"))
+                .getMessage()
+                .contains("no account"));
     }
 
     @Test
@@ -120,11 +131,13 @@ fixture.admin().idleStrategy().idle(admin.poll());
         HttpCredentials alice = HttpCredentials.token(fixture.token("ALICE"));
         try (UnrulyProxy proxy = new UnrulyProxy(gateway.address(), 1, new ConcurrentHashMap<>());
                 HttpVenue venue = HttpVenue.connect(List.of(proxy.address(), gateway.address()), alice);
-                PollingConnector connector = new PollingConnector(venue, ConnectorConfig.defaults().timeout(Duration.ofSeconds(1)), this)) {
+                PollingConnector connector =
+                        new PollingConnector(venue, ConnectorConfig.defaults().timeout(Duration.ofSeconds(1)), this)) {
             proxy.fixedAnswer = UnrulyProxy.response("200 OK", " ".repeat(33 << 20) + "[]");
             assertThrows(IOException.class, () -> HttpVenue.connect(List.of(proxy.address()), alice));
             proxy.fixedAnswer = UnrulyProxy.response("429 Too Many Requests\r\nRetry-After: 7", "");
-            Throwable throttled = assertThrows(CompletionException.class, venue.openOrders()::join).getCause();
+            Throwable throttled = assertThrows(CompletionException.class, venue.openOrders()::join)
+                    .getCause();
             assertEquals(Duration.ofSeconds(7), ((PolledExchange.Throttled) throttled).pause());
 
             proxy.fixedAnswer = "";

@@ -1,9 +1,12 @@
 package org.tallystick.gateway.polling;
 
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,13 +18,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.tallystick.gateway.GatewayFixture;
-import java.util.regex.Matcher;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
-import java.net.Socket;
 
 /** A loopback HTTP proxy in front of one gateway. It treats a share of the requests badly. */
 final class UnrulyProxy implements AutoCloseable {
@@ -61,7 +61,8 @@ final class UnrulyProxy implements AutoCloseable {
 
     private final int gatewayPort;
     private final Random random;
-    private final ServerSocket server = new ServerSocket(GatewayFixture.freePort(), 256, InetAddress.getLoopbackAddress());
+    private final ServerSocket server =
+            new ServerSocket(GatewayFixture.freePort(), 256, InetAddress.getLoopbackAddress());
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, String> answers = new ConcurrentHashMap<>();
@@ -85,7 +86,8 @@ final class UnrulyProxy implements AutoCloseable {
     }
 
     private void serve(Socket socket) {
-        try (socket; Socket upstream = new Socket(InetAddress.getLoopbackAddress(), gatewayPort)) {
+        try (socket;
+                Socket upstream = new Socket(InetAddress.getLoopbackAddress(), gatewayPort)) {
             Wire client = new Wire(socket);
             Wire gateway = new Wire(upstream);
             while (!socket.isClosed()) {
@@ -127,11 +129,16 @@ final class UnrulyProxy implements AutoCloseable {
                 oldCommand = request.startsWith("POST") ? request : oldCommand;
             }
             case DROP_ANSWER, CUT_ANSWER -> {
-                client.write(answer.substring(0, mischief == Mischief.CUT_ANSWER ? random.nextInt(answer.length()) : 0));
+                client.write(
+                        answer.substring(0, mischief == Mischief.CUT_ANSWER ? random.nextInt(answer.length()) : 0));
                 throw new IOException("dropped");
             }
             case SILENCE -> answer = "";
-            case ERROR_AFTER -> answer = response(List.of("200 OK", "404 Not Found", "502 Bad Gateway", "504 Timeout").get(random.nextInt(4)), "<html>");
+            case ERROR_AFTER ->
+                answer = response(
+                        List.of("200 OK", "404 Not Found", "502 Bad Gateway", "504 Timeout")
+                                .get(random.nextInt(4)),
+                        "<html>");
             default -> {
                 // As the gateway gave it.
             }

@@ -1,0 +1,230 @@
+package org.tallystick.terminal.flow;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.BooleanSupplier;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.tallystick.archive.replay.live.Speed;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.flow.paper.FlowPlayer;
+import org.tallystick.flow.paper.PaperFlow;
+import org.tallystick.flow.run.FlowGenesis;
+import org.tallystick.gateway.Gateway;
+import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.node.Durability;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.EngineTimeConverter;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tally paper}: plays a flow into a cluster of one node, which the other commands and the page can reach. */
+@Command(
+        name = "paper",
+        description = {
+            "Plays a flow as a market to trade against on paper.",
+            "Starts an exchange with paper accounts. Trade there from another terminal or on the page. Each fill is",
+            "shown with position and profit. The exchange stays open after the last row, until Ctrl-C.",
+            "'tally flow import' makes a flow from recorded market data."
+        },
+        exitCodeList = {"0:done", "1:the flow cannot be read, or the exchange failed"},
+        footer = {
+            "  tally paper day.csv --speed 10x --web",
+            "  tally paper day.csv --step --dir target/paper --account ANN --account BEN"
+        })
+public final class PaperCommand extends TallyCommand {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final String QUIT = "quit";
+
+    @Parameters(paramLabel = "FLOW", description = "The flow file.")
+    private Path file;
+
+    @Mixin
+    private FlowInstruments instruments;
+
+    @Option(
+            names = "--account",
+            paramLabel = "NAME",
+            defaultValue = "PAPER",
+            description = "A paper account; may be repeated; default: PAPER.")
+    private List<String> accounts;
+
+    @Option(
+            names = "--speed",
+            paramLabel = "SPEED",
+            description = "Like 0.5x or 10x, or max; no pause lasts over 5 s; default: 1x.")
+    private Speed speed;
+
+    @Option(
+            names = "--step",
+            description = "Play one row for each Enter, or as many as the line says; 'quit' or the end of input ends.")
+    private boolean isStepwise;
+
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            converter = EngineTimeConverter.class,
+            description = "Play the rows before this time at once, as 2026-01-05T09:30:00Z.")
+    private long fromNs = Long.MIN_VALUE;
+
+    @Option(names = "--exit-at-end", description = "End with the flow's last row.")
+    private boolean exitsAtEnd;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "A new folder for the exchange, which keeps its record; default: a temporary one.")
+    private Path dir;
+
+    @Option(names = "--web", description = "Also serve the trading page, on loopback.")
+    private boolean hasPage;
+
+    @Option(names = "--port", paramLabel = "N", description = "Port of the page; default: any free one.")
+    private int port;
+
+    @Option(names = "--json", description = "One JSON object a line.")
+    private boolean json;
+
+    private final BlockingQueue<String> input = new ArrayBlockingQueue<>(1);
+    private volatile boolean isStopped;
+
+    @Override
+    public Integer call() throws Exception {
+        check(speed == null || !isStepwise, "--speed and --step: choose one");
+        check(
+                port == 0 || hasPage && port > 0 && port <= 65_535,
+                "--port " + port + ": expected 1 to 65535, with --web");
+        accounts.forEach(name -> checked("--account ", () -> FlowPlayer.checkName(name)));
+        check(
+                dir == null || !Files.exists(dir) || Arrays.equals(dir.toFile().list(), new String[0]),
+                "--dir " + dir + " is no empty folder: a paper market starts afresh, so name a new one");
+        if (!Files.exists(file)) {
+            throw new NoSuchFileException(file.toString());
+        }
+        try (PaperFlow flow = PaperFlow.of(file, instruments.of(file))) {
+            return untilCtrlC(() -> isStopped = true, LocalCluster.TIMEOUT, () -> run(flow));
+        }
+    }
+
+    private int run(PaperFlow flow) throws IOException {
+        Path folder = dir == null ? Files.createTempDirectory("tally-paper-") : dir;
+        try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
+                        .nodes(1)
+                        .durability(Durability.MEMORY)
+                        .threading(Threading.QUIET)
+                        .build());
+                RemoteExchange exchange = RemoteExchange.at(cluster).open();
+                FlowPlayer player = FlowPlayer.open(exchange, flow, ClockMode.FLOW);
+                MarketFeed feed = new MarketFeed().connect(exchange.eventStreamConfig())) {
+            Map<String, List<String>> users = new TreeMap<>();
+            for (String name : accounts) {
+                player.account(name);
+                users.put(name, List.of("view", "trade"));
+            }
+            PaperScreen screen = new PaperScreen(feed, json, this::sayAll);
+            try (Gateway gateway = !hasPage
+                    ? null
+                    : Gateway.launch(GatewayConfig.of(exchange, FlowGenesis.OPERATOR, folder.resolve("gateway"))
+                            .port(port)
+                            .demoUsers(users)
+                            .log(this::warn)
+                            .build())) {
+                advance(player, feed, () -> player.nextTimeNs() < fromNs);
+                screen.ready(folder, accounts.get(0), gateway == null ? null : gateway.address(), isStepwise);
+                try {
+                    play(player, feed, screen);
+                } finally {
+                    screen.positions("summary", player.rowsPlayed());
+                }
+            }
+        } finally {
+            if (dir == null) {
+                IoUtil.delete(folder.toFile(), true);
+            }
+        }
+        return Tally.DONE;
+    }
+
+    private void play(FlowPlayer player, MarketFeed feed, PaperScreen screen) throws IOException {
+        if (isStepwise) {
+            readInput();
+        } else {
+            player.speed(speed == null ? 1 : speed.isMax() ? Double.POSITIVE_INFINITY : speed.factor());
+        }
+        IdleStrategy idle = new SleepingMillisIdleStrategy(1);
+        boolean hasEnded = false;
+        long heardNs = System.nanoTime();
+        while (!isStopped && !out().checkError() && !(exitsAtEnd && player.isEnded())) {
+            idle.idle(player.poll() + feed.poll());
+            heardNs = feed.isCaughtUp() ? System.nanoTime() : heardNs;
+            if (System.nanoTime() - heardNs > PATIENCE.toNanos()) {
+                throw new IOException("the paper exchange has not answered for " + PATIENCE.toSeconds() + " s");
+            }
+            String line = input.poll();
+            if (QUIT.equals(line)) {
+                break;
+            } else if (line != null && line.matches("\\d{0,18}")) {
+                long last = player.rowsPlayed() + (line.isEmpty() ? 1 : Long.parseLong(line));
+                advance(player, feed, () -> player.rowsPlayed() < last);
+                screen.positions("step", player.rowsPlayed());
+            } else if (line != null) {
+                warn("'" + line + "': expected a number of rows, an empty line for one row, or " + QUIT);
+            }
+            if (player.isEnded() && !hasEnded && !exitsAtEnd) {
+                hasEnded = true;
+                screen.flowEnded();
+            }
+        }
+        advance(player, feed, () -> false);
+    }
+
+    /** Plays rows at once while they are wanted, and reads their events. */
+    private void advance(FlowPlayer player, MarketFeed feed, BooleanSupplier isWanted) throws IOException {
+        while (!isStopped && isWanted.getAsBoolean() && player.step()) {
+            feed.poll();
+        }
+        if (!isStopped && !feed.pollUntil(player.sync(), PATIENCE)) {
+            throw new IOException("the paper exchange has not sent its events within " + PATIENCE.toSeconds() + " s");
+        }
+    }
+
+    private void readInput() {
+        BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        Thread reader = new Thread(
+                () -> {
+                    try {
+                        for (String line = ""; !line.equals(QUIT); input.put(line)) {
+                            line = Objects.requireNonNullElse(lines.readLine(), QUIT)
+                                    .strip();
+                        }
+                    } catch (IOException | InterruptedException e) {
+                        isStopped = true;
+                    }
+                },
+                "paper-input");
+        reader.setDaemon(true);
+        reader.start();
+    }
+}

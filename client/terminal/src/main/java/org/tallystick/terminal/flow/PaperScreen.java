@@ -1,0 +1,143 @@
+package org.tallystick.terminal.flow;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.tallystick.archive.source.EngineTime;
+import org.tallystick.client.market.AccountPosition;
+import org.tallystick.client.market.DropCopyListener;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.schema.Name;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.flow.run.FlowGenesis;
+import org.tallystick.terminal.console.TextTable;
+
+/** What {@code tally paper} prints: how to join, and the fills and positions of everybody but the flow. */
+final class PaperScreen implements DropCopyListener {
+    private final MarketFeed feed;
+    private final boolean json;
+    private final Consumer<List<String>> out;
+
+    PaperScreen(MarketFeed feed, boolean json, Consumer<List<String>> out) {
+        this.feed = feed;
+        this.json = json;
+        this.out = out;
+        feed.dropCopy().subscribeAll(this);
+    }
+
+    void ready(Path folder, String account, URI page, boolean isStepwise) {
+        ObjectNode event = event("ready").put("cluster", folder.toAbsolutePath().toString());
+        List<String> lines = new ArrayList<>(List.of("The paper market is ready. In another terminal:", ""));
+        lines.add("  export TALLY_CLUSTER=" + quoted(folder.toAbsolutePath().toString()) + " TALLY_AS="
+                + quoted(account));
+        feed.market().books().stream().limit(1).forEach(book -> {
+            lines.add("  tally book " + quoted(book.symbol()));
+            lines.add("  tally order buy " + DecimalText.toString(book.minQty(), book.qtyDecimals()) + " "
+                    + quoted(book.symbol()) + " at market");
+        });
+        lines.add("");
+        if (page != null) {
+            event.put("page", page + "/");
+            lines.add("Trading page  " + page + "/");
+        }
+        lines.add(
+                (isStepwise ? "Enter plays a row, a number so many rows. " : "") + "Ctrl-C ends and shows the profit.");
+        show(event, lines);
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    void flowEnded() {
+        show(event("flow_ended"), List.of("The flow has ended; the exchange runs until Ctrl-C."));
+    }
+
+    @Override
+    public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
+        if (report.execType() == ExecType.TRADE && isPaper(report.accountId())) {
+            AccountPosition position = feed.positions().of(report.accountId(), report.instrumentId());
+            Name instrument = feed.names().instrument(report.instrumentId());
+            String quantity = instrument.quantity(report.lastQty());
+            String price = instrument.price(report.lastPx());
+            ObjectNode event = event("fill")
+                    .put("side", report.side().name())
+                    .put("qty", quantity)
+                    .put("price", price);
+            describe(position, event.putObject("position"));
+            String deed =
+                    feed.names().accountName(report.accountId()) + (report.side() == Side.BUY ? " bought " : " sold ");
+            show(
+                    event,
+                    List.of(
+                            EngineTime.text(feed.timeNs()) + "  " + deed + quantity + " " + instrument.text() + " at "
+                                    + price,
+                            "  holds " + position));
+        }
+    }
+
+    void positions(String occasion, long rows) {
+        ObjectNode event = event(occasion).put("rows", rows);
+        ArrayNode positions = event.putArray("positions");
+        TextTable table =
+                new TextTable("account", "symbol", "qty", "average", "last", "realized", "unrealized", "profit");
+        for (AccountPosition position : feed.positions().all()) {
+            if (isPaper(position.accountId())) {
+                List<String> cells = new ArrayList<>();
+                describe(position, positions.addObject())
+                        .forEach(cell -> cells.add(cell.isNull() ? "-" : cell.asText()));
+                table.row(cells.toArray());
+            }
+        }
+        List<String> lines = new ArrayList<>(table.isEmpty() ? List.of() : table.lines("account", "symbol"));
+        lines.add(
+                0, EngineTime.text(feed.timeNs()) + "  after row " + rows + (table.isEmpty() ? ", no positions" : ""));
+        show(event, lines);
+    }
+
+    private ObjectNode describe(AccountPosition position, ObjectNode to) {
+        ReplicaBook book = position.book();
+        return to.put("account", feed.names().accountName(position.accountId()))
+                .put("symbol", book.symbol())
+                .put("qty", position.quantity().toPlainString())
+                .put("average_price", amount(position.averagePrice(), book))
+                .put("last_price", DecimalText.toString(book.lastPrice(), book.priceDecimals()))
+                .put("realized_profit", amount(position.realizedProfit(), book))
+                .put("unrealized_profit", amount(position.unrealizedProfit(), book))
+                .put("profit", amount(position.profit(), book));
+    }
+
+    /** A table shows at most two decimals more than a price has. */
+    private String amount(BigDecimal value, ReplicaBook book) {
+        if (value == null) {
+            return null;
+        }
+        int decimals = json ? value.scale() : Math.min(value.scale(), book.priceDecimals() + 2);
+        return value.setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
+    }
+
+    private boolean isPaper(int accountId) {
+        return !feed.names()
+                .participantName(feed.names().account(accountId).participantId())
+                .equals(FlowGenesis.OPERATOR);
+    }
+
+    private ObjectNode event(String kind) {
+        return JsonNodeFactory.instance.objectNode().put("event", kind).put("time", EngineTime.text(feed.timeNs()));
+    }
+
+    private void show(ObjectNode event, List<String> lines) {
+        out.accept(json ? List.of(event.toString()) : lines);
+    }
+}

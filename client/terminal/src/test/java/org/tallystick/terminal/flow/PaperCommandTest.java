@@ -1,0 +1,95 @@
+package org.tallystick.terminal.flow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.Tally;
+import picocli.CommandLine;
+
+@Timeout(180)
+final class PaperCommandTest {
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private final CommandLine tally =
+            Tally.commandLine().setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+
+    @TempDir
+    private Path folder;
+
+    private String flow;
+
+    @BeforeEach
+    void writeFlow() throws IOException {
+        Files.writeString(
+                folder.resolve("instruments.csv"),
+                "symbol,price_decimals,tick_size,qty_decimals,lot_size\nABC,2,0.01,0,1\n");
+        flow = Files.writeString(folder.resolve("day.csv"), """
+                time_ns,action,symbol,cl_ord_id,side,type,price,qty
+                2026-01-05T09:00:00Z,PHASE,ABC,,,CONTINUOUS,,
+                2026-01-05T09:00:01Z,NEW,ABC,1,SELL,LIMIT,10.00,100
+                2026-01-05T09:00:03Z,NEW,ABC,2,BUY,LIMIT,10.50,40
+                """).toString();
+    }
+
+    @Test
+    void shouldShowTheFillsAndProfitOfAnotherClient() throws IOException {
+        Path dir = folder.resolve("paper");
+        Pipe keyboard = Pipe.open();
+        InputStream realInput = System.in;
+        System.setIn(Channels.newInputStream(keyboard.source()));
+        CompletableFuture<Integer> paper = CompletableFuture.supplyAsync(() ->
+                tally.execute("paper", flow, "--step", "--from", "2026-01-05T09:00:02Z", "--dir", dir.toString()));
+        try (Pipe.SinkChannel keys = keyboard.sink()) {
+            while (!out.toString().contains("is ready")) {
+                assertFalse(paper.isDone() || Thread.interrupted(), err::toString);
+                new SleepingMillisIdleStrategy(10).idle();
+            }
+            try (RemoteExchange exchange = RemoteExchange.at(dir).open();
+                    Trader me = Trader.connect(exchange, TraderConfig.of("PAPER", "desk"))) {
+                me.execute(me.order("ABC").buy(100).market()).join();
+                me.place(me.order("ABC").sell(100).limit(10_25)).join();
+            }
+            keys.write(StandardCharsets.UTF_8.encode("\n"));
+        } finally {
+            paper.join();
+            System.setIn(realInput);
+        }
+
+        assertEquals(Tally.DONE, paper.join(), err::toString);
+        assertTrue(out.toString().contains("2026-01-05T09:00:01Z  PAPER bought 100 ABC at 10.00"), out::toString);
+        assertTrue(
+                out.toString().replaceAll(" +", " ").strip().endsWith("PAPER ABC 60 10.00 10.25 10.00 15.00 25.00"),
+                out::toString);
+        assertEquals(Optional.empty(), LocalCluster.open(dir).leader());
+    }
+
+    @Test
+    void shouldRefuseBadInputBeforeItStartsAnything() {
+        assertEquals(Tally.WRONG_USAGE, tally.execute("paper", flow, "--dir", folder.toString()));
+        assertEquals(Tally.WRONG_USAGE, tally.execute("paper", flow, "--account", "FLOW"));
+        assertEquals(Tally.WRONG_USAGE, tally.execute("paper", flow, "--step", "--speed", "2x"));
+        assertEquals(Tally.FAILED, tally.execute("paper", flow + ".missing"));
+        assertEquals("", out.toString());
+    }
+}
