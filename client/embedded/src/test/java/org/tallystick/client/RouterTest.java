@@ -1,8 +1,10 @@
 package org.tallystick.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +12,8 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.trading.CancelGroup;
@@ -20,6 +24,7 @@ import org.tallystick.client.trading.Router;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.client.trading.TradingException;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
@@ -80,7 +85,7 @@ class RouterTest {
                                 .join()
                                 .symbol());
             }
-            router.await(() -> trades.size() == 2);
+            assertFalse(router.catchUp());
             assertEquals(Set.of("ABC.XTAL", "BRK.B.XLON"), Set.copyOf(trades));
             assertEquals(6, router.book("ABC.XTAL").bestAsk().quantity());
             assertEquals(2, router.accountId("b.XLON"));
@@ -94,6 +99,49 @@ class RouterTest {
             router.await(() -> group.cancelled() == 3);
             far.exchange.connect();
             assertEquals(4, group.done().join().cancelled());
+        }
+    }
+
+    @Test
+    void shouldCatchUpWithReportsThenBooksAndStopWhenItsKeyIsRevoked() {
+        CheckedDialogs heard = new CheckedDialogs();
+        ClientKey key = ClientKey.generate("FIRM");
+        try (var exchange = EmbeddedExchange.launch(CONFIG);
+                var market = MarketSetup.on(exchange).instrument("ABC").participant("FIRM", "a", "b");
+                var admin =
+                        exchange.withKey(exchange.developmentKey()).connect("OPERATOR", new ConnectionListener() {})) {
+            ExchangeEndpoint firm = exchange.withKey(key);
+            assertNotNull(assertThrows(TradingException.class, () -> Trader.connect(firm, DESK))
+                    .reason());
+            ExchangeSession keys = admin.openSession(SessionConfig.of("OPERATOR", "keys"), new SessionListener() {});
+            admin.awaitEstablished(keys);
+            keys.registerKey("FIRM", "screen", key.publicKey(), Set.of(KeyRole.VIEW));
+            Trader trader = market.trader("OTHER", heard);
+            trader.watch(new MarketListener() {
+                @Override
+                public void onBook(ReplicaBook book) {
+                    heard.calls.add("book");
+                    trader.cancelAll();
+                }
+            });
+            assertFalse(trader.catchUp());
+            trader.order("ABC").buy(1).limit(1).send();
+            assertTrue(trader.catchUp());
+            assertEquals(List.of("ABC", "ready", "placed", "book", "CANCELLED", "book"), heard.calls);
+
+            trader.await(() -> admin.poll() == 0 && keys.unacknowledged() == 0);
+            try (Trader viewer = Trader.connect(firm, DESK, heard)) {
+                assertEquals(
+                        RejectReason.MISSING_ROLE,
+                        viewer.ended(viewer.order("ABC").buy(1).limit(1).send())
+                                .join()
+                                .rejectReason());
+                keys.revokeKey(key.publicKey());
+                assertEquals(
+                        RejectReason.KEY_REVOKED,
+                        assertThrows(TradingException.class, () -> viewer.await(() -> false))
+                                .reason());
+            }
         }
     }
 

@@ -7,10 +7,10 @@ import java.util.concurrent.TimeoutException;
 
 /** A future that polls its trader where the trader's own thread waits for it. So do the stages that are made from it. */
 final class PolledFuture<T> extends CompletableFuture<T> {
-    private final Trader trader;
+    private final PollLoop loop;
 
-    PolledFuture(Trader trader) {
-        this.trader = trader;
+    PolledFuture(PollLoop loop) {
+        this.loop = loop;
     }
 
     /** Has failed, for a result of a builder that names no dialog. */
@@ -22,14 +22,14 @@ final class PolledFuture<T> extends CompletableFuture<T> {
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new PolledFuture<>(trader);
+        return new PolledFuture<>(loop);
     }
 
     /** Unlike that of other futures, it ends like {@link Trader#await}: a stage may wait for something that nobody polls. */
     @Override
     public T join() {
         if (mustPoll()) {
-            trader.await(this::isDone);
+            loop.await(this::isDone);
         }
         return super.join();
     }
@@ -37,7 +37,7 @@ final class PolledFuture<T> extends CompletableFuture<T> {
     @Override
     public T get() throws InterruptedException, ExecutionException {
         if (mustPoll()) {
-            trader.pollUntil(this::isDone, Long.MAX_VALUE);
+            loop.pollUntil(this::isDone, Long.MAX_VALUE);
         }
         return super.get();
     }
@@ -47,13 +47,13 @@ final class PolledFuture<T> extends CompletableFuture<T> {
         if (!mustPoll()) {
             return super.get(timeout, unit);
         }
-        if (!trader.pollUntil(this::isDone, unit.toNanos(timeout)) && Thread.interrupted()) {
+        if (!loop.pollUntil(this::isDone, unit.toNanos(timeout)) && Thread.interrupted()) {
             throw new InterruptedException();
         }
         return super.get(0, unit);
     }
 
     private boolean mustPoll() {
-        return !isDone() && trader.isOwnThread();
+        return !isDone() && loop.isOwnThread();
     }
 }

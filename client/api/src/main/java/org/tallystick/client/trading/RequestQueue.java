@@ -7,6 +7,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
 import org.tallystick.codecs.types.AlertStatus;
@@ -34,6 +35,9 @@ final class RequestQueue {
     /** An OrderChangeRequest names its order in the same place. */
     private final OrderCancelRequestEncoder naming = new OrderCancelRequestEncoder();
 
+    private long barrierSeq;
+    private long barrierEventSeq;
+
     RequestQueue(ExchangeSession session, Dialogs dialogs, WaitingAlerts alerts, int maxHeld) {
         this.session = session;
         this.dialogs = dialogs;
@@ -53,6 +57,25 @@ final class RequestQueue {
 
     int size() {
         return held.size() + sent.size();
+    }
+
+    /** Asks for the number of the newest event; returns whether the session took the question. */
+    boolean sendBarrier() {
+        barrierEventSeq = -1;
+        barrierSeq = filler.requestPage();
+        return barrierSeq > 0;
+    }
+
+    /** Negative until the answer has come. */
+    long barrierEventSeq() {
+        return barrierEventSeq;
+    }
+
+    /** A later page stands in for an answer that is lost. */
+    void onListEnd(ListEndDecoder end) {
+        if (end.header().clientSeq() >= barrierSeq) {
+            barrierEventSeq = end.eventSeq();
+        }
     }
 
     /** Calls no listener. */

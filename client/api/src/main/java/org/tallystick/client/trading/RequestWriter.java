@@ -83,7 +83,7 @@ final class RequestWriter extends ExchangeCommands {
     /** 0 where a request is taken now. */
     @Override
     protected long refusal() {
-        if (venue.failure() != null || venue.trader.isClosed) {
+        if (venue.failure() != null || venue.trader.loop.isClosed) {
             return ExchangeSession.CLOSED;
         }
         if (!venue.takesRequests()) {
@@ -175,6 +175,7 @@ final class RequestWriter extends ExchangeCommands {
 
     private long submit() {
         long id = next.id;
+        venue.trader.loop.requests++;
         queue.add(next, venue.maySend());
         next = queue.spare();
         return id;

@@ -1,13 +1,11 @@
 package org.tallystick.client.trading;
 
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,12 +35,10 @@ public sealed class Trader implements AutoCloseable permits Router {
     /** Result of a change that does nothing, because its order is unknown, has ended or is being cancelled. */
     public static final long IGNORED = 0;
 
-    private static final long CLOSE_STEP_NS = TimeUnit.SECONDS.toNanos(2);
-
     final Callbacks callbacks;
+    final PollLoop loop;
     final Map<Long, CompletableFuture<PriceAlert>> alertFutures = new HashMap<>();
     VenueSession[] venues = {};
-    boolean isClosed;
 
     /** For the orders that are being sent. */
     DialogListener orderListener;
@@ -50,13 +46,9 @@ public sealed class Trader implements AutoCloseable permits Router {
     /** A refusal is then thrown, not told. */
     boolean isConnecting;
 
-    private Duration timeout = Duration.ZERO;
-    private volatile Thread thread;
-    private boolean isPolling;
-    private boolean isCloseDue;
-
     Trader(TraderListener listener) {
         callbacks = new Callbacks(listener);
+        loop = new PollLoop(this);
     }
 
     /** Connects without a listener. */
@@ -86,13 +78,13 @@ public sealed class Trader implements AutoCloseable permits Router {
     }
 
     final void addVenue(String name, ExchangeEndpoint exchange, TraderConfig config) {
-        if (isClosed) {
+        if (loop.isClosed) {
             throw new IllegalStateException("cannot add " + name + ": the router is closed");
         }
         VenueSession[] more = Arrays.copyOf(venues, venues.length + 1);
         more[venues.length] = new VenueSession(this, name, exchange, config);
         venues = more;
-        timeout = timeout.compareTo(config.timeout) > 0 ? timeout : config.timeout;
+        loop.waitAtLeast(config.timeout);
     }
 
     /** Whether every venue is connected and agrees with this client. */
@@ -271,51 +263,17 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** Reads and sends what is due, and returns how much that was. Call it often: {@code trader.idle(trader.poll())}. */
     public final int poll() {
-        if (isPolling) {
-            throw new IllegalStateException("a listener or a stage of a future must not poll or wait: use thenCompose");
-        }
-        if (!isOwnThread()) {
-            thread = Thread.currentThread();
-        }
-        int work = 0;
-        isPolling = true;
-        for (VenueSession venue : venues) {
-            try {
-                work += venue.poll();
-            } catch (Throwable e) {
-                callbacks.keep(e);
-            }
-        }
-        isPolling = false;
-        if (isCloseDue) {
-            close();
-        }
-        callbacks.rethrow();
-        return work;
+        return loop.poll();
     }
 
     /** Rests a moment if a poll had no work. It also drives an exchange or a media driver that has no thread. */
     public final void idle(int work) {
-        for (VenueSession venue : venues) {
-            venue.idle(work);
-        }
+        loop.idle(work);
     }
 
     /** Polls until the condition holds. The timeout, an interrupt and the end of all sessions are a {@link TradingException}. */
     public final void await(BooleanSupplier condition) {
-        long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (venues.length > 0 && isStopped()) {
-                throw venues[0].failure();
-            }
-            boolean isInterrupted = Thread.currentThread().isInterrupted();
-            if (isInterrupted || System.nanoTime() - startNs > timeout.toNanos()) {
-                throw new TradingException(
-                        (isInterrupted ? "interrupted: " : "waited " + timeout.toMillis() + " ms in vain: ")
-                                + Stream.of(venues).map(VenueSession::state).collect(Collectors.joining("; ")));
-            }
-            idle(poll());
-        }
+        loop.await(condition);
     }
 
     /** The same for any future, also one of {@code allOf}. Returns its value, or throws its cause. */
@@ -329,56 +287,24 @@ public sealed class Trader implements AutoCloseable permits Router {
     }
 
     /**
+     * Waits until all requests are answered, and all that the exchange has done so far is told: first the reports, then the
+     * books. Repeats that while listeners send more, so a test gets its calls in a fixed order. Returns whether there was any request.
+     */
+    public final boolean catchUp() {
+        return loop.catchUp();
+    }
+
+    /**
      * Waits up to 2 s for the answers to pending requests, and as long for the end of the session. Live orders stay at the
      * exchange; their dialogs end as {@link Ending#SESSION_ENDED}. From a listener, it takes effect at the end of the poll.
      */
     @Override
     public final void close() {
-        isCloseDue = isPolling;
-        if (isPolling || isClosed) {
-            return;
-        }
-        isClosed = true;
-        try {
-            pollUntil(() -> pendingRequests() == 0, CLOSE_STEP_NS);
-            Stream.of(venues).forEach(VenueSession::leave);
-            pollUntil(this::isStopped, CLOSE_STEP_NS);
-        } finally {
-            Stream.of(venues).forEach(VenueSession::close);
-        }
-        callbacks.rethrow();
-    }
-
-    /** Returns false after the time, or an interrupt. */
-    final boolean pollUntil(BooleanSupplier condition, long timeoutNs) {
-        long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            idle(poll());
-            if (System.nanoTime() - startNs >= timeoutNs
-                    || Thread.currentThread().isInterrupted()) {
-                return condition.getAsBoolean();
-            }
-        }
-        return true;
-    }
-
-    /** That is the one that last polled or asked for a future. */
-    final boolean isOwnThread() {
-        return thread == Thread.currentThread();
+        loop.close();
     }
 
     final <T> CompletableFuture<T> newFuture() {
-        thread = Thread.currentThread();
-        return new PolledFuture<>(this);
-    }
-
-    private boolean isStopped() {
-        for (VenueSession venue : venues) {
-            if (venue.failure() == null) {
-                return false;
-            }
-        }
-        return true;
+        return loop.newFuture();
     }
 
     private CompletableFuture<PriceAlert> alertAnswered(long requestId) {

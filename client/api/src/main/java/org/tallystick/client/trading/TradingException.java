@@ -14,7 +14,7 @@ public final class TradingException extends RuntimeException {
     }
 
     TradingException(String message, RejectReason reason) {
-        super(reason == null ? message : message + " (" + reason + ")");
+        super(reason == null || message.contains(reason.name()) ? message : message + " (" + reason + ")");
         this.reason = reason;
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.client.trading;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,9 @@ final class VenueBooks {
     private MarketFeed feed;
     private boolean isClosed;
 
+    /** It has read to the newest event, and the feed has not noticed yet that it has caught up. */
+    private boolean isAtBarrier;
+
     VenueBooks(ExchangeEndpoint endpoint, String suffix) {
         this.endpoint = endpoint;
         this.suffix = suffix;
@@ -41,7 +45,7 @@ final class VenueBooks {
 
     ReplicaBook book(String symbol) {
         start();
-        if (isClosed || !feed.isCaughtUp()) {
+        if (isClosed || !isCurrent()) {
             return null;
         }
         ReplicaBook book = bySymbol.get(symbol);
@@ -66,12 +70,39 @@ final class VenueBooks {
             stop();
             throw e;
         }
-        while (feed.isCaughtUp() && !joining.isEmpty()) {
+        admit();
+        return work;
+    }
+
+    /** Reads to the end of a transaction, and no further. */
+    void readTo(long eventSeq, Duration timeout) {
+        if (feed == null) {
+            return;
+        }
+        try {
+            isAtBarrier = feed.pollUntil(eventSeq, timeout);
+        } catch (Throwable e) {
+            stop();
+            throw e;
+        }
+        if (!isAtBarrier) {
+            throw new TradingException(
+                    "the books have not reached event " + eventSeq + " in " + timeout.toMillis() + " ms");
+        }
+        admit();
+    }
+
+    private boolean isCurrent() {
+        return isAtBarrier || feed.isCaughtUp();
+    }
+
+    private void admit() {
+        isAtBarrier &= !feed.isCaughtUp();
+        while (isCurrent() && !joining.isEmpty()) {
             Watcher watcher = joining.remove();
             feed.subscribe(watcher.listener, watcher.symbols.toArray(String[]::new));
             watcher.listener.onCaughtUp();
         }
-        return work;
     }
 
     void close() {
@@ -82,6 +113,7 @@ final class VenueBooks {
     private void stop() {
         CloseHelper.close(feed);
         feed = null;
+        isAtBarrier = false;
         bySymbol.clear();
     }
 

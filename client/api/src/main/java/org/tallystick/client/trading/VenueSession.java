@@ -1,6 +1,5 @@
 package org.tallystick.client.trading;
 
-import io.aeron.security.AuthenticationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +10,7 @@ import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.AlertReportDecoder;
@@ -92,11 +92,6 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     int poll() {
         int work = connection.poll();
-        if (!hasBeenReady
-                && !connection.isConnected()
-                && connection.lastFailure() instanceof AuthenticationException refusal) {
-            stop("is refused: " + refusal.getMessage(), RejectReason.NOT_AUTHORIZED);
-        }
         if (failure != null) {
             close();
             return work;
@@ -111,7 +106,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
             isPageDue = false;
             work++;
         }
-        return work + books.poll();
+        return work;
     }
 
     void idle(int work) {
@@ -202,6 +197,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onListEnd(ListEndDecoder end) {
+        queue.onListEnd(end);
         if (list == null || !listing.advance(end)) {
             return;
         }
@@ -333,6 +329,11 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onTerminated(TerminationReason reason) {
+        AccessRefusedException refusal = connection.refusal();
+        if (refusal != null) {
+            stop("has no access: " + refusal.getMessage(), refusal.reason());
+            return;
+        }
         stop(
                 isLeaving
                         ? "is closed"
