@@ -29,8 +29,8 @@ import org.tallystick.gateway.history.EventSource;
 import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.history.HistoryRoutes;
 import org.tallystick.gateway.history.HistoryStore;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.OpenApi;
 import org.tallystick.gateway.http.Routes;
@@ -88,16 +88,16 @@ public final class Gateway implements AutoCloseable {
                 own(new HistoryStore(config.folder(), config.exchange() == null ? play() : follow(), config.log()));
         Sites sites = new Sites(address, config.peers(), config.folder());
 
-        routes.get("/openapi.json", Access.PUBLIC, call -> OpenApi.describe(routes))
+        routes.get("/openapi.json", Clearance.PUBLIC, call -> OpenApi.describe(routes))
                 .local();
-        routes.get("/health", Access.PUBLIC, call -> Map.of("seq", market.seq()));
+        routes.get("/health", Clearance.PUBLIC, call -> Map.of("seq", market.seq()));
         new SessionRoutes(config, market, identities, sites).addTo(routes);
         new Clerk(link, trail, market, new History(market, store)).addTo(routes);
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
         SocketHub sockets =
                 own(new SocketHub(market, day, config.socketLimits(), config.log(), ended::completeExceptionally));
-        routes.get("/ws", Access.PUBLIC, sockets::upgrade);
+        routes.get("/ws", Clearance.PUBLIC, sockets::upgrade);
 
         server.start(new Dispatcher(
                 routes, new Door(config, sites, identities, link == null ? Door.Log.NONE : link), config.log()));

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.Routes;
 
@@ -99,7 +99,7 @@ class OpenApiTest {
                         user.post("/assets/ABC/alerts/makeAlert", BODIES.get("makeAlert"))
                                 .text("alertID"));
         String body = BODIES.getOrDefault(name, "");
-        if (route.access() != Access.PUBLIC) {
+        if (route.access() != Clearance.PUBLIC) {
             WebClient.Answer refusal = new WebClient(gateway.address())
                     .send(route.method(), path, body)
                     .join();

@@ -6,15 +6,15 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.http.Access;
-import org.tallystick.gateway.http.Admission;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.Clearance;
+import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.Route;
 
 /** Finds out who is behind a request, and holds him to his roles and limits. */
-public final class Door implements Admission {
+public final class Door implements Entrance {
     private static final long PAUSE_AFTER_FAILURES_MS = 100;
 
     /** What the door asks of the exchange's log. */
@@ -92,7 +92,7 @@ public final class Door implements Admission {
                     "more than " + requests.size() / 2
                             + " requests a second; nothing was done, and cancels still pass");
         }
-        if (caller == null && route.access() != Access.PUBLIC) {
+        if (caller == null && route.access() != Clearance.PUBLIC) {
             throw new ApiException(
                     401,
                     "UNAUTHENTICATED",

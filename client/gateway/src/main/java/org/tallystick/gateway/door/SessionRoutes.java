@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import org.eclipse.jetty.http.HttpHeader;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Party;
@@ -18,10 +18,10 @@ import org.tallystick.gateway.market.Party;
 /** Log-in, log-out, and what a page must know first: who it is, and which other gateways there are. */
 public record SessionRoutes(GatewayConfig config, MarketState market, Identities identities, Sites sites) {
     public void addTo(Routes routes) {
-        routes.get("/session", Access.PUBLIC, call -> describe(call, call.caller(), identities.logIn(call)))
+        routes.get("/session", Clearance.PUBLIC, call -> describe(call, call.caller(), identities.logIn(call)))
                 .local();
-        routes.post("/session", Access.PUBLIC, this::logIn).local().once();
-        routes.add("DELETE", "/session", Access.PUBLIC, this::logOut).local();
+        routes.post("/session", Clearance.PUBLIC, this::logIn).local().once();
+        routes.add("DELETE", "/session", Clearance.PUBLIC, this::logOut).local();
     }
 
     private Object logIn(Call call) {

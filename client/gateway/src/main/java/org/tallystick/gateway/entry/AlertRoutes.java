@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.codecs.entry.NewAlertEncoder;
 import org.tallystick.codecs.types.PriceCondition;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.AlertInfo;
 import org.tallystick.gateway.market.Asset;
@@ -15,14 +15,15 @@ import org.tallystick.gateway.market.OwnTransaction;
 /** Sets, lists and cancels price alerts. */
 record AlertRoutes(Clerk clerk) {
     void addTo(Routes routes) {
-        routes.post("/assets/{assetID}/alerts/makeAlert", Access.TRADE, clerk.command(this::make));
+        routes.post("/assets/{assetID}/alerts/makeAlert", Clearance.TRADE, clerk.command(this::make));
         routes.get(
                 "/alerts/open",
-                Access.VIEW,
+                Clearance.VIEW,
                 call -> clerk.market().alerts(call.caller().participantId()).stream()
                         .map(AlertInfo::json)
                         .toList());
-        routes.post("/alerts/cancelAlert/{alertID}", Access.TRADE, this::cancel).cancels();
+        routes.post("/alerts/cancelAlert/{alertID}", Clearance.TRADE, this::cancel)
+                .cancels();
     }
 
     private CompletableFuture<?> make(Call call) {

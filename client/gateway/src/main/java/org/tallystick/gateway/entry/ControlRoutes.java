@@ -11,8 +11,8 @@ import org.tallystick.client.ExchangeCommands;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OwnTransaction;
@@ -24,7 +24,7 @@ record ControlRoutes(Clerk clerk) {
             // After a barrier, so that it misses no account.
             routes.post(
                             path,
-                            Access.TRADE,
+                            Clearance.TRADE,
                             call -> clerk.link()
                                     .catchUp()
                                     .thenComposeAsync(
@@ -32,15 +32,15 @@ record ControlRoutes(Clerk clerk) {
                                             call.request().getContext()))
                     .cancels();
         }
-        routes.post("/orders/cancelAfter", Access.TRADE, this::cancelAfter)
+        routes.post("/orders/cancelAfter", Clearance.TRADE, this::cancelAfter)
                 .cancels()
                 .once();
-        routes.post("/assets/{assetID}/admin/phase", Access.MARKET, clerk.command(this::phase));
+        routes.post("/assets/{assetID}/admin/phase", Clearance.MARKET, clerk.command(this::phase));
         routes.post(
                 "/assets/{assetID}/admin/halt",
-                Access.MARKET,
+                Clearance.MARKET,
                 clerk.command(call -> setPhase(call, Fields.of(call), TradingPhase.HALTED)));
-        routes.post("/assets/{assetID}/admin/uncross", Access.MARKET, clerk.command(this::uncross));
+        routes.post("/assets/{assetID}/admin/uncross", Clearance.MARKET, clerk.command(this::uncross));
     }
 
     private CompletableFuture<?> cancelAll(Call call) {

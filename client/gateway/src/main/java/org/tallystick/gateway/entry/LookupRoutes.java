@@ -2,8 +2,8 @@ package org.tallystick.gateway.entry;
 
 import java.util.List;
 import java.util.Set;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
@@ -15,9 +15,9 @@ record LookupRoutes(Clerk clerk) {
 
     void addTo(Routes routes) {
         for (String orders : List.of("/orders/", "/assets/{assetID}/orders/")) {
-            routes.get(orders + "open", Access.VIEW, this::open);
-            routes.get(orders + "{orderID}", Access.VIEW, call -> describe(clerk.order(call)));
-            routes.get(orders + "by-client-id/{clientOrderID}", Access.VIEW, this::named);
+            routes.get(orders + "open", Clearance.VIEW, this::open);
+            routes.get(orders + "{orderID}", Clearance.VIEW, call -> describe(clerk.order(call)));
+            routes.get(orders + "by-client-id/{clientOrderID}", Clearance.VIEW, this::named);
         }
     }
 

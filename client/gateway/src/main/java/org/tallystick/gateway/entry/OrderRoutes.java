@@ -11,9 +11,9 @@ import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OrderInfo;
@@ -25,11 +25,11 @@ record OrderRoutes(Clerk clerk) {
     private static final String ORDERS = "/assets/{assetID}/orders/";
 
     void addTo(Routes routes) {
-        routes.post(ORDERS + "makeOrder", Access.TRADE, clerk.command(this::make));
-        routes.post(ORDERS + "replaceOrder/{orderID}", Access.TRADE, clerk.command(this::replace));
-        routes.post(ORDERS + "reduceOrder/{orderID}", Access.TRADE, clerk.command(this::reduce));
+        routes.post(ORDERS + "makeOrder", Clearance.TRADE, clerk.command(this::make));
+        routes.post(ORDERS + "replaceOrder/{orderID}", Clearance.TRADE, clerk.command(this::replace));
+        routes.post(ORDERS + "reduceOrder/{orderID}", Clearance.TRADE, clerk.command(this::reduce));
         for (String method : List.of("POST", "DELETE")) {
-            routes.add(method, ORDERS + "cancelOrder/{orderID}", Access.TRADE, clerk.command(this::cancel))
+            routes.add(method, ORDERS + "cancelOrder/{orderID}", Clearance.TRADE, clerk.command(this::cancel))
                     .cancels();
         }
     }

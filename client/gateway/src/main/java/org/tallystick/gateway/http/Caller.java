@@ -15,8 +15,10 @@ import java.util.function.BooleanSupplier;
 public record Caller(
         String participant, int participantId, List<String> roles, String credential, BooleanSupplier validity) {
     /** {@return whether the roles allow it; whoever may trade may see his orders} */
-    public boolean may(Access access) {
-        return access == Access.PUBLIC || roles.contains(access.role()) || access == Access.VIEW && may(Access.TRADE);
+    public boolean may(Clearance access) {
+        return access == Clearance.PUBLIC
+                || roles.contains(access.role())
+                || access == Clearance.VIEW && may(Clearance.TRADE);
     }
 
     /** {@return false once the key or token is revoked, or the log-in has ended; cheap, and for any thread} */

@@ -23,13 +23,13 @@ import org.eclipse.jetty.util.Callback;
 /** Takes each request through the door to its route, and writes the answer or the error. */
 public final class Dispatcher extends Handler.Abstract {
     private final Routes routes;
-    private final Admission admission;
+    private final Entrance entrance;
     private final Consumer<String> log;
     private final PageFiles files = new PageFiles();
 
-    public Dispatcher(Routes routes, Admission admission, Consumer<String> log) {
+    public Dispatcher(Routes routes, Entrance entrance, Consumer<String> log) {
         this.routes = routes;
-        this.admission = admission;
+        this.entrance = entrance;
         this.log = log;
     }
 
@@ -37,7 +37,7 @@ public final class Dispatcher extends Handler.Abstract {
     public boolean handle(Request request, Response response, Callback callback) {
         // The body is read before any refusal, so that the connection stays good for the next request.
         BodyReader.read(request)
-                .whenComplete((body, failure) -> admission.checkSite(request, response))
+                .whenComplete((body, failure) -> entrance.checkSite(request, response))
                 .thenCompose(body -> dispatch(request, response, callback, body))
                 .thenAccept(answer -> send(response, callback, 200, answer))
                 .exceptionally(failure -> {
@@ -66,7 +66,7 @@ public final class Dispatcher extends Handler.Abstract {
         for (Route route : found) {
             if (route.method().equals(method)) {
                 Call call = new Call(request, response, callback, route, segments, body);
-                CompletableFuture<Caller> caller = admission.admit(call);
+                CompletableFuture<Caller> caller = entrance.admit(call);
                 // The thread that ends a wait has other work than to run an action.
                 return caller.thenComposeAsync(
                         who -> answer(call, who), caller.isDone() ? Runnable::run : request.getContext());

@@ -46,7 +46,7 @@ public final class OpenApi {
                         .put("type", "string"));
         operation.withObjectProperty("responses").putObject("default").put("$ref", "#/components/responses/Error");
         ArrayNode ways = operation.putArray("security");
-        List<String> roles = route.access() == Access.PUBLIC
+        List<String> roles = route.access() == Clearance.PUBLIC
                 ? List.of()
                 : List.of(route.access().role());
         if (roles.isEmpty()) {

@@ -18,13 +18,13 @@ public final class Route {
     private final String method;
     private final String path;
     private final String[] segments;
-    private final Access access;
+    private final Clearance access;
     private final Action action;
     private boolean isLocal;
     private boolean isCancel;
     private boolean isOnce;
 
-    Route(String method, String path, Access access, Action action) {
+    Route(String method, String path, Clearance access, Action action) {
         this.method = method;
         this.path = path;
         this.segments = path.split("/");
@@ -64,7 +64,7 @@ public final class Route {
 
     /** {@return whether it sends a command to the exchange} */
     public boolean isCommand() {
-        return access == Access.TRADE || access == Access.MARKET;
+        return access == Clearance.TRADE || access == Clearance.MARKET;
     }
 
     public String method() {
@@ -75,7 +75,7 @@ public final class Route {
         return path;
     }
 
-    public Access access() {
+    public Clearance access() {
         return access;
     }
 

@@ -9,15 +9,15 @@ public final class Routes {
 
     private final List<Route> all = new ArrayList<>();
 
-    public Route get(String path, Access access, Route.Action action) {
+    public Route get(String path, Clearance access, Route.Action action) {
         return add("GET", path, access, action);
     }
 
-    public Route post(String path, Access access, Route.Action action) {
+    public Route post(String path, Clearance access, Route.Action action) {
         return add("POST", path, access, action);
     }
 
-    public Route add(String method, String path, Access access, Route.Action action) {
+    public Route add(String method, String path, Clearance access, Route.Action action) {
         Route route = new Route(method, PREFIX + path, access, action);
         all.add(route);
         return route;

@@ -9,9 +9,9 @@ import org.tallystick.archive.store.Timescale;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Routes;
 
 /** The routes that the present market answers. */
@@ -24,7 +24,7 @@ public final class MarketRoutes {
     public static void add(Routes routes, MarketState market) {
         routes.get(
                 "/assets/all",
-                Access.PUBLIC,
+                Clearance.PUBLIC,
                 call ->
                         market
                                 .read(() -> market.model().assets.values().stream()
@@ -33,8 +33,8 @@ public final class MarketRoutes {
                                 .stream()
                                 .map(MarketRoutes::describe)
                                 .toList());
-        routes.get("/assets/{assetID}", Access.PUBLIC, call -> read(market, call, data -> describe(data.ticker())));
-        routes.get("/assets/{assetID}/data/LOBSnapshot", Access.PUBLIC, call -> {
+        routes.get("/assets/{assetID}", Clearance.PUBLIC, call -> read(market, call, data -> describe(data.ticker())));
+        routes.get("/assets/{assetID}/data/LOBSnapshot", Clearance.PUBLIC, call -> {
             int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
             return read(
                     market,
@@ -42,11 +42,14 @@ public final class MarketRoutes {
                     data -> data.book.putLevels(ofBook(data).put("checksum", data.book.checksum()), depth));
         });
         routes.get(
-                "/assets/{assetID}/data/marketPrice", Access.PUBLIC, call -> read(market, call, MarketRoutes::price));
-        routes.get("/assets/{assetID}/data/BASpread", Access.PUBLIC, call -> read(market, call, MarketRoutes::spread));
+                "/assets/{assetID}/data/marketPrice",
+                Clearance.PUBLIC,
+                call -> read(market, call, MarketRoutes::price));
+        routes.get(
+                "/assets/{assetID}/data/BASpread", Clearance.PUBLIC, call -> read(market, call, MarketRoutes::spread));
         routes.get(
                 "/positions",
-                Access.VIEW,
+                Clearance.VIEW,
                 call -> market.read(() -> {
                     Channel positions = ChannelKind.POSITIONS.of(
                             market, null, null, call.caller().participantId());

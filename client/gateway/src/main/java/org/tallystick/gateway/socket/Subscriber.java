@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.tallystick.archive.table.ExportCheckpoint;
-import org.tallystick.gateway.http.Access;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.Sparse;
@@ -159,7 +159,7 @@ final class Subscriber {
         long resume = request.hasNonNull("resume")
                 ? Call.wholeNumber("resume", request.get("resume").asText(), 0, Long.MAX_VALUE)
                 : Tick.SNAPSHOT;
-        if (name.kind().isPrivate() && (caller == null || !caller.may(Access.VIEW))) {
+        if (name.kind().isPrivate() && (caller == null || !caller.may(Clearance.VIEW))) {
             throw new ApiException(
                     403,
                     caller == null ? "UNAUTHENTICATED" : "MISSING_ROLE",

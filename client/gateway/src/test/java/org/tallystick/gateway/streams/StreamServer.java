@@ -19,11 +19,11 @@ import org.tallystick.gateway.history.EventSource;
 import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.history.HistoryRoutes;
 import org.tallystick.gateway.history.HistoryStore;
-import org.tallystick.gateway.http.Access;
-import org.tallystick.gateway.http.Admission;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Dispatcher;
+import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
@@ -33,7 +33,7 @@ import org.tallystick.gateway.socket.SocketHub;
 import org.tallystick.gateway.socket.SocketLimits;
 
 /** The market, history and sockets of a gateway over an engine alone. It gets events only when the test says so. */
-final class StreamServer implements AutoCloseable, Admission {
+final class StreamServer implements AutoCloseable, Entrance {
     final MarketState market;
     final List<String> log = new CopyOnWriteArrayList<>();
     final SocketHub hub;
@@ -56,7 +56,7 @@ final class StreamServer implements AutoCloseable, Admission {
         catchUp();
         hub = new SocketHub(market, null, limits, System.err::println, failures::add);
         MarketRoutes.add(routes, market);
-        routes.get("/ws", Access.PUBLIC, hub::upgrade);
+        routes.get("/ws", Clearance.PUBLIC, hub::upgrade);
         server.setHandler(new Dispatcher(routes, this, System.err::println));
         server.start();
     }

@@ -3,7 +3,7 @@ package org.tallystick.gateway.http;
 import java.util.Locale;
 
 /** The role that a route asks of its caller. */
-public enum Access {
+public enum Clearance {
     PUBLIC,
     VIEW,
     TRADE,

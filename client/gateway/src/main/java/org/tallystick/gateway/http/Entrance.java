@@ -5,7 +5,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
 /** Decides who gets in. It refuses with an {@link ApiException}. */
-public interface Admission {
+public interface Entrance {
     /** Checks where any request comes from, and sets the headers that every answer has. */
     void checkSite(Request request, Response response);
 
