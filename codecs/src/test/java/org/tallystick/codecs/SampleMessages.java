@@ -12,6 +12,9 @@ import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
 import org.tallystick.codecs.entry.HashRequestEncoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionEncoder;
+import org.tallystick.codecs.entry.KeyListRequestEncoder;
+import org.tallystick.codecs.entry.KeyRegistrationEncoder;
+import org.tallystick.codecs.entry.KeyRevocationEncoder;
 import org.tallystick.codecs.entry.ListRequestEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
@@ -199,6 +202,23 @@ final class SampleMessages {
                 sample("SelfTradeDefaultRequest", new SelfTradeDefaultRequestEncoder(), (m, b) -> {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
                     m.participantId(2).selfTradePrevention(SelfTradePrevention.DECREMENT);
+                }),
+                sample("KeyRegistration", new KeyRegistrationEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.participant("FIRM")
+                            .client("bot")
+                            .publicKey("ab".repeat(32))
+                            .roles()
+                            .clear()
+                            .trade(true);
+                }),
+                sample("KeyRevocation", new KeyRevocationEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.publicKey("ab".repeat(32));
+                }),
+                sample("KeyListRequest", new KeyListRequestEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.fromKeyId(1);
                 }));
     }
 

@@ -44,6 +44,9 @@ class ExplainGoldenTest {
             RejectReason.NO_GENESIS,
             RejectReason.UNSUPPORTED_RULES,
             RejectReason.HISTORY_LOST,
+            RejectReason.UNKNOWN_KEY,
+            RejectReason.BAD_SIGNATURE,
+            RejectReason.TOO_MANY_ATTEMPTS,
             RejectReason.NULL_VAL);
 
     private static final List<Explanation> ALL = new ArrayList<>();

@@ -11,7 +11,9 @@ import static org.tallystick.codecs.types.TimeInForce.IOC;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.Scenario.GenesisChanges;
@@ -19,6 +21,8 @@ import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -70,7 +74,24 @@ final class ExplainStories {
                 refusals(),
                 attaching(),
                 administration(),
+                keys(),
                 blocks());
+    }
+
+    private static ExplainStories keys() {
+        ExplainStories story = new ExplainStories("keys", ClockMode.LOG, genesis -> genesis.rulesVersion = 2).market();
+        List<VerifyingKey> keys = Stream.of("a", "b", "c", "d")
+                .map(digit -> new VerifyingKey(digit.repeat(64)))
+                .toList();
+        ScenarioClient admin = story.node.client(Scenario.OPERATOR, "keys", keys.get(0), true);
+        Consumer<VerifyingKey> register = key -> admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));
+        story.chapter("three keys for one client", () -> keys.subList(1, 4).forEach(register));
+        ScenarioClient viewer = story.node.client("ALICE", "viewer", keys.get(1), false);
+        story.chapter("a viewer trades", () -> viewer.limit(ALICES, 1, ABC, Side.BUY, 1000, 10));
+        story.chapter("a name revokes", () -> story.ops.revokeKey(keys.get(1)));
+        story.chapter("the admin revokes", () -> keys.subList(0, 2).forEach(admin::revokeKey));
+        story.chapter("a revoked key returns", () -> register.accept(keys.get(1)));
+        return story;
     }
 
     private void chapter(String title, Runnable happens) {

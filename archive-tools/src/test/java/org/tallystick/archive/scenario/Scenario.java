@@ -19,6 +19,8 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.snapshot.EventStreamStateEncoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.engine.EgressSink;
@@ -225,6 +227,14 @@ public final class Scenario implements NodeSource {
     /** A client on a new connection, with a session that is established. */
     public ScenarioClient client(String participant, String session) {
         return new ScenarioClient(this, connect(participant), participant, session).attach();
+    }
+
+    /** A client whose connection proved a key. */
+    public ScenarioClient client(String participant, String session, VerifyingKey key, boolean isBootstrap) {
+        byte[] principal = new KeyPrincipal(participant, key.hex(), isBootstrap, 0x4711).encode();
+        return new ScenarioClient(this, connect(new String(principal, StandardCharsets.US_ASCII)), participant, session)
+                .token(KeyPrincipal.attachmentToken(0x4711, 1))
+                .attach();
     }
 
     /** Takes a snapshot, as the node does. */

@@ -30,6 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.codecs.keys.VerifyingKey;
 
 /** What may not be in the engine, because replicas would part, and which way its packages may look. */
 final class EngineRulesTest {
@@ -218,6 +219,7 @@ final class EngineRulesTest {
                                         CODECS,
                                         TYPES,
                                         "org.tallystick.codecs.entry..",
+                                        "org.tallystick.codecs.keys..",
                                         "org.tallystick.codecs.snapshot..",
                                         "org.tallystick.engine.snapshot..",
                                         "org.agrona..",
@@ -242,6 +244,7 @@ final class EngineRulesTest {
                                         CODECS,
                                         TYPES,
                                         "org.tallystick.codecs.entry..",
+                                        "org.tallystick.codecs.keys..",
                                         "org.tallystick.codecs.events..",
                                         "org.agrona..",
                                         "java..")
@@ -258,6 +261,17 @@ final class EngineRulesTest {
                         .dependOnClassesThat(resideInAnyPackage(
                                 "org.tallystick.codecs.snapshot..", "org.tallystick.engine.snapshot.."))
                         .as("only the engine and what is named a snapshot's reader or writer know snapshots"));
+    }
+
+    @Test
+    void shouldVerifyNoSignature() {
+        noClasses()
+                .should()
+                .callMethod(VerifyingKey.class, "verify", byte[].class, byte[].class)
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(".*[.](SigningKey|Handshake).*")
+                .check(PRODUCT);
     }
 
     @ParameterizedTest

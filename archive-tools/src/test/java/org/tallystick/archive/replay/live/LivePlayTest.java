@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +28,8 @@ import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.VerifyReport;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -236,5 +239,16 @@ class LivePlayTest {
 
         assertEquals(1, result.original().trades());
         assertTrue(result.isSame(), result::toString);
+    }
+
+    @Test
+    void shouldNotPlayWhatAKeyWasNotAllowed() throws IOException {
+        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 2);
+        VerifyingKey viewer = new VerifyingKey("b".repeat(64));
+        node.client(Scenario.OPERATOR, "admin", new VerifyingKey("a".repeat(64)), true)
+                .registerKey(Scenario.OPERATOR, "desk", viewer, Set.of(KeyRole.VIEW));
+        node.client(Scenario.OPERATOR, "viewer", viewer, false).instrument(1, "ABC");
+        PlayResult result = new LivePlay(node, ReplayPlan.all(), Speed.MAX, null, JobProgress.NONE).run();
+        assertTrue(result.isSame() && result.notPlayed().notApplied() > 0, result::toString);
     }
 }

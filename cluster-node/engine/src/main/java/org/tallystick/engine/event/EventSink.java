@@ -1,18 +1,15 @@
 package org.tallystick.engine.event;
 
 import org.tallystick.codecs.types.AlertStatus;
-import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.alert.Alert;
 import org.tallystick.engine.block.BlockEvents;
 import org.tallystick.engine.market.MarketEvents;
-import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.SessionEvents;
 
 /** Everything that the engine says to the outside, in order, between the begin and the end of its transaction. */
 public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
-    int NO_ENTITY = Integer.MIN_VALUE;
 
     default void genesisApplied(Genesis genesis) {}
 
@@ -22,18 +19,6 @@ public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
     default void alert(Alert alert, AlertStatus status) {}
 
     default void selfTradeDefaultSet(int participantId, SelfTradePrevention mode) {}
-
-    /** A key was registered, or revoked. */
-    default void keyChanged(RegisteredKey key) {}
-
-    /** One key of a list; a report, and no event. */
-    default void keyListed(int sessionId, RegisteredKey key) {}
-
-    /** An admin command was applied, to one entity or {@link #NO_ENTITY}; what it changed is an event before. */
-    default void adminApplied(int sessionId, int templateId, int entityId) {}
-
-    /** A sequenced message was refused that is no order request, or whose fields could not be understood. */
-    default void commandRejected(int sessionId, int templateId, int entityId, RejectReason reason) {}
 
     /** The hashes were asked for; they and the number of the last event, 0 for none, are those before this command. */
     default void hashReported(int sessionId, long marketHash, long stateHash, long eventSeq) {}

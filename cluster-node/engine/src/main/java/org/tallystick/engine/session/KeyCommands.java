@@ -9,7 +9,6 @@ import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EgressSink;
-import org.tallystick.engine.event.EventSink;
 
 /**
  * Registers, revokes and lists keys, and keeps out the connections that they rule out. It verifies no signature: the log
@@ -19,7 +18,7 @@ public record KeyCommands(
         Participants participants,
         Connections connections,
         Sessions sessions,
-        EventSink events,
+        SessionEvents events,
         SessionReplies replies,
         EgressSink egress) {
     /** Keys in one answer: they fit the smallest ring. */
@@ -133,7 +132,7 @@ public record KeyCommands(
 
     private void conclude(Session session, int templateId, RegisteredKey key, RejectReason reason) {
         if (reason != RejectReason.NONE) {
-            events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, reason);
+            events.commandRejected(session.id(), templateId, SessionEvents.NO_ENTITY, reason);
             return;
         }
         if (!key.equals(keys().find(key.publicKey()))) {
@@ -173,7 +172,7 @@ public record KeyCommands(
                 listed++;
             }
         }
-        events.adminApplied(session.id(), message.sbeTemplateId(), id <= keys().count() ? id : EventSink.NO_ENTITY);
+        events.adminApplied(session.id(), message.sbeTemplateId(), id <= keys().count() ? id : SessionEvents.NO_ENTITY);
     }
 
     /** After a snapshot: tells the node every key. */

@@ -4,7 +4,6 @@ import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.engine.event.EventSink;
 
 /** A public key in the state, with its role bits. One that was revoked without being registered has no owner. */
 public record RegisteredKey(int id, Participant owner, String client, String publicKey, int roles, boolean isRevoked) {
@@ -31,7 +30,7 @@ public record RegisteredKey(int id, Participant owner, String client, String pub
 
     /** As on the wire: absent where there is no owner. */
     public int ownerId() {
-        return owner == null ? EventSink.NO_ENTITY : owner.id();
+        return owner == null ? SessionEvents.NO_ENTITY : owner.id();
     }
 
     public String ownerName() {

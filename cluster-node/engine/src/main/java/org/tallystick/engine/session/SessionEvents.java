@@ -9,6 +9,8 @@ import org.tallystick.codecs.types.TerminationReason;
  * {@code Integer.MIN_VALUE} and {@code Long.MIN_VALUE}.
  */
 public interface SessionEvents {
+    int NO_ENTITY = Integer.MIN_VALUE;
+
     default void participantDefined(Participant participant) {}
 
     default void accountDefined(Account account) {}
@@ -38,4 +40,16 @@ public interface SessionEvents {
             long connectionId, int sessionId, long clientSeq, int templateId, RejectReason reason) {}
 
     default void attachRefused(long connectionId, long attachId, int sessionId, RejectReason reason) {}
+
+    /** A key was registered, or revoked. */
+    default void keyChanged(RegisteredKey key) {}
+
+    /** One key of a list; a report, and no event. */
+    default void keyListed(int sessionId, RegisteredKey key) {}
+
+    /** An admin command was applied, to one entity or {@link #NO_ENTITY}; what it changed is an event before. */
+    default void adminApplied(int sessionId, int templateId, int entityId) {}
+
+    /** A sequenced message was refused that is no order request, or whose fields could not be understood. */
+    default void commandRejected(int sessionId, int templateId, int entityId, RejectReason reason) {}
 }

@@ -13,7 +13,7 @@ import org.tallystick.engine.block.Blocks;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.session.Connections;
-import org.tallystick.engine.session.KeyRecords;
+import org.tallystick.engine.session.KeySnapshot;
 import org.tallystick.engine.session.SessionCounts;
 import org.tallystick.engine.session.SessionSnapshotReader;
 
@@ -27,7 +27,7 @@ public final class SnapshotReader {
     private final SnapshotFooterDecoder footer = new SnapshotFooterDecoder();
 
     private SessionSnapshotReader sessions;
-    private KeyRecords keys;
+    private KeySnapshot keys;
     private MarketSnapshotReader market;
     private AlertAndRequestRecords alertsAndRequests;
     private long messages;
@@ -102,7 +102,7 @@ public final class SnapshotReader {
                 "next ids of its shard");
         TradingVenue venue = restorer.apply(genesis, from);
         sessions = new SessionSnapshotReader(venue.participants(), venue.accounts(), connections, venue.sessions());
-        keys = new KeyRecords(venue.participants(), connections, venue.sessions());
+        keys = new KeySnapshot(venue.participants(), connections, venue.sessions());
         new ExchangeState(venue.exchange()).restoreCounters(from.nextOrderId(), from.nextTradeId());
         market = new MarketSnapshotReader(venue);
         alertsAndRequests = new AlertAndRequestRecords(venue);

@@ -14,7 +14,7 @@ import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.block.Blocks;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.session.Connections;
-import org.tallystick.engine.session.KeyRecords;
+import org.tallystick.engine.session.KeySnapshot;
 import org.tallystick.engine.session.SessionCounts;
 import org.tallystick.engine.session.SessionSnapshotWriter;
 
@@ -51,7 +51,7 @@ public final class SnapshotWriter {
         writeHeader(state);
         SessionCounts counts =
                 sessions.write(venue.participants(), venue.accounts(), connections, venue.sessions(), this::emit);
-        new KeyRecords(venue.participants(), connections, venue.sessions()).write(this::emit);
+        new KeySnapshot(venue.participants(), connections, venue.sessions()).write(this::emit);
         market.write(this::emit);
         new AlertAndRequestRecords(venue).write(this::emit);
         blocks.write(this::emit);

@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.SnapshotSink;
 
 /** Keys, and the connections that proved one, in a snapshot. An exchange without them has no such records. */
-public record KeyRecords(Participants participants, Connections connections, Sessions sessions) {
+public record KeySnapshot(Participants participants, Connections connections, Sessions sessions) {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
     public void write(SnapshotSink sink) {
