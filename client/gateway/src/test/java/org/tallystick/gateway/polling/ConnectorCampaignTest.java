@@ -68,10 +68,9 @@ final class ConnectorCampaignTest {
             long id = sent < ORDERS ? connector.place(ticket()) : 0;
             if (id > 0) {
                 sent++;
-                recent.add(id);
                 connector.cancel(random.nextInt(10) == 0 ? id - random.nextInt(20) : -id);
             }
-            while (recent.size() > (sent < ORDERS ? 390 : 0)) {
+            while (recent.size() > (sent < ORDERS ? 100 : 0)) {
                 connector.cancel(recent.remove());
             }
             return connector.poll() + (id > 0 ? 1 : 0);
@@ -80,7 +79,7 @@ final class ConnectorCampaignTest {
         private OrderTicket ticket() {
             Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
             OrderTicket limit = OrderTicket.limit(
-                    "ABC", side, 1 + random.nextInt(100), (side == Side.BUY ? 995 : 998) + random.nextInt(8));
+                    "ABC", side, 1 + random.nextInt(100), (side == Side.BUY ? 997 : 998) + random.nextInt(8));
             return switch (random.nextInt(16)) {
                 case 0 -> OrderTicket.market("ABC", side, limit.quantity());
                 case 1 -> limit.timeInForce(TimeInForce.IOC);
@@ -96,6 +95,7 @@ final class ConnectorCampaignTest {
 
         @Override
         public void onPlaced(Dialog order) {
+            recent.add(order.id());
             add(order, "placed as " + order.orderId());
         }
 
