@@ -4,7 +4,7 @@ import { alertAsOrder, describe, ending, isOpen } from "../base/order.js";
 import { changed, follow, set, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
 import { read } from "./http.js";
-import { isPosted, post, problem } from "./messages.js";
+import { isPosted, KEPT_MESSAGES, post, problem } from "./messages.js";
 import { subscribe } from "./socket.js";
 
 const KEPT_FILLS = 1000;
@@ -63,8 +63,11 @@ function onReports({ reports }) {
     entry.order ??= alertAsOrder(entry.alert);
     if (isOpen(entry.order)) state.orders.set(entry.order.orderID, entry.order);
     else state.orders.delete(entry.order.orderID);
-    if (!ROUTINE.includes(entry.event)) report(entry);
   }
+  reports
+    .filter(({ event }) => !ROUTINE.includes(event))
+    .slice(-KEPT_MESSAGES)
+    .forEach(report);
   changed("orders");
   return true;
 }

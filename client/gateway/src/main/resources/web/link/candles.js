@@ -12,12 +12,15 @@ let end;
 let history;
 
 function merge(known, candles) {
-  const byTime = new Map(known.map((candle) => [candle.seconds, candle]));
+  const first = Math.min(...candles.map(({ time }) => Date.parse(time) / 1000));
+  const untouched = known.findLastIndex(({ seconds }) => seconds < first) + 1;
+  const byTime = new Map(known.slice(untouched).map((candle) => [candle.seconds, candle]));
   for (const candle of candles) {
     const seconds = Date.parse(candle.time) / 1000;
     if (candle.seq > (byTime.get(seconds)?.seq ?? 0)) byTime.set(seconds, { ...candle, seconds });
   }
-  set({ candles: [...byTime.values()].sort((a, b) => a.seconds - b.seconds).slice(-KEPT_CANDLES) });
+  const merged = [...byTime.values()].sort((a, b) => a.seconds - b.seconds);
+  set({ candles: known.slice(0, untouched).concat(merged).slice(-KEPT_CANDLES) });
 }
 
 export async function loadOlderCandles() {

@@ -2,7 +2,7 @@
 
 import { changed, state } from "../base/state.js";
 
-const KEPT_MESSAGES = 1000;
+export const KEPT_MESSAGES = 1000;
 
 let count = 0;
 

@@ -113,7 +113,7 @@ function change(verb, order, body) {
 function setAlert(asset, alert) {
   const { triggerPrice, direction, note, account } = alert;
   return command(
-    `${assetPath(asset)}/orders/makeAlert`,
+    `${assetPath(asset)}/alerts/makeAlert`,
     { triggerPrice, direction, note, account },
     describe(alert, asset.ticker),
   );
@@ -121,7 +121,7 @@ function setAlert(asset, alert) {
 
 export function cancel(order) {
   if (!isAlert(order)) return change("Cancel", order, {});
-  return command(`${assetPath(order)}/orders/cancelAlert/${order.alertID}`, {}, `Cancel: ${describe(order)}`);
+  return command(`/alerts/cancelAlert/${order.alertID}`, {}, `Cancel: ${describe(order)}`);
 }
 
 /** The exchange cannot move an alert. The new one comes first, so the price is watched all the time. */

@@ -1,7 +1,7 @@
 // What a trader should know before an order goes out. The exchange has the last word.
 // An error stops the order, a warning needs a confirmation, a note only informs.
 
-import { abs, add, compare, percentFrom } from "../base/decimal.js";
+import { abs, add, compare, multiply, percentFrom } from "../base/decimal.js";
 import { isCall, ordersOf, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
 
@@ -77,6 +77,8 @@ function* ofPrices(order, asset) {
     yield warning(`The last price ${asset.last} has reached the stop ${order.stopPrice}: it triggers at once.`);
   }
   if (!order.triggerPrice) return;
+  const limit = add(order.triggerPrice, multiply(order.priceOffset ?? "0", asset.tickSize));
+  if (order.type === "DARK") yield note(`Once triggered, its limit is ${limit}.`);
   if (!asset.last) {
     if (!order.direction) yield error("There is no last price yet. Choose a direction.");
   } else if (

@@ -167,6 +167,11 @@ byId("send").onclick = (event) => event.detail < 2;
 byId("buy").onclick = () => chooseSide("BUY");
 byId("sell").onclick = () => chooseSide("SELL");
 
+// The demo's prices move while a newcomer looks around. A market order still trades.
+byId("demo-users").addEventListener("click", () => {
+  byId("ticket-type").value = "MARKET";
+});
+
 follow(["asset"], () => {
   for (const { kind, control } of inputs) if (kind === "price" || kind === "quantity") control.value = "";
   const { minQty, lotSize } = state.asset ?? {};

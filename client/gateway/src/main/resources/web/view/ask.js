@@ -11,17 +11,18 @@ export function ask({ title, body, yes, faultOf }) {
   setText(byId("ask-yes"), yes);
   setText(byId("ask-error"), "");
   byId("ask-body").replaceChildren(...body);
-  byId("ask-form").onsubmit = (event) => {
-    event.preventDefault();
-    const fault = faultOf?.();
-    setText(byId("ask-error"), fault);
-    if (!fault) dialog.close("yes");
-  };
-  dialog.returnValue = "";
   dialog.showModal();
   dialog.querySelector("input")?.select();
   return new Promise((resolve) => {
-    dialog.onclose = () => dialog.open || resolve(dialog.returnValue === "yes");
+    dialog.onclose = () => dialog.open || resolve(false);
+    byId("ask-form").onsubmit = (event) => {
+      event.preventDefault();
+      const fault = faultOf?.();
+      setText(byId("ask-error"), fault);
+      if (fault) return;
+      dialog.close();
+      resolve(true);
+    };
   });
 }
 

@@ -6,7 +6,13 @@ import { draw, ordersOf, set, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
 import { grouped } from "../base/words.js";
 import { loadOlderCandles } from "../link/candles.js";
-import { CandlestickSeries, CrosshairMode, createChart, HistogramSeries } from "../vendor/lightweight-charts.js";
+import {
+  CandlestickSeries,
+  CrosshairMode,
+  createChart,
+  HistogramSeries,
+  LineStyle,
+} from "../vendor/lightweight-charts.js";
 import { colour } from "./layout.js";
 
 export const INTERVALS = ["1m", "5m", "15m", "30m", "1h", "4h", "1d"];
@@ -123,7 +129,14 @@ draw(["theme"], () => {
     grid: { vertLines: lines, horzLines: lines },
     crosshair: { vertLine: cross, horzLine: cross },
   });
-  prices.applyOptions({ upColor: up, wickUpColor: up, downColor: down, wickDownColor: down });
+  prices.applyOptions({
+    priceLineColor: colour("text"),
+    priceLineStyle: LineStyle.SparseDotted,
+    upColor: up,
+    wickUpColor: up,
+    downColor: down,
+    wickDownColor: down,
+  });
   drawn = [];
   drawCandles();
 });

@@ -22,6 +22,7 @@ function createRow() {
   const row = element("button", { type: "button", className: "level number" }, ...cells);
   row.onclick = (event) => {
     takePrice(row.value);
+    release();
     // On a phone, the focus would bring up a keyboard over the ladder.
     if (event.pointerType !== "touch") focusTicket();
   };

@@ -17,7 +17,10 @@ export function openLogin() {
     ...demoUsers.map(({ participant, roles }) => {
       const isOperator = roles.includes("market");
       const text = `${isOperator ? "Run the market" : "Trade"} as ${participant}`;
-      return button(text, () => logIn({ demoUser: participant }), { className: isOperator ? "" : "primary" });
+      return button(text, () => logIn({ demoUser: participant }), {
+        value: participant,
+        className: isOperator ? "" : "primary",
+      });
     }),
   );
   if (!byId("login").open) byId("login").showModal();

@@ -66,6 +66,7 @@ class OrderLine {
     this.stroke.applyOptions({
       price: Number(this.price),
       color: colour(toneOfSide(sideOf(order))),
+      axisLabelTextColor: colour("panel"),
       lineStyle: order.standing === "ACTIVE" && !this.draft ? LineStyle.Solid : LineStyle.Dashed,
     });
   }

@@ -1,0 +1,123 @@
+package org.tallystick.gateway.page;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.HttpCookie;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.agrona.CloseHelper;
+import org.tallystick.gateway.Gateway;
+import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.gateway.WebClient;
+import org.tallystick.gateway.door.ApiTokens;
+
+/** What all browser tests of a process share: an exchange, two gateways and up to two browsers. */
+final class Floor implements AutoCloseable {
+    private static final List<String> TRADER = List.of("view", "trade");
+    static final Map<String, List<String>> USERS =
+            new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, "OPERATOR", ApiTokens.ROLES));
+
+    private final GatewayFixture fixture = new GatewayFixture();
+    private final Gateway[] gateways = {start(GatewayFixture.freePort()), start(GatewayFixture.freePort())};
+    private final List<Browser> browsers = new ArrayList<>();
+    private final Map<String, String> tokens = new HashMap<>();
+    private int running;
+    private int markets;
+
+    Floor() {
+        fixture.setUp(market -> market.participant("CAROL"));
+    }
+
+    private Gateway start(int port) {
+        return fixture.start(config -> config.port(port).demoUsers(USERS));
+    }
+
+    void stopGateway(int index) {
+        running = 1 - index;
+        gateways[index].close();
+    }
+
+    void restartGateway(int index) {
+        gateways[index] = start(gateways[index].address().getPort());
+    }
+
+    String token(String user) {
+        return tokens.computeIfAbsent(user, fixture::token);
+    }
+
+    private WebClient client(String user) {
+        return new WebClient(gateways[running].address()).bearing(token(user));
+    }
+
+    void instrument(String ticker, int priceDecimals, long tick) {
+        fixture.setUp(market -> market.instrument(ticker, priceDecimals, tick, 0, 1));
+    }
+
+    String newMarket() {
+        String ticker = "M" + ++markets + "X";
+        instrument(ticker, 2, 1);
+        trade(ticker, 10, "10.00");
+        order("BOB", ticker, "buy", 100, "9.95");
+        order("BOB", ticker, "sell", 100, "10.05");
+        return ticker;
+    }
+
+    void trade(String ticker, int quantity, String price) {
+        order("BOB", ticker, "sell", quantity, price);
+        order("CAROL", ticker, "buy", quantity, price);
+    }
+
+    void order(String user, String ticker, String side, int quantity, String price) {
+        order(user, ticker, Map.of("side", side, "type", "limit", "qty", quantity, "limit", price));
+    }
+
+    void order(String user, String ticker, Map<String, Object> fields) {
+        client(user)
+                .post(
+                        "/assets/" + ticker + "/orders/makeOrder",
+                        new ObjectMapper().valueToTree(fields).toString())
+                .ok();
+    }
+
+    /** {@return Alice's open orders, as the exchange has them} */
+    JsonNode openOrders(String ticker) {
+        return client("ALICE").get("/assets/" + ticker + "/orders/open").ok();
+    }
+
+    /** {@return that browser at that gateway, logged in, with its tables limited to the instrument} */
+    Browser page(int index, String user, String ticker) {
+        if (index == browsers.size()) {
+            browsers.add(new Browser(GatewayFixture.freePort()));
+        }
+        URI address = gateways[index].address();
+        String cookie = client(user).post("/session", "{}").header("Set-Cookie");
+        String storage = """
+    localStorage.clear();
+    sessionStorage.clear();
+    localStorage['tallystick.only-selected'] = true;
+    localStorage['tallystick.ticker'] = '"%s"';""".formatted(ticker);
+        return browsers.get(index)
+                .desk()
+                .open(address, HttpCookie.parse(cookie).get(0), storage)
+                .shows("#user", user)
+                .shows("#asks", "10.05");
+    }
+
+    /** {@return what the consoles complained about} */
+    List<String> leavePages() {
+        return browsers.stream()
+                .flatMap(browser -> browser.visit("about:blank").complaints().stream())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        try (fixture) {
+            CloseHelper.closeAll(browsers);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.tallystick.gateway.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.gateway.Gateway;
+import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.GatewayFixture;
+
+/** Makes the screens of the documentation, in the folder that the property names below the checkout. */
+@EnabledIfSystemProperty(named = "tallystick.screens", matches = ".+")
+class ScreensTest {
+    @Test
+    void shouldMakeTheScreens(@TempDir Path folder) throws IOException {
+        try (Morning day = new Morning(folder.resolve("node"));
+                Gateway gateway = Gateway.launch(GatewayConfig.of(
+                                day.exchange.withKey(day.exchange.developmentKey()),
+                                "OPERATOR",
+                                folder.resolve("gateway"))
+                        .port(GatewayFixture.freePort())
+                        .demoUsers(Floor.USERS)
+                        .build());
+                Browser page = new Browser(GatewayFixture.freePort())) {
+            page.open(gateway.address())
+                    .click("#demo-users [value=ALICE]")
+                    .shows("#user", "ALICE")
+                    .live();
+            page.send("qty=200")
+                    .send("type=LIMIT qty=300 limit=" + day.price(-6))
+                    .click("#sell")
+                    .send("qty=200 timeInForce=GTC limit=" + day.price(9));
+            page.send("type=STOP stopPrice=" + day.price(-30))
+                    .send("type=ALERT triggerPrice=" + day.price(35))
+                    .hasOrders(4);
+            save(page.reload().hasOrders(4), "dark", "dark");
+            save(page.phone(), "dark", "narrow");
+
+            page.desk()
+                    .click("#log-out")
+                    .click("#demo-users [value=OPERATOR]")
+                    .shows("#user", "OPERATOR")
+                    .live();
+            page.click("#operator [value=CLOSING_AUCTION]").click("#ask-yes").shows("#phase", "auction");
+            page.send("type=LIMIT qty=2000 limit=" + day.price(2))
+                    .shows("#spread", "Indicative")
+                    .click("#tab-messages");
+            save(page, "light", "light");
+            assertEquals(List.of(), page.complaints());
+        }
+    }
+
+    private static void save(Browser page, String theme, String name) throws IOException {
+        if (page.text("#theme").equalsIgnoreCase(theme)) {
+            page.click("#theme");
+        }
+        page.pointAt("#top img")
+                .until("import('/base/state.js').then(({state}) => state.candles.length === " + Morning.MINUTES + ")");
+        Path folder = Path.of(System.getProperty("tallystick.root")).resolve(System.getProperty("tallystick.screens"));
+        Files.write(
+                Files.createDirectories(folder).resolve(name + ".png"),
+                page.drawn().screenshot());
+    }
+}

@@ -1,0 +1,136 @@
+package org.tallystick.gateway.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.PointerInput;
+
+class TradingTest extends InBrowser {
+    @Test
+    void shouldLetANewcomerTradeWithTwoClicks() {
+        alice.click("#log-out")
+                .expectFailedRequests()
+                .type("#token", "wrong" + Keys.ENTER)
+                .shows("#login-error", "token");
+        alice.reload()
+                .click("#demo-users [value=ALICE]")
+                .shows("#user", "ALICE")
+                .shows("#send", "Buy 1 " + ticker + " market")
+                .doubleClick("#send");
+        alice.wasTold("Bought 1 at 10.05. Filled")
+                .shows("#asks", "10.05 99 1")
+                .shows("#tape", "10.05 1")
+                .shows("#legend", "C 10.05");
+        assertEquals(2L, alice.run("return faults.posts"), "the log-in and one order");
+    }
+
+    @Test
+    void shouldPlaceDragAndCancel() {
+        alice.click("#bids [value='9.95']").press("30", Keys.ENTER).shows("#bids", "30 9.95 130 2");
+        alice.dragLine(PointerInput.Kind.MOUSE, "9.95", "9.98").drop().shows("#bids", "30 9.98 30 1");
+        assertEquals("9.98", floor.openOrders(ticker).at("/0/limit").asText());
+
+        alice.dragLine(PointerInput.Kind.MOUSE, "9.98", "9.93")
+                .shows(".grip", "9.93")
+                .press(Keys.ESCAPE)
+                .drop();
+        alice.dragLine(PointerInput.Kind.MOUSE, "9.98", "10.06")
+                .drop()
+                .shows("#ask", "would trade at once")
+                .click("#ask-no");
+        alice.shows(".grip", "9.98")
+                .drawn()
+                .click(".order-line .close")
+                .hasOrders(0)
+                .counts(".grip", 0);
+        alice.click("#tab-messages")
+                .shows("#messages", "at 9.98 Cancelled: on request")
+                .click("#messages [name=why]")
+                .counts("#story li", 3)
+                .shows("#story", "Replaced");
+        assertEquals(0, floor.openOrders(ticker).size());
+    }
+
+    @Test
+    void shouldTradeByKeyboardAlone() {
+        alice.press("?").shows("#help", "Cancel all").press(Keys.ESCAPE, "s", Keys.ESCAPE, "l", Keys.ENTER);
+        alice.press("19", Keys.UP, Keys.TAB, Keys.UP, Keys.UP, Keys.ENTER).shows(".grip", "Sell 20 @ 10.07");
+        alice.press(Keys.ESCAPE, "c", Keys.DOWN, Keys.ENTER).shows("#orders", "Sell Limit 10.06 20");
+        alice.press("or5", Keys.ENTER).shows("#orders", "10.06 15");
+        alice.press("oe10.08", Keys.TAB, "40", Keys.ENTER).shows("#orders", "10.08 40");
+        alice.press("o", Keys.DELETE).hasOrders(0).press("s", Keys.ENTER).hasOrders(1);
+        alice.press(Keys.ESCAPE, "x", Keys.ENTER)
+                .hasOrders(0)
+                .press("m")
+                .shows("#messages", "Cancelled: by cancel all");
+    }
+
+    @Test
+    void shouldTradeOnAPhone() {
+        alice.phone().send("limit=9.97").click("#view-chart").dragLine(PointerInput.Kind.TOUCH, "9.97", "9.94");
+        alice.click("#view-orders")
+                .shows("#orders", "9.94")
+                .click("#orders [name=cancel]")
+                .hasOrders(0);
+        for (String view : List.of("markets", "chart", "trade", "orders")) {
+            assertEquals(390L, alice.click("#view-" + view).run("return document.documentElement.scrollWidth"), view);
+        }
+    }
+
+    @Test
+    void shouldKeepTwoUsersApart() {
+        Browser bob = floor.page(1, "BOB", ticker);
+        alice.send("qty=50 limit=10.01");
+        bob.shows("#bids", "10.01 50 1")
+                .hasOrders(2)
+                .click("#sell")
+                .send("qty=20 limit=10.01")
+                .wasTold("Sold 20 at 10.01");
+        alice.shows("#orders", "10.01 30 20").hasOrders(1).click("#sell").send("qty=5 limit=10.04");
+        bob.click("#buy").send("qty=5 limit=10.04");
+        alice.click("#tab-positions").shows("#positions", "+15 10.01").shows("#positions", "10.04 +0.45 +0.15 +0.60");
+        alice.click("#tab-fills")
+                .reload()
+                .counts("#fills tbody tr", 2)
+                .shows("#fills", "Buy 20 10.01 200.20 Maker")
+                .wasTold("Filled");
+        alice.click("#log-out").hasOrders(0).counts(".grip", 0);
+        bob.live().hasOrders(2);
+        alice.type("#token", floor.token("BOB") + Keys.ENTER)
+                .shows("#user", "BOB")
+                .hasOrders(2);
+    }
+
+    @Test
+    void shouldShowAnAuctionAndAHalt() {
+        Browser operator = floor.page(1, "OPERATOR", ticker);
+        assertEquals("", alice.text("#operator"));
+        operator.click("#operator [value=OPENING_AUCTION]").click("#ask-yes");
+        alice.shows("#ticket-phase", "Opening auction")
+                .shows("#auction", "Nothing would trade")
+                .send("qty=130 limit=10.05");
+        alice.shows("#auction", "Indicative price 10.05 Volume 100 Surplus 30 to buy");
+        operator.click("#operator [value=CONTINUOUS]").click("#ask-yes");
+        alice.shows("#day", "Last auction 10.05").wasTold("Bought 100 at 10.05");
+        operator.click("#operator [value=HALTED]").click("#ask-yes");
+        alice.shows("#checks", "is halted");
+        operator.click("#operator [value=CLOSED]").click("#ask-yes");
+        alice.hasOrders(0).wasTold("Expired: the market closed");
+    }
+
+    @Test
+    void shouldKeepRowsUnderThePointer() {
+        // A hand that is aiming never rests.
+        alice.shows("#asks", "10.05")
+                .run("window.hand = setInterval(() => ladder.dispatchEvent(new Event('pointermove')), 50)");
+        alice.shows("#held", "held");
+        floor.order("BOB", ticker, "sell", 7, "10.02");
+        floor.order("BOB", ticker, "sell", 1, "10.05");
+        alice.shows("#spread", "0.07")
+                .shows("#asks > :last-child", "10.05 101 2")
+                .run("clearInterval(hand)");
+        alice.pointAt("#middle").pointAt("#top").shows("#asks > :last-child", "10.02 7 1");
+    }
+}
