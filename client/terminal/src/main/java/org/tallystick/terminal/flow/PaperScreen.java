@@ -8,12 +8,15 @@ import java.math.RoundingMode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.tallystick.archive.source.EngineTime;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -24,16 +27,17 @@ import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.terminal.console.TextTable;
 
 /** What {@code tally paper} prints: how to join, and the fills and positions of everybody but the flow. */
-final class PaperScreen implements DropCopyListener {
+final class PaperScreen implements DropCopyListener, MarketListener {
     private final MarketFeed feed;
     private final boolean json;
     private final Consumer<List<String>> out;
+    private final Set<AccountPosition> changed = new LinkedHashSet<>();
 
     PaperScreen(MarketFeed feed, boolean json, Consumer<List<String>> out) {
         this.feed = feed;
         this.json = json;
         this.out = out;
-        feed.dropCopy().subscribeAll(this);
+        feed.subscribe(this).dropCopy().subscribeAll(this);
     }
 
     void ready(Path folder, String account, URI page, boolean isStepwise) {
@@ -80,11 +84,28 @@ final class PaperScreen implements DropCopyListener {
                     feed.names().accountName(report.accountId()) + (report.side() == Side.BUY ? " bought " : " sold ");
             show(
                     event,
-                    List.of(
-                            EngineTime.text(feed.timeNs()) + "  " + deed + quantity + " " + instrument.text() + " at "
-                                    + price,
-                            "  holds " + position));
+                    List.of(EngineTime.text(feed.timeNs()) + "  " + deed + quantity + " " + instrument.text() + " at "
+                            + price));
+            changed.add(position);
         }
+    }
+
+    /** One line for a position, however many fills the transaction had. */
+    @Override
+    public void onCommit(long seq, long timeNs) {
+        if (!json) {
+            changed.forEach(position -> out.accept(List.of(holding(position))));
+        }
+        changed.clear();
+    }
+
+    private String holding(AccountPosition position) {
+        ReplicaBook book = position.book();
+        return "  " + feed.names().accountName(position.accountId()) + " holds "
+                + position.quantity().toPlainString() + " " + book.symbol()
+                + (position.netQty() == 0 ? "" : " at " + amount(position.averagePrice(), book))
+                + ", realized " + amount(position.realizedProfit(), book) + ", unrealized "
+                + amount(position.unrealizedProfit(), book);
     }
 
     void positions(String occasion, long rows) {
@@ -118,7 +139,7 @@ final class PaperScreen implements DropCopyListener {
                 .put("profit", amount(position.profit(), book));
     }
 
-    /** A table shows at most two decimals more than a price has. */
+    /** Text shows at most two decimals more than a price has. */
     private String amount(BigDecimal value, ReplicaBook book) {
         if (value == null) {
             return null;

@@ -81,6 +81,7 @@ final class PaperCommandTest {
         assertTrue(
                 out.toString().replaceAll(" +", " ").strip().endsWith("PAPER ABC 60 10.00 10.25 10.00 15.00 25.00"),
                 out::toString);
+        assertTrue(out.toString().contains("PAPER holds 60 ABC at 10.00, realized 10.00"), out::toString);
         assertEquals(Optional.empty(), LocalCluster.open(dir).leader());
     }
 
