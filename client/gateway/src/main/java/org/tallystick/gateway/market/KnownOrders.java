@@ -15,6 +15,7 @@ final class KnownOrders {
     private static final int FILLS_KEPT = 64;
 
     static final class Known {
+        private long orderId;
         OrderInfo order;
         PublicBook.Entry displayed;
         final List<OwnFill> fills = new ArrayList<>(0);
@@ -57,7 +58,8 @@ final class KnownOrders {
     Known onAccepted(OrderInfo order) {
         Known known = new Known();
         known.order = order;
-        byId.put(order.orderId(), known);
+        known.orderId = order.orderId();
+        byId.put(known.orderId, known);
         name(known);
         return known;
     }
@@ -74,7 +76,7 @@ final class KnownOrders {
             ended.add(known);
             if (ended.size() > endedKept) {
                 Known oldest = ended.remove();
-                byId.remove(oldest.order.orderId());
+                byId.remove(oldest.orderId);
                 oldest.names.forEach(name -> byName.remove(name, oldest));
             }
         }

@@ -202,13 +202,13 @@ public final class MarketState {
     public synchronized List<OrderInfo> openOrders(
             int participantId, long afterOrderId, int limit, Predicate<OrderInfo> filter) {
         List<OrderInfo> found = new ArrayList<>();
-        for (OrderInfo order : model.portfolios
-                .get(participantId)
-                .open
-                .tailMap(afterOrderId, false)
-                .values()) {
-            if (filter.test(order) && found.add(order) && found.size() == limit) {
+        for (Map.Entry<Long, OrderInfo> open :
+                model.portfolios.get(participantId).open.entrySet()) {
+            if (found.size() == limit) {
                 break;
+            }
+            if (open.getKey() > afterOrderId && filter.test(open.getValue())) {
+                found.add(open.getValue());
             }
         }
         return found;

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -39,7 +41,9 @@ final class Portfolio {
         }
     }
 
-    final TreeMap<Long, OrderInfo> open = new TreeMap<>();
+    /** In the order of acceptance, which is that of their ids. */
+    final Map<Long, OrderInfo> open = new LinkedHashMap<>();
+
     final TreeMap<Long, AlertInfo> alerts = new TreeMap<>();
     final ItemChannel<Report> reports;
     final ItemChannel<OwnFill> fills;

@@ -2,6 +2,7 @@ package org.tallystick.gateway.market;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -21,6 +22,8 @@ final class Recent<T> {
     private final int alwaysKept;
     private final ToLongFunction<T> seqOf;
     private List<T> items = new ArrayList<>();
+    // Beside the items, so that dropping an old one does not fetch it into the cache.
+    private long[] seqs = {};
     private int first;
     private int inRoom;
     private long droppedSeq;
@@ -33,8 +36,12 @@ final class Recent<T> {
     }
 
     void add(T item) {
-        items.add(item);
+        if (items.size() == seqs.length) {
+            seqs = Arrays.copyOf(seqs, 2 * seqs.length + 1);
+        }
         lastSeq = seqOf.applyAsLong(item);
+        seqs[items.size()] = lastSeq;
+        items.add(item);
         inRoom++;
         room.owners.add(this);
         if (room.owners.size() > room.capacity) {
@@ -45,9 +52,11 @@ final class Recent<T> {
     private void giveWay() {
         inRoom--;
         while (items.size() - first > Math.max(inRoom, alwaysKept)) {
-            droppedSeq = seqOf.applyAsLong(items.set(first++, null));
+            droppedSeq = seqs[first];
+            items.set(first++, null);
         }
         if (first > items.size() / 2) {
+            seqs = Arrays.copyOfRange(seqs, first, items.size());
             items = new ArrayList<>(items.subList(first, items.size()));
             first = 0;
         }
@@ -73,8 +82,7 @@ final class Recent<T> {
     /** A view of about so many items after an event; items of one event stay together. */
     List<T> after(long seq, int most) {
         int from = indexAfter(seq);
-        return items.subList(
-                from, items.size() - from <= most ? items.size() : indexAfter(seqOf(items.get(from + most - 1))));
+        return items.subList(from, items.size() - from <= most ? items.size() : indexAfter(seqs[from + most - 1]));
     }
 
     private int indexAfter(long seq) {
@@ -82,7 +90,7 @@ final class Recent<T> {
         int high = items.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (seqOf(items.get(middle)) <= seq) {
+            if (seqs[middle] <= seq) {
                 low = middle + 1;
             } else {
                 high = middle;
