@@ -108,14 +108,12 @@ public final class StoreQueries {
     }
 
     /**
-     * The last event that gave an order a client's id, or refused a new order for anything but its id; null if there is none.
-     *
-     * @param name a text id as a {@code String}, or a client order id as a {@code Long}
+     * The last event that gave an order a text id, or refused a new order for anything but its id; null if there is none.
      */
-    public EventRow naming(int participantId, int accountId, Object name, long lastSeq) {
+    public EventRow naming(int participantId, int accountId, String name, long lastSeq) {
         RowRange last = RowRange.upTo(lastSeq, false, 1);
-        String named = "participant_id = " + participantId + " AND " + is("account_id", accountId)
-                + (name instanceof String ? " AND cl_ord_text = ?" : " AND cl_ord_id = ?");
+        String named =
+                "participant_id = " + participantId + " AND " + is("account_id", accountId) + " AND cl_ord_text = ?";
         List<EventRow> found = merged(
                 last,
                 Stream.of(

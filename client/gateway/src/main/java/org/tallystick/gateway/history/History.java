@@ -39,16 +39,8 @@ public final class History {
     }
 
     /** {@return the live or else the last order with a text id, else its last rejection, else null; account 0 is any} */
-    public OrderInfo orderByClientId(int participantId, int accountId, String text) {
-        return named(participantId, accountId, text);
-    }
+    public OrderInfo orderByClientId(int participantId, int accountId, String name) {
 
-    /** {@return the same for a client order id} */
-    public OrderInfo orderByClOrdId(int participantId, int accountId, long clOrdId) {
-        return named(participantId, accountId, clOrdId);
-    }
-
-    private OrderInfo named(int participantId, int accountId, Object name) {
         OrderInfo recent = market.orderNamed(participantId, accountId, name);
         long seq = lastSeq(ChannelKind.REPORTS, null, participantId);
         return recent != null || seq == 0

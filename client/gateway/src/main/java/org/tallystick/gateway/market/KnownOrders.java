@@ -19,16 +19,15 @@ final class KnownOrders {
         OrderInfo order;
         PublicBook.Entry displayed;
         final List<OwnFill> fills = new ArrayList<>(0);
-        private final List<ClientName> names = new ArrayList<>(2);
+        private final List<ClientName> names = new ArrayList<>(0);
     }
 
-    /** A text id or a client order id. */
-    private record ClientName(int accountId, Object name) implements Comparable<ClientName> {
+    private record ClientName(int accountId, String name) implements Comparable<ClientName> {
         /** Keeps look-ups fast where a client's ids have one hash. */
         @Override
         public int compareTo(ClientName other) {
             return accountId == other.accountId
-                    ? name.toString().compareTo(other.name.toString())
+                    ? name.compareTo(other.name)
                     : Integer.compare(accountId, other.accountId);
         }
     }
@@ -50,7 +49,7 @@ final class KnownOrders {
         return byId.get(orderId);
     }
 
-    OrderInfo named(int accountId, Object name) {
+    OrderInfo named(int accountId, String name) {
         Known known = byName.get(new ClientName(accountId, name));
         return known == null ? null : known.order;
     }
@@ -84,11 +83,10 @@ final class KnownOrders {
     }
 
     private void name(Known known) {
-        for (Object id : new Object[] {known.order.clOrdId(), known.order.clientId()}) {
-            ClientName name = new ClientName(known.order.accountId(), id);
-            if (id != null && byName.put(name, known) != known) {
-                known.names.add(name);
-            }
+        String id = known.order.clientId();
+        ClientName name = new ClientName(known.order.accountId(), id);
+        if (id != null && byName.put(name, known) != known) {
+            known.names.add(name);
         }
     }
 }

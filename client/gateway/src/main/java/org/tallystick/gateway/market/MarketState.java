@@ -174,10 +174,6 @@ public final class MarketState {
         return model.assetOf(event);
     }
 
-    public synchronized List<Asset> assets() {
-        return model.assets.values().stream().map(market -> market.asset).toList();
-    }
-
     /** Adds the best levels of a book; returns the engine time of its last change, {@link Long#MIN_VALUE} for none. */
     public synchronized long putLevels(Asset asset, ObjectNode json, int depth) {
         PublicBook book = model.assets.get(asset.id()).book;
@@ -192,10 +188,6 @@ public final class MarketState {
 
     public synchronized Party participant(int id) {
         return model.portfolios.containsKey(id) ? model.portfolios.get(id).party() : null;
-    }
-
-    public synchronized List<Party> participants() {
-        return model.portfolios.values().stream().map(Portfolio::party).toList();
     }
 
     /** {@return live orders of a participant, by id} */
@@ -229,8 +221,8 @@ public final class MarketState {
         return model.orders.hasForgotten();
     }
 
-    /** {@return the live or else the newest recent order with a text id or a {@code Long} id; account 0 is any} */
-    public synchronized OrderInfo orderNamed(int participantId, int accountId, Object name) {
+    /** {@return the live or else the newest recent order with a text id; account 0 is any} */
+    public synchronized OrderInfo orderNamed(int participantId, int accountId, String name) {
         IntStream accounts = accountId == 0
                 ? participant(participantId).accounts().stream().mapToInt(Party.Holding::id)
                 : IntStream.of(accountId);

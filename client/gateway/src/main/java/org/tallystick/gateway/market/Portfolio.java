@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketReplica;
@@ -67,18 +66,9 @@ final class Portfolio {
 
     Party party() {
         if (party == null) {
-            party = new Party(
-                    definition.id("participant_id"),
-                    definition.text("name"),
-                    words("roles").toList(),
-                    words("represents").map(Integer::valueOf).toList(),
-                    List.copyOf(accounts));
+            party = new Party(definition.id("participant_id"), definition.text("name"), List.copyOf(accounts));
         }
         return party;
-    }
-
-    private Stream<String> words(String column) {
-        return Stream.ofNullable(definition.text(column)).flatMap(text -> Stream.of(text.split(" ")));
     }
 
     void onAccount(EventRow row) {

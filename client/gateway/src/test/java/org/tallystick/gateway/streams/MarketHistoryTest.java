@@ -16,6 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
@@ -47,6 +50,17 @@ class MarketHistoryTest {
                     .toList();
             assertEquals(ended, pages(stored, "/orders/ended?limit=400", "orders", "before"));
 
+            ended.stream()
+                    .filter(order -> order.has("clientOrderID"))
+                    .limit(10)
+                    .forEach(order -> assertEquals(
+                            order.toString(),
+                            stored.history
+                                    .orderByClientId(
+                                            1, 0, order.get("clientOrderID").asText())
+                                    .json()
+                                    .toString()));
+
             Map<String, JsonNode> ofEachKind = new TreeMap<>();
             watcher.list("reports")
                     .forEach(report -> ofEachKind.putIfAbsent(fields(List.of(report), "event order/reason"), report));
@@ -57,9 +71,7 @@ class MarketHistoryTest {
                 if (order != null) {
                     assertEquals(
                             order.json(),
-                            stored.history
-                                    .orderByClOrdId(1, order.accountId(), order.clOrdId())
-                                    .json());
+                            stored.history.order(1, order.orderId()).json());
                     assertEquals(order.trades(), stored.history.fills(order).size());
                     JsonNode step = stored.get("/orders/" + order.orderId() + "/why?limit=1&before=" + (seq + 1))
                             .at("/steps/0");
@@ -154,6 +166,29 @@ class MarketHistoryTest {
                             server.get(DATA + "trades?from=2026-02-01T01:00:00+01:00&until=2026-02-02T00:00:00Z")
                                     .get("trades"),
                             "qty"));
+        }
+    }
+
+    @Test
+    void shouldKeepNegativePricesAndHugeSumsExact() throws Exception {
+        EngineDay day = EngineDay.empty();
+        day.session.defineInstrument(3, "WIDE", "", InstrumentKind.SPREAD, 18, 1, 0, 1, 1, Long.MAX_VALUE);
+        day.session.tradingPhase(3, TradingPhase.CONTINUOUS);
+        for (int id = 1; id <= 6; id++) {
+            OrderBuilder order = day.session.order(3).account(1).id(id).limit(-9_000_000_000_000_000_001L);
+            (id <= 4 ? order.buy(Long.MAX_VALUE) : order.sell(Long.MAX_VALUE)).send();
+        }
+        try (StreamServer server = new StreamServer(day).withHistory(folder)) {
+            String twoOrders = "-9.000000000000000001 18446744073709551614";
+            assertEquals(
+                    twoOrders,
+                    fields(server.get("/assets/WIDE/data/LOBSnapshot").get("bids"), "price volume"));
+            assertEquals(
+                    twoOrders,
+                    fields(server.get("/assets/WIDE/data/priceHistory").get("candles"), "close volume"));
+            assertEquals(
+                    "-9.000000000000000001",
+                    server.get("/orders/ended").at("/orders/0/averagePrice").asText());
         }
     }
 

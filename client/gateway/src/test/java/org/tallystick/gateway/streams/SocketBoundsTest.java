@@ -174,6 +174,19 @@ class SocketBoundsTest {
     }
 
     @Test
+    void shouldRefuseASnapshotThatIsTooLarge() throws Exception {
+        IntStream.rangeClosed(0, 50_000).forEach(i -> day.buy(1).limit(9_00).send());
+        try (StreamServer server = new StreamServer(day)) {
+            Watcher watcher = server.watch("FLOW");
+            watcher.ask("reports");
+            assertEquals("TOO_LARGE", watcher.await("error").get("code").asText());
+            assertEquals(
+                    List.of("bids 900 50001 50001"),
+                    watcher.subscribe("book ELM").book("book ELM"));
+        }
+    }
+
+    @Test
     void shouldBoundSocketsAndFreeTheirPlaces() throws Exception {
         try (StreamServer server = new StreamServer(day, 100, new SocketLimits(2, 1 << 20, LONG, LONG, LONG))) {
             Watcher first = server.watch(null).sync();
