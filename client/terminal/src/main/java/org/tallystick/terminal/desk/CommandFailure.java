@@ -36,6 +36,15 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure("UNAVAILABLE", Tally.FAILED, message);
     }
 
+    /** Names the command that finds out, which is given without its first word. */
+    public static CommandFailure outcomeUnknown(String why, String findOut, String participant) {
+        return new CommandFailure(
+                "OUTCOME_UNKNOWN",
+                OUTCOME_UNKNOWN,
+                why + "\nThe request was sent, and its outcome is unknown. Before you repeat it, see:\n  tally "
+                        + findOut + " --as " + participant);
+    }
+
     /** A name that the exchange does not have, with the nearest one that it has. */
     static CommandFailure unknown(RejectReason reason, String what, String name, Collection<String> names) {
         String hint = names.isEmpty() ? "Add one with 'tally " + what + " add'." : "See 'tally " + what + " list'.";

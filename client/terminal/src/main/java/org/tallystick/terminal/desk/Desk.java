@@ -230,12 +230,7 @@ public final class Desk implements AutoCloseable {
         } catch (CommandFailure e) {
             // Else a shell would send it again whenever the exchange comes back.
             close();
-            throw new CommandFailure(
-                    "OUTCOME_UNKNOWN",
-                    CommandFailure.OUTCOME_UNKNOWN,
-                    e.getMessage()
-                            + "\nThe request was sent, and its outcome is unknown. Before you repeat it, see:\n  tally "
-                            + findOut.get() + " --as " + participant);
+            throw CommandFailure.outcomeUnknown(e.getMessage(), findOut.get(), participant);
         }
         return inbox.take(seq);
     }

@@ -7,11 +7,9 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.tallystick.client.EventStreamException;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.ChangeBuilder;
-import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.ExecType;
@@ -280,6 +278,11 @@ final class LiveOrderCommands {
             List<ExecutionReportDecoder> own = answer.all(ExecutionReportDecoder.class).stream()
                     .filter(report -> report.orderId() == orderId)
                     .toList();
+            if (own.stream().anyMatch(report -> report.execType() == ExecType.TRADE)
+                    && own.get(0).execType() != ExecType.REPLACED) {
+                // There were more reports than the session keeps.
+                return completed(answer, OrderNews.number(orderId));
+            }
             if (own.size() != 1 || own.get(0).leavesQty() == 0) {
                 return answer;
             }
@@ -295,14 +298,8 @@ final class LiveOrderCommands {
                         .anyMatch(now -> new OrderNews(desk(), now).state().equals(state))) {
                     return answer;
                 }
-                List<Object> reports = new ArrayList<>(answer.all(AlertReportDecoder.class));
-                readReports(report -> {
-                    if (report.header().logPosition() == replaced.header().logPosition()) {
-                        reports.add(Inbox.copy(report));
-                    }
-                });
-                return new Inbox.Answer(reports);
-            } catch (CommandFailure | EventStreamException e) {
+                return completed(answer, OrderNews.number(orderId));
+            } catch (CommandFailure e) {
                 warn("the order was replaced, and may have traded; see 'tally order status " + name + "'. "
                         + e.getMessage());
                 return answer;

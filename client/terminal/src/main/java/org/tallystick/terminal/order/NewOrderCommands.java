@@ -62,10 +62,15 @@ final class NewOrderCommands {
             }
             Predicate<ExecutionReportDecoder> isNew = report -> report.accountId() == account.id()
                     && IntStream.range(0, phrase.orders()).anyMatch(leg -> order.clOrdId(leg) == report.clOrdId());
-            if (reports.stream().noneMatch(report -> report.execType() == ExecType.NEW)) {
-                warn("more reports than the session keeps; 'tally order status cl=" + order.clOrdId() + "' has all");
+            if (reports.isEmpty()) {
+                throw CommandFailure.outcomeUnknown(
+                        "The session has lost its reports.",
+                        "order status cl=" + order.clOrdId(),
+                        desk().participant());
             }
-            return tell(answer, isNew);
+            // A sweep may cause more reports than the session keeps. The oldest go first.
+            boolean isWhole = reports.stream().anyMatch(report -> report.execType() == ExecType.NEW);
+            return tell(isWhole ? answer : completed(answer, "cl=" + order.clOrdId()), isNew);
         }
 
         private int reject(List<OrderStory> orders, Tradable instrument) {

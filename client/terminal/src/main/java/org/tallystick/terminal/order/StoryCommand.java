@@ -1,15 +1,18 @@
 package org.tallystick.terminal.order;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.tallystick.client.EventStreamException;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.desk.AlertNews;
+import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
@@ -41,6 +44,23 @@ abstract class StoryCommand extends DeskCommand {
         stories.get(false).forEach(story -> print("your " + story.text()));
         alerts.forEach(alert -> print("your " + alert.line()));
         return Tally.DONE;
+    }
+
+    /** An answer with the reports that the session did not get, from the events of its transaction. */
+    final Inbox.Answer completed(Inbox.Answer answer, String orderName) {
+        ExecutionReportDecoder any = answer.first(ExecutionReportDecoder.class);
+        List<Object> reports = new ArrayList<>(answer.all(AlertReportDecoder.class));
+        try {
+            readReports(report -> {
+                if (report.header().logPosition() == any.header().logPosition()) {
+                    reports.add(Inbox.copy(report));
+                }
+            });
+            return new Inbox.Answer(reports);
+        } catch (CommandFailure | EventStreamException e) {
+            warn("fills may be missing here; see 'tally order status " + orderName + "'. " + e.getMessage());
+            return answer;
+        }
     }
 
     /** Gives the participant's reports from all its sessions, from the first one to now. */

@@ -19,6 +19,7 @@ import org.jline.terminal.Terminal;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.view.LiveScreen;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,7 +88,11 @@ public final class ShellCommand extends TallyCommand {
         say("Tab completes, 'help' lists the commands, Ctrl-D ends. Your orders stay.");
         while (!shell.hasEnded()) {
             try {
-                shell.runScript(reader.readLine(shell.participant() + "> "));
+                // A percent sign begins a code in a prompt.
+                if (shell.runScript(reader.readLine(shell.participant().replace("%", "%%") + "> "))
+                        == CommandFailure.INTERRUPTED) {
+                    say("");
+                }
             } catch (UserInterruptException e) {
                 // Ctrl-C discards the line.
             } catch (EndOfFileException | IOError e) {
