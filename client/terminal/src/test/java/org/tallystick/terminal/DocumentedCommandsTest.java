@@ -66,7 +66,7 @@ final class DocumentedCommandsTest {
 
     private static void assertUnderstood(String command) {
         List<String> words = new ArrayList<>();
-        Matcher word = WORD.matcher(command.replaceFirst(" +[#>|] .*", ""));
+        Matcher word = WORD.matcher(command.replace("$seq", "1").replaceFirst(" +[#>|] .*", ""));
         while (word.find()) {
             words.add(word.group(1) != null ? word.group(1) : word.group(2) != null ? word.group(2) : word.group());
         }

@@ -1,0 +1,77 @@
+package org.tallystick.terminal.shell;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+import org.tallystick.node.Durability;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalClusterConfig;
+
+/** A node in a process of its own, and a shell at it. */
+final class Seat implements AutoCloseable {
+    final LocalCluster cluster;
+    final TradingShell shell;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    Seat(Path dir) {
+        cluster = LocalCluster.start(LocalClusterConfig.builder(dir)
+                .nodes(1)
+                .durability(Durability.MEMORY)
+                .threading(Threading.QUIET)
+                .build());
+        shell = new TradingShell(
+                Map.of("--cluster", dir.toString(), "--timeout", "60"),
+                false,
+                null,
+                new PrintWriter(out),
+                new PrintWriter(err));
+    }
+
+    Typed type(String... lines) {
+        out.getBuffer().setLength(0);
+        err.getBuffer().setLength(0);
+        return new Typed(shell.runScript(String.join("\n", lines)), out.toString(), err.toString());
+    }
+
+    /** In another terminal. */
+    Typed alone(String line) {
+        return Typed.alone(line + " --timeout 60 --cluster " + cluster.folder());
+    }
+
+    /** Begins a view in the shell, and waits until it has said so much. */
+    CompletableFuture<Typed> begin(String line, String said) {
+        type("");
+        CompletableFuture<Typed> view =
+                CompletableFuture.supplyAsync(() -> type(line), task -> new Thread(task).start());
+        awaitSaid(said);
+        return view;
+    }
+
+    void awaitSaid(String said) {
+        await(() -> (out.toString() + err).contains(said));
+    }
+
+    static void await(BooleanSupplier condition) {
+        long deadlineNs = System.nanoTime() + LocalCluster.TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() - deadlineNs < 0, "waited in vain");
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(shell, cluster);
+    }
+}

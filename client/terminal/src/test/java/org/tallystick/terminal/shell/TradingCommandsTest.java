@@ -1,0 +1,323 @@
+package org.tallystick.terminal.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.BufferedReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.jline.reader.Candidate;
+import org.jline.reader.Parser;
+import org.jline.reader.impl.DefaultParser;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.desk.CommandFailure;
+
+/** The trading commands on one exchange. Each test has an instrument of its own. */
+@Timeout(180)
+final class TradingCommandsTest {
+    private static Seat seat;
+
+    @BeforeAll
+    static void beginWithTerminalsThatRace(@TempDir Path dir) {
+        seat = new Seat(dir);
+        seat.type("instrument list", "open").says("no instruments", "no open orders");
+        seat.type("buy 1 ABC at 1").fails(1, "The exchange is empty");
+        Stream.of("ALICE", "BOB", "CAROL")
+                .map(name -> CompletableFuture.supplyAsync(
+                        () -> seat.alone("participant add " + name), task -> new Thread(task).start()))
+                .toList()
+                .forEach(added -> added.join().says("with the account"));
+    }
+
+    @AfterAll
+    static void close() {
+        CloseHelper.close(seat);
+    }
+
+    private static String enter(String order) {
+        return seat.type(order + " --json").says("orderId").text("/orders/0/orderId");
+    }
+
+    @Test
+    void shouldTellAllThatBecameOfAnOrder() {
+        seat.type("instrument add FILL", "sell 30 FILL at 10.05 --as BOB", "sell 30 FILL @10.1 --as BOB")
+                .done();
+        seat.type("buy 100 FILL at 10.10 id first --as ALICE").says("""
+                buy 100 FILL at 10.10 id first
+                  bought 30 at 10.05
+                  bought 30 at 10.10
+                  resting: 40 open, 60 filled at 10.075 on average
+                """);
+        seat.type("reduce first by 10 --as ALICE").says("reduced by 10", "30 open");
+        seat.type("replace first open 5 at 10 id second --as ALICE").says("buy 65 FILL at 10.00 id second");
+        seat.type("cancel secnod --as ALICE").fails(1, "Did you mean second?");
+        seat.type("cancel second --as BOB").fails(1, "BOB has no live order");
+        seat.type("cancel second --as ALICE").says("cancelled with 60 filled");
+        Typed ended = seat.type("status second --as ALICE --json");
+        assertEquals("REQUESTED", ended.text("/orders/0/reason"));
+        assertEquals("10.05", ended.text("/orders/0/fills/0/price"));
+        seat.type("account positions --as ALICE --json")
+                .says("\"symbol\":\"FILL\",\"quantity\":\"60\",\"averagePrice\":\"10.075\"");
+    }
+
+    @Test
+    void shouldEnterEveryKindOfOrder() {
+        seat.type("instrument add KIND", "buy 1000 KIND at 10", "sell 1 KIND at 10", "sell 1000 KIND at 10.10")
+                .done();
+        String cases = """
+                buy 5 KIND --limit 9 --post-only --gtc | buy 5 KIND at 9.00 gtc post-only
+                order new sell short 5 KIND at 11 post-only | sell short 5 KIND at 11.00 post-only
+                order new 'buy 5 KIND at market' | bought 5 at 10.10
+                buy 5 KIND market limit 10.05 | cancelled | A market order does not rest
+                buy 5 KIND market-to-limit | at 10.10 market-to-limit
+                buy 5 KIND at 9 fok | fill-or-kill
+                buy 5 KIND at 9 min-qty 2 | min-qty 2 ioc
+                buy 5 KIND at 9 at-the-close | awaiting-auction
+                buy 5 KIND at 9 display 2 until 2200-01-01T00:00:00Z | display 2 until 2200-01-01T00:00:00Z
+                buy 5 KIND at 9 until 1d | until 2 | resting
+                sell 5 KIND limit 9.45 stop 9.50 | at 9.45 stop 9.50 | sleeping
+                sell 5 KIND trail 0.50 | stop 9.60 trail 50
+                sell 5 KIND trail 1000bp | stop 9.09 trail 1000bp
+                buy 5 KIND peg mid offset -1 | resting at 10.04
+                buy 5 KIND when 9.50 offset +2 | at 9.52 when below 9.50
+                buy 5 KIND when above 12 limit 12.5 | at 12.50 when above 12.00
+                sell 5 KIND at 11 gtc or buy 7 KIND stop 13 | sell 5 KIND at 11.00 gtc | buy 7 KIND stop 13.00 gtc
+                buy 5 KIND at 9 take-profit 11 stop-loss 8 stop-loss-limit 7 | sell 5 KIND at 7.00 stop 8.00 | held
+                buy 5 KIND at 9 self-trade decrement self-trade-group 4 cl-ord-id 12 --json | Group":4 | Id":"12"
+                """;
+        for (String line : cases.lines().toList()) {
+            String[] parts = line.split(" \\| ");
+            seat.type(parts[0] + " --as CAROL").says(Arrays.copyOfRange(parts, 1, parts.length));
+        }
+        seat.type("open --as CAROL").done().lines().forEach(line -> assertTrue(line.length() <= 80, line));
+        seat.type("mass-cancel KIND --side sell --as CAROL").says("orders cancelled");
+        seat.type("open --side sell --as CAROL").says("no open orders");
+        seat.type("status cl=12 --as CAROL").says("resting");
+    }
+
+    @Test
+    void shouldSayWhatIsWrongAndWhatToDo() {
+        seat.type("instrument add TICK --tick 0.05 --lot 10", "buy 10 TICK at 10")
+                .done();
+        assertEquals(
+                "PRICE_OFF_TICK",
+                seat.type("buy 10 TICK at 10.031 --json")
+                        .fails(1, "10.00 or 10.05")
+                        .text("/error/code"));
+        assertEquals(
+                "WRONG_USAGE",
+                seat.type("buy --postonly --json")
+                        .fails(2, "Did you mean --post-only?")
+                        .text("/error/code"));
+        seat.type("buy 15 TICK at 10").fails(1, "10 or 20");
+        seat.type("buy 10 TICK at 99999999999999999999").fails(1, "too large");
+        seat.type("buy 10 tikc at 10").fails(1, "Did you mean TICK?");
+        seat.type("open --as ALCIE").fails(1, "Did you mean ALICE?");
+        seat.type("buy 10 TICK").fails(2, "At which price?");
+        seat.type("buy TICK 10 at 10").fails(2, "'TICK' is no quantity");
+        seat.type("buy 10 TICK at 10,05").fails(2, "'10,05' is no price");
+        seat.type("buy 10 TICK at 10 --price 11").fails(2, "said twice");
+        seat.type("buy 10 TICK at 10 ioc gtc").fails(2, "do not go together");
+        seat.type("buy 10 TICK at 10 take-profit 11").fails(2, "needs both");
+        seat.type("buy 10 TICK at 10 self-trade cancel-both").fails(2, "anonymous account");
+        seat.type("sell 10 TICK at 11 or at 10 post-only")
+                .fails(1, "sell 10 TICK at 10.00 post-only", "never trades on arrival");
+        seat.type("instrument add TICK").fails(1, "exists already");
+        seat.type("instrument add \u00c4").fails(2, "is no symbol");
+        seat.type("instrument phase TICK halted --as BOB").fails(1, "Its roles: trader");
+        seat.type("# halt", "instrument phase TICK halted", "buy 10 TICK at 10", "mass-cancel TICK")
+                .fails(1, "phase halted", "line 3 failed");
+        assertEquals(1, seat.type("open TICK --json").json().get("orders").size());
+        assertEquals(
+                "UNAVAILABLE",
+                Typed.alone("order open --json --cluster nowhere")
+                        .fails(1, "cluster start")
+                        .text("/error/code"));
+    }
+
+    @Test
+    void shouldPreventSelfTradesOfNamedAccountsOnly() {
+        seat.type("instrument add SELF", "buy 5 SELF at 10", "sell 5 SELF at 10")
+                .says("sold 5", "your order", "bought 5");
+        seat.type("buy 5 SELF at 10 --as BOB", "sell 5 SELF at 10 --as BOB")
+                .says("cancelled", "Two orders of one owner");
+        seat.type("account add hedge --participant BOB", "buy 5 SELF at 10 --as BOB --account hedge")
+                .says("bought 5");
+    }
+
+    @Test
+    void shouldReachTheOrdersOfAnotherTerminalWithoutUsingUpSessions() {
+        seat.type("instrument add FAR", "sell 4 FAR at 11 --as BOB").done();
+        String order = enter("buy 10 FAR at 10 --as ALICE");
+        seat.alone("order replace " + order + " at 11 --as ALICE").says("replaced", "bought 4 at 11.00", "6 open");
+        seat.alone("order cancel " + order + " --as ALICE").says("cancelled with 4 filled");
+        List<String> attached = seat.type("watch --topic sessions --once")
+                .done()
+                .lines()
+                .filter(line -> line.contains(" ATTACHED "))
+                .map(line -> line.split(" ")[4])
+                .toList();
+        assertEquals(attached.get(attached.size() - 2), attached.get(attached.size() - 1));
+    }
+
+    @Test
+    void shouldTellMoreFillsThanASessionKeeps() {
+        seat.type("instrument add SWEEP", "sell 3000 SWEEP at 2 display 1 --as BOB", "buy 3000 SWEEP at 2")
+                .says("and 2980 more", "filled at 2.00 on average");
+    }
+
+    @Test
+    void shouldRunAnAuction() {
+        seat.type(
+                        "instrument add CALL --spread --lot 0.1 --phase pre-open",
+                        "buy 2 CALL at -0.05",
+                        "sell 1.5 CALL at -0.06 --as BOB")
+                .done();
+        seat.type("instrument show CALL").says("1.5 at -0.05, 0.5 more to buy");
+        seat.type("instrument phase CALL continuous").fails(1, "--uncross");
+        seat.type("instrument phase CALL continuous --uncross")
+                .says("1.5 at -0.05 in 1 trade", "continuous, was pre-open");
+        Typed book = seat.type("book CALL --json");
+        assertEquals("0.5", book.text("/bids/0/own"));
+        assertEquals("NONE", book.text("/trades/0/aggressor"));
+    }
+
+    @Test
+    void shouldWatchFillsAndAlertsUntilCtrlCAndGoOn() {
+        seat.type("instrument add SEEN", "buy 5 SEEN at 10").done();
+        seat.type("alert add SEEN at 10").fails(1, "Say 'above' or 'below'");
+        String other = seat.type("alert add SEEN above 20 --json").text("/alerts/0/alertId");
+        seat.type("alert add SEEN below 10 --note 'the dip'", "alert cancel " + other)
+                .says("waiting", "cancelled");
+        List<String> news = new CopyOnWriteArrayList<>();
+        seat.shell.tellNewsTo(news::add);
+        CompletableFuture<Typed> view = seat.begin("watch --symbol SEEN", "watching");
+        seat.alone("order sell 2 SEEN at market --as BOB").done();
+        seat.awaitSaid("(the dip): triggered at 10.00");
+        seat.shell.interrupt();
+        assertEquals(2, view.join().fails(130).out().lines().count());
+        Seat.await(() -> news.stream().anyMatch(line -> line.endsWith("SEEN at 10.00: bought 2 at 10.00, 3 open")));
+        seat.type("alert list").says("no alerts");
+        assertEquals(
+                "10.00",
+                seat.type("watch --topic trades --symbol SEEN --once --json").text("/price"));
+    }
+
+    @Test
+    void shouldCompleteWordsAndNames() {
+        seat.type("instrument add TAB").done();
+        String order = enter("buy 1 TAB at 1 id 77 --as BOB");
+        Map.of(
+                        "",
+                        "buy",
+                        "instrument ",
+                        "phase",
+                        "buy --p",
+                        "--post-only",
+                        "buy 1 ",
+                        "TAB",
+                        "order new sell short 1 ",
+                        "TAB",
+                        "buy 1 TAB at 1 peg ",
+                        "mid",
+                        "book --as ",
+                        "ALICE",
+                        "instrument phase TAB ",
+                        "halted",
+                        "cancel --as BOB ",
+                        order,
+                        "status --as BOB i",
+                        "id=77")
+                .forEach((line, wanted) -> {
+                    List<Candidate> found = new ArrayList<>();
+                    new ShellCompleter(seat.shell)
+                            .complete(
+                                    null,
+                                    new DefaultParser().parse(line, line.length(), Parser.ParseContext.COMPLETE),
+                                    found);
+                    assertTrue(
+                            found.stream().map(Candidate::value).anyMatch(wanted::equals), () -> line + ": " + found);
+                });
+    }
+
+    @Test
+    void shouldKeepToTheRolesOfAKey(@TempDir Path dir) {
+        Path key = dir.resolve("dave.key");
+        seat.type("instrument add KEY", "participant add DAVE", "keys new " + key + " --participant DAVE")
+                .done();
+        assertEquals("UNKNOWN_KEY", seat.type("open --json --key " + key).text("/error/code"));
+        seat.type("keys register " + key + " --roles view", "book KEY --key " + key)
+                .says("no orders");
+        assertEquals(
+                "MISSING_ROLE", seat.type("buy 1 KEY at 1 --json --key " + key).text("/error/code"));
+        assertEquals(
+                "MISSING_ROLE", seat.type("mass-cancel --json --key " + key).text("/error/code"));
+    }
+
+    @Test
+    void shouldSayThatTheOutcomeIsUnknownWhereNoAnswerComes() {
+        seat.type("instrument add LOST", "open").done();
+        CommandFailure failure = assertThrows(
+                CommandFailure.class,
+                () -> seat.shell.ask(List.of("--timeout=2"), desk -> {
+                    OrderBuilder order = desk.session()
+                            .order(desk.directory().instrument("LOST").id())
+                            .account(desk.directory().ownAccount(null).id())
+                            .buy(1)
+                            .limit(1);
+                    seat.cluster.pause(0);
+                    try {
+                        return desk.request(order::send, () -> "order open");
+                    } finally {
+                        seat.cluster.resume(0);
+                    }
+                }));
+        assertEquals(3, failure.exitCode());
+        assertTrue(failure.getMessage().contains("tally order open --as OPERATOR"), failure::getMessage);
+        assertTrue(seat.type("open LOST --json")
+                        .says("orders")
+                        .json()
+                        .get("orders")
+                        .size()
+                <= 1);
+    }
+
+    @Test
+    void shouldEndQuietlyWhenItsReaderHasGone() throws Exception {
+        Process watch = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                        "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Tally.class.getName(),
+                        "watch",
+                        "--topic=all",
+                        "--from-seq=1",
+                        "--timeout=60",
+                        "--cluster=" + seat.cluster.folder())
+                .start();
+        try {
+            try (BufferedReader head = watch.inputReader()) {
+                assertTrue(head.readLine().contains(" 1 "));
+            }
+            assertEquals(0, watch.waitFor());
+        } finally {
+            watch.destroy();
+        }
+    }
+}

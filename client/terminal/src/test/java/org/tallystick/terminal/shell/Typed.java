@@ -1,0 +1,59 @@
+package org.tallystick.terminal.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.terminal.Tally;
+import picocli.CommandLine;
+
+/** What a command ended with and said. */
+record Typed(int exitCode, String out, String err) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Runs a command by itself, as the launcher does. */
+    static Typed alone(String line) {
+        List<String> words = new ArrayList<>(List.of(line.split(" +")));
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        CommandLine command =
+                Tally.takeCommand(words).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+        return new Typed(command.execute(words.toArray(String[]::new)), out.toString(), err.toString());
+    }
+
+    String done() {
+        assertEquals(Tally.DONE, exitCode, this::toString);
+        return out;
+    }
+
+    Typed says(String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(done().contains(part), () -> part + " is not in " + this));
+        return this;
+    }
+
+    Typed fails(int expected, String... parts) {
+        assertEquals(expected, exitCode, this::toString);
+        Stream.of(parts).forEach(part -> assertTrue(err.contains(part), () -> part + " is not in " + this));
+        return this;
+    }
+
+    /** The string at a JSON pointer; null where something else is there. */
+    String text(String pointer) {
+        return json().at(pointer).textValue();
+    }
+
+    JsonNode json() {
+        try {
+            return JSON.readTree(out);
+        } catch (IOException e) {
+            throw new AssertionError(toString(), e);
+        }
+    }
+}
