@@ -45,13 +45,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.door.Sites;
+import org.tallystick.node.Durability;
 
 /** Who gets in, at two gateways whose clock the test sets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -319,6 +324,22 @@ class DoorTest {
                         () -> fixture.start(config -> config.port(one.address().getPort())))
                 .getMessage();
         assertTrue(message.contains(one.address().getAuthority()) && message.contains("--port"), message);
+    }
+
+    @Test
+    void shouldAskForAnUpgradeOfOldRules(@TempDir Path folder) {
+        try (EmbeddedExchange old =
+                        EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
+                ExchangeConnection connection = old.connect("OPERATOR", new ConnectionListener() {})) {
+            connection.sendGenesis(
+                    GenesisParameters.of(1, ClockMode.LOG, "OPERATOR").rulesVersion(1));
+            GatewayConfig config = GatewayConfig.of(old.withKey(old.developmentKey()), "OPERATOR", folder)
+                    .port(GatewayFixture.freePort())
+                    .build();
+            String message = assertThrows(IllegalStateException.class, () -> Gateway.launch(config))
+                    .getMessage();
+            assertTrue(message.contains("tally cluster upgrade"), message);
+        }
     }
 
     @Test

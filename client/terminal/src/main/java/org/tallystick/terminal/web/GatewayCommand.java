@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "  tally gateway token new ALICE --cluster target/c3",
             "  tally gateway --recorded target/c3/node-0"
         },
-        exitCodeList = {"0:stopped", "1:it could not start, or could not go on"})
+        exitCodeList = {"1:it could not start, or could not go on", "130:stopped by Ctrl-C"})
 public final class GatewayCommand extends TallyCommand {
     static final String FOLDER = "gateway";
     private static final String PASSWORD = "TALLY_TLS_PASSWORD";
