@@ -66,6 +66,7 @@ class SessionDialogTest implements Outbound, SessionListener {
     private final List<String> told = new ArrayList<>();
     private boolean isBlocked;
     private boolean isAwake;
+    private boolean hasKey;
     private long attachId = 6;
     private long token = 98;
     private long lastToken;
@@ -349,6 +350,17 @@ class SessionDialogTest implements Outbound, SessionListener {
     }
 
     @Test
+    void shouldGoOnWhenAnotherSentAWrongTokenOnAConnectionWithAKey() {
+        establish(5, 5);
+        hasKey = true;
+        badToken(1);
+        assertTrue(session.isEstablished());
+        hasKey = false;
+        badToken(1);
+        assertFalse(session.isEstablished());
+    }
+
+    @Test
     void shouldNotTakeASessionBackThatSomebodyElseHasUsed() {
         establish(5, 5);
         loseConnection();
@@ -571,6 +583,11 @@ class SessionDialogTest implements Outbound, SessionListener {
     @Override
     public long newAttachId(SessionDialog attaching) {
         return ++attachId;
+    }
+
+    @Override
+    public boolean hasKey() {
+        return hasKey;
     }
 
     @Override

@@ -51,7 +51,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
     private static final int VERSION = MessageLimits.MAX_RULES_VERSION;
     private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
 
-    @ArgGroup(multiplicity = "1")
+    @ArgGroup
     private Where where;
 
     /** Which cluster: one of these. */
@@ -60,7 +60,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
                 names = "--dir",
                 paramLabel = "DIR",
                 required = true,
-                description = "Folder of a cluster of this machine.")
+                description = "Folder of a cluster of this machine; default: TALLY_CLUSTER.")
         private Path dir;
 
         @Option(
@@ -98,6 +98,11 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         check(
                 operator == null || operator.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
                 "--operator '" + operator + "': no participant can have this name");
+        if (where == null) {
+            where = new Where();
+            where.dir = new ConnectionOptions().folder();
+            check(where.dir != null, "Which cluster? Give --dir DIR or --members, or set TALLY_CLUSTER");
+        }
         if (where.dir == null) {
             ask(RemoteExchange.at(checked("--members: ", () -> Member.parse(where.members))));
         } else {
