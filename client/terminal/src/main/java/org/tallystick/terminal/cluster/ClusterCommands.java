@@ -17,6 +17,7 @@ import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotTaken;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.ArgGroup;
@@ -318,20 +319,17 @@ final class ClusterCommands {
     /** A command about a cluster of this machine, which is known by its folder. */
     @Command
     abstract static class ClusterJob extends TallyCommand {
-        @Option(
-                names = "--dir",
-                paramLabel = "DIR",
-                required = true,
-                defaultValue = "${env:TALLY_CLUSTER}",
-                description = "Folder of the cluster; default: TALLY_CLUSTER.")
+        @Option(names = "--dir", paramLabel = "DIR", description = "Folder of the cluster; default: TALLY_CLUSTER.")
         private Path dir;
 
         final Path dir() {
-            return dir;
+            Path folder = dir == null ? new ConnectionOptions().folder() : dir;
+            check(folder != null, "Missing required option: '--dir=DIR', or the variable TALLY_CLUSTER");
+            return folder;
         }
 
         final LocalCluster open() {
-            return LocalCluster.open(dir);
+            return LocalCluster.open(dir());
         }
 
         /** The nodes that were named, or all if none was. */

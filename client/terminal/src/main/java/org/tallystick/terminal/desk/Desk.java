@@ -296,6 +296,11 @@ public final class Desk implements AutoCloseable {
         return !isClosed && session.isEstablished() && (oldLists == null || !oldLists.isOutdated());
     }
 
+    /** Whether the connection has ended because its key was revoked. */
+    public boolean isRevoked() {
+        return connection.refusal() != null && connection.refusal().reason() == RejectReason.KEY_REVOKED;
+    }
+
     /** Whether the exchange has a leader that this desk reaches. */
     public boolean isConnected() {
         return session.isEstablished();

@@ -128,6 +128,10 @@ public abstract class DeskCommand extends TallyCommand {
         }
     }
 
+    protected final ConnectionOptions connection() {
+        return connection;
+    }
+
     protected final Desks desks() {
         return desks;
     }

@@ -17,6 +17,7 @@ import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
@@ -134,6 +135,13 @@ public final class Inbox implements SessionListener, ConnectionListener {
         AlertReportDecoder copy =
                 new AlertReportDecoder().wrap(bytes(report), 0, report.encodedLength(), report.actingVersion());
         add(report.header(), copy);
+    }
+
+    @Override
+    public void onKeyReport(KeyReportDecoder report) {
+        add(
+                report.header(),
+                new KeyReportDecoder().wrap(bytes(report), 0, report.encodedLength(), report.actingVersion()));
     }
 
     @Override

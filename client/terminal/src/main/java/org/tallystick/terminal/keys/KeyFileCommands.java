@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.keys.VerifyingKey;
-import org.tallystick.flow.JsonFile;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.desk.JsonFields;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +31,13 @@ final class KeyFileCommands {
 
         List<String> lines(boolean isJson) {
             return isJson
-                    ? List.of(JsonFile.text(this))
+                    ? List.of(new JsonFields()
+                            .put("file", file)
+                            .put("participant", participant)
+                            .put("fingerprint", fingerprint)
+                            .put("publicKey", publicKey)
+                            .put("hasPrivateKey", hasPrivateKey)
+                            .toString())
                     : List.of(
                             "file         " + file + (hasPrivateKey ? " (private: keep it secret)" : " (public)"),
                             "participant  " + (participant == null ? "-" : participant),

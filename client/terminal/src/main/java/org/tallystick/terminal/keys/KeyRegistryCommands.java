@@ -5,19 +5,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.tallystick.client.access.KeyTable;
-import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
-import org.tallystick.flow.JsonFile;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.local.LocalCluster;
-import org.tallystick.terminal.Tally;
-import org.tallystick.terminal.console.ConnectionOptions;
-import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.DeskDirectory;
+import org.tallystick.terminal.desk.Inbox;
+import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.keys.KeyFileCommands.KeyFile;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,7 +27,6 @@ import picocli.CommandLine.Parameters;
 final class KeyRegistryCommands {
     private static final String PUBLIC_KEY = "\\p{XDigit}{64}";
     private static final String FINGERPRINT = "\\p{XDigit}{16}";
-    private static final String NAME = "[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}";
 
     private KeyRegistryCommands() {}
 
@@ -46,6 +47,16 @@ final class KeyRegistryCommands {
             this(key.publicKey(), key.participant(), key.client(), key.roles(), isRevoked ? "revoked" : "live");
         }
 
+        JsonFields json() {
+            return new JsonFields()
+                    .put("fingerprint", fingerprint)
+                    .put("participant", participant)
+                    .put("client", client)
+                    .put("roles", roles)
+                    .put("state", state)
+                    .put("publicKey", publicKey);
+        }
+
         String holder() {
             return participant.isEmpty() ? "-" : participant + "/" + client;
         }
@@ -53,16 +64,42 @@ final class KeyRegistryCommands {
 
     /** A command that speaks to an exchange. */
     @Command
-    abstract static class KeyJob extends TallyCommand {
-        @Mixin
-        ConnectionOptions options;
+    abstract static class KeyJob extends DeskCommand {
+        final int answer(KeyRow key, String text) {
+            return isJson() ? print(key.json()) : print(text);
+        }
 
-        @Option(names = "--json", description = "Answer in JSON.")
-        private boolean isJson;
+        /** Sends a request; a refusal is thrown, with what to do about it. */
+        final Inbox.Answer request(LongSupplier request, String otherwise) {
+            Inbox.Answer answer = desk().request(request, () -> "keys list");
+            Inbox.Refused refused = answer.first(Inbox.Refused.class);
+            if (refused == null) {
+                return answer;
+            }
+            String why = switch (refused.reason()) {
+                case KEY_REQUIRED -> "this needs a key with the role admin; give it with --key";
+                case MISSING_ROLE -> "your key needs the role admin, and every role that it gives";
+                case NOT_AUTHORIZED -> "only an operator's admin key may do this for another participant";
+                case KEY_REVOKED -> "it was revoked, for ever; 'tally keys new' makes another";
+                case DUPLICATE_ID -> "it is registered with another participant, client or roles; make a new key";
+                case TOO_MANY_KEYS -> "this client has two live keys; revoke one, or name another --client";
+                case LAST_ADMIN_KEY -> "no admin would be left; first register another admin key for an operator";
+                case UNSUPPORTED_RULES -> "keys need version 2 of the rules: 'tally cluster upgrade'";
+                default -> "the exchange refused";
+            };
+            throw new CommandFailure(refused.reason(), otherwise + ": " + why + " (" + refused.reason() + ")");
+        }
 
-        final int answer(Object value, List<String> lines) {
-            sayAll(isJson ? List.of(JsonFile.text(value)) : lines);
-            return Tally.DONE;
+        final KeyTable keys() {
+            KeyTable table = new KeyTable();
+            for (int next = 1; next > 0; ) {
+                int from = next;
+                List<KeyReportDecoder> page = request(() -> desk().session().listKeys(from), "no list of keys")
+                        .all(KeyReportDecoder.class);
+                page.forEach(table::onKeyReport);
+                next = page.isEmpty() ? 0 : page.get(page.size() - 1).keyId() + 1;
+            }
+            return table;
         }
 
         final VerifyingKey keyOf(String text) {
@@ -73,7 +110,8 @@ final class KeyRegistryCommands {
 
         /** That of the cluster's folder, or null. */
         final VerifyingKey developmentKey() {
-            Path file = options.folder() == null ? null : options.folder().resolve(LocalCluster.DEVELOPMENT_KEY);
+            Path file =
+                    connection().folder() == null ? null : connection().folder().resolve(LocalCluster.DEVELOPMENT_KEY);
             return file != null && Files.isReadable(file) ? VerifyingKey.read(file) : null;
         }
     }
@@ -85,7 +123,6 @@ final class KeyRegistryCommands {
                 "From then on the participant's name alone is refused. A client may have two live keys: register the",
                 "new one, move the client over, revoke the old one. Needs the role admin."
             },
-            exitCodeList = {"0:registered, now or already", "1:the exchange refused, or did not answer"},
             footer = "  tally keys register bot.pub --participant ALICE --client bot --dir target/c3")
     static final class Register extends KeyJob {
         @Parameters(paramLabel = "KEY", description = "A key file, private or public, or 64 hexadecimal digits.")
@@ -112,24 +149,26 @@ final class KeyRegistryCommands {
         private Set<KeyRole> roles;
 
         @Override
-        public Integer call() {
+        protected boolean givesGenesis() {
+            return true;
+        }
+
+        @Override
+        protected int run() {
             VerifyingKey publicKey = keyOf(key);
             String owner = participant != null || key.matches(PUBLIC_KEY)
                     ? participant
                     : KeyFile.read(Path.of(key)).participant();
             check(owner != null, "Whose key is it? Give --participant NAME");
-            check(owner.matches(NAME), "--participant '" + owner + "': no participant can have this name");
-            check(client.matches(NAME), "--client '" + client + "': expected 1 to 24 ASCII characters without blanks");
+            checkName("participant", owner);
+            checkName("client", client);
             check(!roles.isEmpty(), "--roles: name one at least");
-            try (KeySession session = new KeySession(options)) {
-                session.attach(true);
-                session.register(owner, client, publicKey, roles);
-            }
-            KeyRow row = new KeyRow(publicKey, owner, client, roles, "live");
+            KeyRow row = new KeyRow(publicKey, directory().participant(owner).name(), client, roles, "live");
+            request(() -> desk().session().registerKey(row.participant(), client, publicKey, roles), "not registered");
             return answer(
                     row,
-                    List.of("key " + row.fingerprint() + " is registered for " + row.holder() + ": "
-                            + String.join(",", row.roles())));
+                    "key " + row.fingerprint() + " is registered for " + row.holder() + ": "
+                            + String.join(",", row.roles()));
         }
     }
 
@@ -139,7 +178,6 @@ final class KeyRegistryCommands {
                 "Revokes a key for ever, and cuts its connections.",
                 "Its orders stay, unless their sessions cancel on disconnect. Needs the role admin."
             },
-            exitCodeList = {"0:revoked, now or already", "1:no such key, the exchange refused, or did not answer"},
             footer = "  tally keys revoke 3fa9c01b7e55d204 --cluster target/c3")
     static final class Revoke extends KeyJob {
         @Parameters(paramLabel = "KEY", description = "Its fingerprint, its file, or its 64 hexadecimal digits.")
@@ -149,22 +187,27 @@ final class KeyRegistryCommands {
         private boolean isUnregistered;
 
         @Override
-        public Integer call() {
+        protected int run() {
             VerifyingKey given = key.matches(FINGERPRINT) ? null : keyOf(key);
-            try (KeySession session = new KeySession(options)) {
-                if (!session.attach(false)) {
-                    throw new IllegalStateException("the exchange is empty: it has no keys yet");
+            KeyTable.Entry known = keys().find(given == null ? key : given.hex());
+            KeyRow row = known == null
+                    ? new KeyRow(unregistered(given), "", "", Set.of(), "revoked")
+                    : new KeyRow(known, true);
+            VerifyingKey revoked = new VerifyingKey(row.publicKey());
+            try {
+                request(() -> desk().session().revokeKey(revoked), "not revoked");
+            } catch (CommandFailure e) {
+                // A key that revokes itself is cut off before the answer.
+                if (!desk().isRevoked()
+                        || !revoked.equals(
+                                desk().exchange().connectionConfig("").key().publicKey())) {
+                    throw e;
                 }
-                KeyTable.Entry known = session.list().find(given == null ? key : given.hex());
-                KeyRow row = known == null
-                        ? new KeyRow(unregistered(given), "", "", Set.of(), "revoked")
-                        : new KeyRow(known, true);
-                session.revoke(new VerifyingKey(row.publicKey()));
-                return answer(
-                        row,
-                        List.of("key " + row.fingerprint() + (row.participant().isEmpty() ? "" : " of " + row.holder())
-                                + " is revoked"));
             }
+            return answer(
+                    row,
+                    "key " + row.fingerprint() + (row.participant().isEmpty() ? "" : " of " + row.holder())
+                            + " is revoked");
         }
 
         /** A mistyped key must not pass for revoked while the real one lives. */
@@ -174,9 +217,10 @@ final class KeyRegistryCommands {
                 return development;
             }
             if (given == null || !isUnregistered) {
-                throw new IllegalStateException(
-                        key
-                                + ": no such key in 'tally keys list'; for a bootstrap key, give its file or public key with --unregistered");
+                throw new CommandFailure(
+                        RejectReason.UNKNOWN_KEY,
+                        key + ": no such key in 'tally keys list'; for a bootstrap key,"
+                                + " give its file or public key with --unregistered");
             }
             return given;
         }
@@ -185,27 +229,34 @@ final class KeyRegistryCommands {
     @Command(
             name = "list",
             description = {"Lists the keys, live and revoked.", "Operators and auditors see all, others their own."},
-            exitCodeList = {"0:listed", "1:the exchange refused, or did not answer"},
             footer = "  tally keys list --cluster target/c3")
     static final class ListKeys extends KeyJob {
         @Override
-        public Integer call() {
-            List<KeyRow> rows = new ArrayList<>();
-            try (KeySession session = new KeySession(options)) {
-                KeyTable keys = session.attach(false) ? session.list() : new KeyTable();
-                VerifyingKey development = developmentKey();
-                if (development != null && keys.find(development.hex()) == null && session.seesAll()) {
-                    rows.add(new KeyRow(development, "", "", KeyRole.of(KeyRole.ALL), "bootstrap"));
-                }
-                keys.all().forEach(key -> rows.add(new KeyRow(key, key.isRevoked())));
+        protected int run() {
+            List<KeyRow> rows = orNone(this::rows);
+            if (isJson()) {
+                return print(new JsonFields()
+                        .put("keys", rows.stream().map(KeyRow::json).toList()));
             }
             TextTable table = new TextTable("fingerprint", "client", "state", "roles");
             for (KeyRow row : rows) {
                 String roles = row.roles().size() == KeyRole.values().length ? "all" : String.join(",", row.roles());
                 table.row(row.fingerprint(), row.holder(), row.state(), roles);
             }
-            return answer(
-                    rows, rows.isEmpty() ? List.of("no keys") : table.lines("fingerprint", "client", "state", "roles"));
+            return print(table, "no keys", "fingerprint", "client", "state", "roles");
+        }
+
+        private List<KeyRow> rows() {
+            List<KeyRow> rows = new ArrayList<>();
+            KeyTable keys = keys();
+            VerifyingKey development = developmentKey();
+            // Others would not see that it was revoked.
+            boolean seesAll = directory().self().has(DeskDirectory.FirmRole.OPERATOR);
+            if (seesAll && development != null && keys.find(development.hex()) == null) {
+                rows.add(new KeyRow(development, "", "", KeyRole.of(KeyRole.ALL), "bootstrap"));
+            }
+            keys.all().forEach(key -> rows.add(new KeyRow(key, key.isRevoked())));
+            return rows;
         }
     }
 }

@@ -68,7 +68,7 @@ final class KeysCommandTest {
 
     @Test
     void shouldSayWhatIsWrongWithoutAnExchange() {
-        String made = tally(0, "public_key", "keys new ~/a.key --json");
+        String made = tally(0, "publicKey", "keys new ~/a.key --json");
         assertEquals(made, tally(0, "", "keys show ~/a.key --json"));
         tally(1, "never overwrites", "keys new ~/a.key");
         tally(1, "no such file", "keys show ~/b.key");
@@ -91,7 +91,7 @@ final class KeysCommandTest {
                 .build());
         tally(0, "every client needs a key", "cluster start --require-keys --dir ~");
         tally(0, "ALICE", "keys new ~/a.key --participant ALICE");
-        tally(1, "Did you mean OPERATOR?", "keys register ~/a.key --participant OPERATR --dir ~");
+        tally(1, "OPERATOR", "keys register ~/a.key --participant OPERATR --dir ~");
         tally(1, "UNKNOWN_KEY", "keys list --key ~/a.key --dir ~");
         try (RemoteExchange exchange =
                 RemoteExchange.at(dir).timeout(LocalCluster.TIMEOUT).open()) {
@@ -107,7 +107,7 @@ final class KeysCommandTest {
         tally(0, "is revoked", "keys revoke ~/development.key --dir ~");
         cluster.snapshot(LocalCluster.TIMEOUT);
         tally(0, "take part", "cluster restart --dir ~");
-        tally(1, "KEY_REVOKED", "keys list --dir ~");
+        tally(1, "\"code\":\"KEY_REVOKED", "keys list --json --dir ~");
         tally(0, "revoked  view,trade", "keys list --key ~/boss.key --dir ~");
         cluster.close();
 
