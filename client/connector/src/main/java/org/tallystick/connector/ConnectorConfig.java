@@ -11,7 +11,7 @@ import java.util.Map;
  * @param auditInterval between two questions for the info of an order that the list shows unchanged
  * @param maxAge        after which an unconfirmed order is only looked up, and not sent any more
  * @param goneAfter     how long the exchange must deny an order before the connector believes it
- * @param maxRequests   under way at once; as many cancels may be under way beside them
+ * @param maxRequests   under way at once; cancels and books each have as many of their own
  * @param maxOrders     dialogs that have not ended
  */
 public record ConnectorConfig(

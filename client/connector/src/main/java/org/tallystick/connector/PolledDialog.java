@@ -16,6 +16,9 @@ final class PolledDialog implements Dialog {
     /** Besides the time, so that one old answer on each side of an outage proves nothing. */
     private static final int DENIALS_TO_BELIEVE = 10;
 
+    /** A repetition settles an unknown outcome at once, while the search for an absent order is costly. */
+    private static final int ATTEMPTS_A_LOOK_UP = 4;
+
     final String clientId;
     private final PollingConnector connector;
     private final long id;
@@ -135,7 +138,7 @@ final class PolledDialog implements Dialog {
         connector.tell(listener -> listener.onEnded(this));
     }
 
-    /** Places the order, and asks for its info. After an unknown outcome, it looks the order up before it repeats it. */
+    /** Places the order, and asks for its info. After an unknown outcome, it repeats the order or looks it up. */
     private final class Inquiry extends Questions.Question<PolledOrder> {
         private final long tooOldNs =
                 connector.questions.nowNs() + connector.config.maxAge().toNanos();
@@ -146,7 +149,7 @@ final class PolledDialog implements Dialog {
         private long denials;
 
         Inquiry(Questions questions) {
-            questions.super(false);
+            questions.super(questions.orders);
         }
 
         @Override
@@ -156,7 +159,8 @@ final class PolledDialog implements Dialog {
                 end(Ending.GIVEN_UP);
                 return CompletableFuture.completedFuture(null);
             }
-            isPlacing = !isPlacing && !isPlaced() && !isTooOld && verdict == null;
+            boolean isLookUpDue = isPlacing && timesSent % ATTEMPTS_A_LOOK_UP == 0;
+            isPlacing = !isLookUpDue && !isPlaced() && !isTooOld && verdict == null;
             if (!isPlacing) {
                 return connector.exchange.orderInfo(clientId, orderId);
             }
@@ -211,7 +215,7 @@ final class PolledDialog implements Dialog {
     /** Is repeated until order info shows the end, since an acknowledgement may be an old one. */
     private final class Cancellation extends Questions.Question<Void> {
         Cancellation(Questions questions) {
-            questions.super(true);
+            questions.super(questions.cancels);
         }
 
         @Override

@@ -174,7 +174,7 @@ public final class PollingConnector implements AutoCloseable {
         private List<PolledDialog> placedBefore = List.of();
 
         OpenList() {
-            questions.super(false);
+            questions.super(questions.orders);
         }
 
         @Override
@@ -212,7 +212,7 @@ public final class PollingConnector implements AutoCloseable {
         private PolledBook last;
 
         BookWatch(String symbol, int depth, Consumer<PolledBook> bookListener) {
-            questions.super(false);
+            questions.super(questions.books);
             this.symbol = symbol;
             this.depth = depth;
             this.bookListener = bookListener;

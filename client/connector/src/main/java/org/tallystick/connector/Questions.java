@@ -17,15 +17,20 @@ final class Questions {
     private static final long FIRST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LONGEST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** So many failures in a row are an outage, in which all questions wait. */
+    /** So many failures in a row are an outage, in which all questions of the lane wait. */
     private static final int OUTAGE_FAILURES = 8;
 
     private final ConnectorConfig config;
     private final NanoClock clock;
     private final long startNs;
     private final Consumer<String> log;
-    private final Lane cancels = new Lane();
-    private final Lane others = new Lane();
+
+    // Each has its own bound, so a backlog of orders delays neither cancels nor books.
+    final Lane cancels = new Lane();
+    final Lane orders = new Lane();
+    final Lane books = new Lane();
+
+    private final List<Lane> lanes = List.of(cancels, orders, books);
     private long lastNumber;
 
     Questions(ConnectorConfig config, NanoClock clock, Consumer<String> log) {
@@ -41,16 +46,18 @@ final class Questions {
 
     /** Returns how many requests ended or began. */
     int poll() {
-        return others.collect() + cancels.collect() + cancels.send() + others.send();
+        return orders.collect() + cancels.collect() + books.collect() + cancels.send() + orders.send() + books.send();
     }
 
     /** How many questions wait or are under way. */
     int size() {
-        return cancels.waiting.size() + cancels.running.size() + others.waiting.size() + others.running.size();
+        return lanes.stream()
+                .mapToInt(lane -> lane.waiting.size() + lane.running.size())
+                .sum();
     }
 
     void close() {
-        for (Lane lane : List.of(cancels, others)) {
+        for (Lane lane : lanes) {
             lane.running.forEach(question -> question.answer.cancel(true));
             lane.running.clear();
             lane.waiting.clear();
@@ -61,7 +68,7 @@ final class Questions {
         return Math.min(LONGEST_RETRY_NS, FIRST_RETRY_NS << Math.min(failures, 10));
     }
 
-    private final class Lane {
+    final class Lane {
         private final TreeSet<Question<?>> waiting = new TreeSet<>(
                 Comparator.<Question<?>>comparingLong(each -> each.dueNs).thenComparingLong(each -> each.number));
         private final List<Question<?>> running = new ArrayList<>();
@@ -98,12 +105,18 @@ final class Questions {
             long pauseNs = 0;
             if (cause instanceof PolledExchange.Throttled throttled) {
                 pauseNs = throttled.pause().toNanos();
+                orders.pause(pauseNs);
+                books.pause(pauseNs);
             } else if (++failuresInARow >= OUTAGE_FAILURES) {
                 pauseNs = retryNs((failuresInARow - OUTAGE_FAILURES) / config.maxRequests());
                 if (failuresInARow == OUTAGE_FAILURES) {
                     log.accept("requests keep failing, and are repeated; the last one: " + cause);
                 }
             }
+            pause(pauseNs);
+        }
+
+        private void pause(long pauseNs) {
             pausedUntilNs = Math.max(pausedUntilNs, nowNs() + pauseNs);
         }
 
@@ -127,8 +140,8 @@ final class Questions {
         private long retries;
         private boolean isDropped;
 
-        Question(boolean isCancel) {
-            lane = isCancel ? cancels : others;
+        Question(Lane lane) {
+            this.lane = lane;
         }
 
         abstract CompletableFuture<T> ask();

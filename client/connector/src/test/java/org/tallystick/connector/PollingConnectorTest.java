@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,17 +96,19 @@ final class PollingConnectorTest implements DialogListener {
                 }
                 run(random.nextInt(300));
             }
-            connector.unwatch("ABC");
             connector.liveOrders().forEach(order -> connector.cancel(order.id()));
             for (int second = 0; second < 600 && connector.questions.size() > 0; second++) {
                 run(1000);
+                if (connector.liveOrders().isEmpty() && books.contains((long) exchange.histories.size())) {
+                    connector.unwatch("ABC");
+                }
             }
 
             for (long id = 1; id <= orders; id++) {
                 assertEquals(truth(id), told.get(id), "seed " + seed + ", dialog " + id);
             }
             assertEquals(0, connector.liveOrders().size() + connector.questions.size(), "seed " + seed);
-            assertFalse(books.isEmpty());
+            assertEquals(exchange.histories.size(), books.get(books.size() - 1), "seed " + seed);
             assertEquals(books.stream().distinct().sorted().toList(), books);
         }
     }
@@ -144,6 +147,15 @@ final class PollingConnectorTest implements DialogListener {
         exchange.change(1, 4, null);
         run(500);
         assertEquals("placed 4@? ", told.get(id));
+    }
+
+    @Test
+    void shouldPollBooksPastABacklogOfOrders() {
+        List<PolledBook> books = new ArrayList<>();
+        Collections.nCopies(1000, BUY).forEach(connector::place);
+        connector.watch("ABC", 5, books::add);
+        run(50);
+        assertEquals(1, books.size());
     }
 
     @Test
