@@ -36,7 +36,7 @@ function priceRange(ofCandles) {
   const near = ownPrices().filter((price) => price >= range.minValue - reach && price <= range.maxValue + reach);
   const [low, high] = [Math.min(range.minValue, ...near), Math.max(range.maxValue, ...near)];
   const margin = Math.max(0, least - (high - low)) / 2;
-  lastRange = { priceRange: { minValue: low - margin, maxValue: high + margin } };
+  lastRange = { priceRange: { minValue: low - margin, maxValue: high + margin }, margins: { above: 40, below: 0 } };
   return lastRange;
 }
 
@@ -47,7 +47,7 @@ export const chart = createChart(byId("chart"), {
   localization: { locale: "en-GB", dateFormat: "yyyy-MM-dd" },
   crosshair: { mode: CrosshairMode.Normal },
   timeScale: { timeVisible: true, rightOffset: 4, barSpacing: 9, borderVisible: false },
-  rightPriceScale: { scaleMargins: { top: 0.12, bottom: 0.2 }, borderVisible: false, minimumWidth: 56 },
+  rightPriceScale: { scaleMargins: { top: 0.02, bottom: 0.2 }, borderVisible: false, minimumWidth: 56 },
 });
 const volumes = chart.addSeries(HistogramSeries, {
   priceScaleId: "",

@@ -9,7 +9,7 @@ import { cancel } from "../link/requests.js";
 import { askReduce, askReplace } from "../ticket/amend.js";
 import { explain } from "./why.js";
 
-const number = (title, text, width) => ({ title, text, width, style: "number" });
+const number = (title, text, width = 130) => ({ title, text, width, style: "number" });
 const profit = (title, amountOf) => ({
   ...number(title, (row) => signed(amountOf(row))),
   tone: (row) => toneOfNumber(amountOf(row)),

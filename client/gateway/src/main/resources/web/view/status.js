@@ -5,7 +5,7 @@ import { draw, isRecorded, state } from "../base/state.js";
 import { dateAndClock } from "../base/words.js";
 
 const TOAST_MS = 6000;
-const TOASTS = 3;
+const TOASTS = 2;
 
 const showPeers = keyedList(
   byId("later-peers"),

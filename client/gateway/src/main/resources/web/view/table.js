@@ -1,4 +1,4 @@
-// A table whose rows keep their elements and whose columns keep their widths.
+// A table whose rows keep their elements from one drawing to the next.
 
 import { button, element, keyedList, setText } from "../base/dom.js";
 

@@ -72,7 +72,13 @@ const showTrades = createTable(byId("tape"), {
   keyOf: (trade) => trade.tradeID,
   columns: [
     { title: "Time", width: 68, style: "muted", text: (trade) => clock(trade.time) },
-    { title: "Price", style: "number", text: (trade) => trade.price, tone: (trade) => toneOfSide(trade.aggressor) },
+    {
+      title: "Price",
+      width: 72,
+      style: "number",
+      text: (trade) => trade.price,
+      tone: (trade) => toneOfSide(trade.aggressor),
+    },
     { title: "Quantity", style: "number", text: (trade) => grouped(trade.qty) },
   ],
 });

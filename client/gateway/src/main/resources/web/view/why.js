@@ -13,7 +13,7 @@ function toItem({ seq, time, event, text, rules = [] }) {
     {},
     element("p", { className: "muted" }, `${dateAndClock(time)} · event ${seq} · ${words(event)}`),
     element("p", {}, text),
-    ...[rules].flat().map((rule) => element("p", { className: "muted" }, rule)),
+    element("small", { className: "muted" }, rules.join(" · ")),
   );
 }
 
