@@ -59,6 +59,8 @@ export const isRecorded = () => state.session.mode === "recorded";
 
 export const may = (role) => !isRecorded() && Boolean(state.session.user?.roles.includes(role));
 
+export const mayCancel = () => may("trade") || may("risk");
+
 export const isCall = (phase) => ["PRE_OPEN", "OPENING_AUCTION", "CLOSING_AUCTION"].includes(phase);
 
 export const ordersOf = (asset) => [...state.orders.values()].filter((order) => order.assetID === asset?.assetID);

@@ -98,7 +98,7 @@ follow(["session", "exchange"], () => {
   ends = [];
   loading.clear();
   set({ orders: new Map(), fills: [], positions: new Map(), messages: [] });
-  if (!owner) return;
+  if (!state.session.user?.roles.some((role) => role === "view" || role === "trade")) return;
   ends = [
     subscribe({ channel: "reports" }, (message, isSnapshot) => (isSnapshot ? onOrders : onReports)(message)),
     subscribe({ channel: "fills" }, onFills),

@@ -26,7 +26,7 @@ export function assetPath({ assetID, ticker }) {
 
 export const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
-export async function request(method, path, body, timeoutMs = TIMEOUT_MS) {
+export async function request(method, path, body, { headers, timeoutMs = TIMEOUT_MS } = {}) {
   const call = { gateway: state.link.gateway, control: new AbortController() };
   const timer = setTimeout(() => call.control.abort(), timeoutMs);
   underWay.add(call);
@@ -37,7 +37,8 @@ export async function request(method, path, body, timeoutMs = TIMEOUT_MS) {
       method,
       credentials: "include",
       signal: call.control.signal,
-      ...(body && { headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) }),
+      headers: { ...headers, ...(body && { "Content-Type": "application/json" }) },
+      body: JSON.stringify(body),
     });
     answer = await response.json();
   } catch {

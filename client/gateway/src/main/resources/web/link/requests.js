@@ -11,6 +11,7 @@ import { post } from "./messages.js";
 // Later than this, the market is no longer the one that the trader saw.
 const REPEAT_FOR_MS = 15_000;
 const REPEAT_EVERY_MS = 500;
+const NOT_PLACED = "Not placed so far, and too old to send again. Only a stalled gateway could still deliver it";
 
 /** Orders whose outcome is not known yet, by client id. They outlast a reload. */
 const unsettled = thisTab.get("unsettled", {});
@@ -50,7 +51,7 @@ async function settle(call) {
     try {
       const order = (await lookUp(call)) ?? (mayRepeat(call) && (await request("POST", call.path, call.body)));
       if (!isMine(call)) return;
-      if (!order) tell(call, "Not placed: it has not reached the exchange, and is too old to send again", "sell");
+      if (!order) tell(call, NOT_PLACED, "sell");
       else if (order.status === "REJECTED") tell(call, `Rejected: ${reasonText(order.reason)}`, "sell", order);
       else tell(call, `Confirmed: the exchange has it as order ${order.orderID}`, "", order);
       return forget(call);

@@ -143,7 +143,9 @@ function tryNextGateway() {
 export async function connect(gateway = state.link.gateway) {
   const mine = disconnect();
   set({ link: { ...state.link, gateway } });
-  const session = await request("GET", "/session", undefined, GIVE_UP_TICKS * 1000).catch(() => undefined);
+  const session = await request("GET", "/session", undefined, { timeoutMs: GIVE_UP_TICKS * 1000 }).catch(
+    () => undefined,
+  );
   if (mine !== attempt) return;
   if (!session) return tryNextGateway();
   // The content security policy allows only the peers of the gateway that served the page.

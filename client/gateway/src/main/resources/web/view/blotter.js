@@ -1,7 +1,7 @@
 // The tabs with the user's orders, trades, positions and messages.
 
 import { arrowFocus, button, byId, element, setText } from "../base/dom.js";
-import { draw, follow, may, state } from "../base/state.js";
+import { draw, follow, mayCancel, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
 import { askCancelAll } from "../ticket/amend.js";
 import { TABLES } from "./columns.js";
@@ -37,7 +37,7 @@ function render() {
   const isWanted = (row) => !filter.checked || [undefined, state.asset?.assetID].includes((row.order ?? row).assetID);
   current.show(rows.filter(isWanted), state.session.user ? current.empty : "Log in to see your orders and trades.");
   setText(byId("tab-orders"), `Open orders (${state.orders.size})`);
-  byId("cancel-all").disabled = !may("trade");
+  byId("cancel-all").disabled = !mayCancel();
 }
 
 function choose(name) {

@@ -2,7 +2,7 @@
 
 import { add, multiply, round, sign, subtract } from "../base/decimal.js";
 import { describe, isAlert, sideOf, terms } from "../base/order.js";
-import { may, state } from "../base/state.js";
+import { may, mayCancel, state } from "../base/state.js";
 import { clock, dateAndClock, grouped, signed, toneOfNumber, toneOfSide, words } from "../base/words.js";
 import { fillKey, positionKey } from "../link/account.js";
 import { cancel } from "../link/requests.js";
@@ -36,8 +36,8 @@ const WHY = {
   subject: (row) => row.subject ?? `order ${row.orderID ?? "unknown"}`,
 };
 
-function action(title, key, run, fits = () => true) {
-  return { title, key, run, subject: describe, applies: (order) => may("trade") && !order.ended && fits(order) };
+function action(title, key, run, fits = () => may("trade")) {
+  return { title, key, run, subject: describe, applies: (order) => !order.ended && fits(order) };
 }
 
 /** The profit of the open quantity at the last price. */
@@ -68,8 +68,8 @@ export const TABLES = [
     ],
     actions: [
       action("Replace", "e", askReplace),
-      action("Reduce", "r", askReduce, (order) => !isAlert(order)),
-      action("Cancel", "Delete", cancel),
+      action("Reduce", "r", askReduce, (order) => may("trade") && !isAlert(order)),
+      action("Cancel", "Delete", cancel, mayCancel),
       WHY,
     ],
   },

@@ -3,6 +3,7 @@
 import { button, byId, setText } from "../base/dom.js";
 import { follow, isRecorded, state } from "../base/state.js";
 import { request } from "../link/http.js";
+import { signLogIn } from "../link/key.js";
 import { problem } from "../link/messages.js";
 import { connect } from "../link/socket.js";
 
@@ -26,15 +27,15 @@ export function openLogin() {
   if (!byId("login").open) byId("login").showModal();
 }
 
-async function changeSession(method, body) {
-  await request(method, "/session", body);
+async function changeSession(method, body, headers) {
+  await request(method, "/session", body, { headers });
   otherTabs.postMessage("changed");
   await connect();
 }
 
-async function logIn(body) {
+async function logIn(body, keyFile) {
   try {
-    await changeSession("POST", body);
+    await changeSession("POST", body, keyFile && (await signLogIn(keyFile)));
     byId("token").value = "";
     setText(byId("login-error"), state.session.user ? "" : "The session was not kept. Allow cookies for this site.");
   } catch (error) {
@@ -45,6 +46,11 @@ async function logIn(body) {
 byId("login-form").onsubmit = (event) => {
   event.preventDefault();
   logIn({ api_key: byId("token").value.trim() });
+};
+byId("choose-key").onclick = () => byId("key-file").click();
+byId("key-file").onchange = ({ target }) => {
+  if (target.files.length > 0) logIn(undefined, target.files[0]);
+  target.value = "";
 };
 byId("log-in").onclick = openLogin;
 byId("log-out").onclick = () => changeSession("DELETE").catch((error) => problem(error.message, "Still logged in"));

@@ -3,7 +3,7 @@
 import { compare, nearestTick } from "../base/decimal.js";
 import { arrowSteps, button, byId, element, keyedList, onDrag, setText } from "../base/dom.js";
 import { describe, isAlert, sideOf, waitingField, waitingPrice } from "../base/order.js";
-import { draw, may, ordersOf, state } from "../base/state.js";
+import { draw, may, mayCancel, ordersOf, state } from "../base/state.js";
 import { grouped, toneOfSide, words } from "../base/words.js";
 import { cancel } from "../link/requests.js";
 import { askReplace, replaceChecked } from "../ticket/amend.js";
@@ -61,7 +61,8 @@ class OrderLine {
     this.label = isAlert(order) ? "Alert" : `${words(order.side)} ${grouped(order.openQty)}${kind}`;
     this.grip.ariaDescription = "Up and down move the order, Enter sends, Delete cancels.";
     this.close.ariaLabel = `Cancel: ${describe(order)}`;
-    this.grip.disabled = this.close.disabled = !may("trade");
+    this.close.disabled = !mayCancel();
+    this.grip.disabled = !may("trade");
     Object.assign(this.node.dataset, { moved: Boolean(this.draft), fixed: !this.isMovable });
     this.stroke.applyOptions({
       price: Number(this.price),

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpCookie;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,6 +181,11 @@ final class Browser implements AutoCloseable {
         WebElement field = find(selector);
         run("arguments[0].focus(); arguments[0].select()", field);
         field.sendKeys(Keys.BACK_SPACE, text);
+        return this;
+    }
+
+    Browser chooseFile(String selector, Path file) {
+        driver.findElement(By.cssSelector(selector)).sendKeys(file.toString());
         return this;
     }
 

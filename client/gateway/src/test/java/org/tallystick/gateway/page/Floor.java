@@ -49,6 +49,10 @@ final class Floor implements AutoCloseable {
         return tokens.computeIfAbsent(user, fixture::token);
     }
 
+    String operatorKey() {
+        return fixture.exchange().developmentKey().pem();
+    }
+
     private WebClient client(String user) {
         return new WebClient(gateways[running].address()).bearing(token(user));
     }

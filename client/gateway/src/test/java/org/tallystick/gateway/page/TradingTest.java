@@ -2,8 +2,12 @@ package org.tallystick.gateway.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.PointerInput;
 
@@ -24,6 +28,16 @@ class TradingTest extends InBrowser {
                 .shows("#tape", "10.05 1")
                 .shows("#legend", "C 10.05");
         assertEquals(2L, alice.run("return faults.posts"), "the log-in and one order");
+    }
+
+    @Test
+    void shouldLogInWithAKeyFile(@TempDir Path folder) throws IOException {
+        alice.click("#log-out")
+                .shows("#login", "key file")
+                .chooseFile("#key-file", Files.writeString(folder.resolve("notes"), "hello"));
+        alice.shows("#login-error", "notes is no private Ed25519 key");
+        alice.chooseFile("#key-file", Files.writeString(folder.resolve("operator.key"), floor.operatorKey()));
+        alice.shows("#user", "OPERATOR").live().shows("#operator", "Halt");
     }
 
     @Test
