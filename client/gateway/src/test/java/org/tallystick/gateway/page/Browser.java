@@ -227,7 +227,7 @@ final class Browser implements AutoCloseable {
 
     /** Presses the first order line and moves it to a price. A finger then lets go; the mouse waits for {@link #drop}. */
     Browser dragLine(PointerInput.Kind kind, String from, String to) {
-        shows(".grip", "@ " + from).drawn();
+        shows("[data-fixed=false] .grip", "@ " + from).drawn();
         Number distance = (Number) run(
                 "return import('/view/chart.js').then(({prices}) => Math.round("
                         + "prices.priceToCoordinate(+arguments[1]) - prices.priceToCoordinate(+arguments[0])))",
