@@ -43,7 +43,7 @@ public final class History {
 
         OrderInfo recent = market.orderNamed(participantId, accountId, name);
         long seq = lastSeq(ChannelKind.REPORTS, null, participantId);
-        return recent != null || seq == 0
+        return recent != null || seq == 0 || !market.mayHaveUsed(name)
                 ? recent
                 : store.ask(seq, queries -> {
                     EventRow row = queries.naming(participantId, accountId, name, seq);

@@ -2,6 +2,7 @@ package org.tallystick.gateway.market;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ import org.tallystick.archive.table.ExportTable;
 final class KnownOrders {
     /** An order with more fills has them in the store only. */
     private static final int FILLS_KEPT = 64;
+
+    private static final int NAME_HASH_BITS = 25;
 
     static final class Known {
         private long orderId;
@@ -35,6 +38,9 @@ final class KnownOrders {
     private final Long2ObjectHashMap<Known> byId = new Long2ObjectHashMap<>();
     private final Map<ClientName, Known> byName = new HashMap<>();
     private final ArrayDeque<Known> ended = new ArrayDeque<>();
+    /** A bit for the hash of each text id ever used: 4 MiB that spare the store most questions about unknown ones. */
+    private final BitSet usedNames = new BitSet(1 << NAME_HASH_BITS);
+
     private final int endedKept;
 
     KnownOrders(int endedKept) {
@@ -52,6 +58,20 @@ final class KnownOrders {
     OrderInfo named(int accountId, String name) {
         Known known = byName.get(new ClientName(accountId, name));
         return known == null ? null : known.order;
+    }
+
+    void noteName(String name) {
+        if (name != null) {
+            usedNames.set(bitOf(name));
+        }
+    }
+
+    boolean mayHaveUsed(String name) {
+        return usedNames.get(bitOf(name));
+    }
+
+    private static int bitOf(String name) {
+        return name.hashCode() * 0x9E3779B9 >>> Integer.SIZE - NAME_HASH_BITS;
     }
 
     Known onAccepted(OrderInfo order) {
@@ -84,6 +104,7 @@ final class KnownOrders {
 
     private void name(Known known) {
         String id = known.order.clientId();
+        noteName(id);
         ClientName name = new ClientName(known.order.accountId(), id);
         if (id != null && byName.put(name, known) != known) {
             known.names.add(name);

@@ -100,6 +100,7 @@ final class MarketModel {
             case AUCTIONS -> touch(row).onAuction(row);
             default -> {
                 if (OrderInfo.isRejection(row)) {
+                    orders.noteName(row.text("cl_ord_text"));
                     portfolios.get(row.id("participant_id")).onOrder(OrderInfo.entered(assetOf(row), row));
                 }
             }

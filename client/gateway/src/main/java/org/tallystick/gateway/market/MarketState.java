@@ -221,6 +221,11 @@ public final class MarketState {
         return model.orders.hasForgotten();
     }
 
+    /** {@return false only where no order, accepted or rejected, ever had this text id} */
+    public synchronized boolean mayHaveUsed(String name) {
+        return model.orders.mayHaveUsed(name);
+    }
+
     /** {@return the live or else the newest recent order with a text id; account 0 is any} */
     public synchronized OrderInfo orderNamed(int participantId, int accountId, String name) {
         IntStream accounts = accountId == 0

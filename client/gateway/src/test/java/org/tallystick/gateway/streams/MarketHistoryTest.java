@@ -2,6 +2,7 @@ package org.tallystick.gateway.streams;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.streams.Watcher.fields;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
@@ -128,6 +130,11 @@ class MarketHistoryTest {
                             "code field"));
             day.buy(5).limit(9_00).send();
             day.sell(7).limit(20_01).send();
+            day.buy(0).limit(9_00).text("refused").send();
+            assertEquals(
+                    "QUANTITY_NOT_POSITIVE",
+                    server.catchUp().history.orderByClientId(1, 0, "refused").reason());
+            assertNull(new History(server.market, null).orderByClientId(1, 0, "never used"), "needs no store");
             assertEquals(
                     "11.01 14.505 5", fields(List.of(server.catchUp().get(DATA + "BASpread")), "spread mid bidVolume"));
             assertEquals("14.505 MID", fields(List.of(server.get(DATA + "marketPrice")), "price source"));
