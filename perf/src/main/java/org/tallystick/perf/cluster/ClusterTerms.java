@@ -28,15 +28,20 @@ public record ClusterTerms(
 
     /** Notes the terms and the JVM flags of the nodes. */
     void describe(BenchNotes notes, LocalCluster cluster) {
+        describe(notes, cluster, Threading.LOCAL);
+    }
+
+    void describe(BenchNotes notes, LocalCluster cluster, Threading profile) {
         String timeout = heartbeatTimeout.isEmpty() ? "the default" : heartbeatTimeout;
         String conditions = String.format(
                 Locale.ROOT,
-                "nodes %s, durability %s, profile local, heartbeat timeout %s, %,d orders a second",
+                "nodes %s, durability %s, profile %s, heartbeat timeout %s, %,d orders a second",
                 topology,
                 durability.name().toLowerCase(Locale.ROOT),
+                profile.name().toLowerCase(Locale.ROOT),
                 timeout,
                 ratePerSecond);
-        notes.nodes(topology.toString(), durability, Threading.LOCAL)
+        notes.nodes(topology.toString(), durability, profile)
                 .flags(ThisMachine.flagsOf(cluster.glance().nodes().get(0).pid()))
                 .remark(conditions);
         notes.details().put("conditions", conditions);

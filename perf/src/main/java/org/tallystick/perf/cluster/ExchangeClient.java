@@ -77,7 +77,10 @@ final class ExchangeClient implements Peer {
 
     /** Connects one session to a new cluster, over a media driver of its own. */
     static ExchangeClient open(LocalCluster cluster, Mix mix) throws IOException {
-        ClusterAccess access = new ClusterAccess(cluster);
+        return open(new ClusterAccess(cluster), mix);
+    }
+
+    static ExchangeClient open(ClusterAccess access, Mix mix) throws IOException {
         return new ExchangeClient(new MarketClient(access), access.idleStrategy(), new Market(mix, 1), 1);
     }
 

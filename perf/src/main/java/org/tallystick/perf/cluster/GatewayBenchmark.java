@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.ExpiringOrders;
 import org.tallystick.perf.rig.BenchNotes;
@@ -32,11 +34,13 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         Path data = folder.resolve("gateway");
         String token = new ApiTokens(data).create(MarketClient.PARTICIPANT, List.of("view", "trade"), "benchmark");
-        try (LocalCluster cluster = LocalCluster.start(
-                        terms.config(folder.resolve("cluster")).build());
+        // Nodes and clients sleep when idle: threads that spin would take the cores from the gateway.
+        try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
+                        .threading(Threading.QUIET)
+                        .build());
                 ExpiringOrders mix = new ExpiringOrders();
-                ExchangeClient binary = ExchangeClient.open(cluster, mix)) {
-            terms.describe(notes, cluster);
+                ExchangeClient binary = ExchangeClient.open(ClusterAccess.quiet(cluster), mix)) {
+            terms.describe(notes, cluster, Threading.QUIET);
             notes.remark(mix.describe());
             notes.remark(
                     "%,d readers of book and trades check every sequence, 1 in %d also checksums and trade ids; one more is stuck",

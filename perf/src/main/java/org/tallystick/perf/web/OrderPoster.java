@@ -19,7 +19,7 @@ import org.tallystick.perf.rig.PeerLostException;
 
 /** Posts {@link ExpiringOrders} over connections that stay open, each with one request under way. */
 public final class OrderPoster implements Peer {
-    public static final int CONNECTIONS = 64;
+    public static final int CONNECTIONS = 256;
 
     private static final String LENGTH = "Content-Length: ";
 
