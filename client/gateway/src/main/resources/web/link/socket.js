@@ -82,7 +82,8 @@ function onHeartbeat({ seq, time, live }) {
   for (const subscription of subscriptions.values()) {
     if (subscription.current) subscription.completeTo = Math.max(subscription.completeTo, seq);
   }
-  set({ time });
+  // A recorded day has the time of its player, which also moves between events.
+  if (!isRecorded()) set({ time });
   if (beatsWithoutCluster > GIVE_UP_TICKS && gateways.size > 1) {
     beatsWithoutCluster = 1;
     tryNextGateway();

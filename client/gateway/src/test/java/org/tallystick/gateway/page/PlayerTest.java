@@ -28,6 +28,10 @@ class PlayerTest extends InBrowser {
                     .shows("#clock", "10:30:00")
                     .shows("#last", closes.get(89));
             hasCandles(90);
+            alice.run("faults.received = []");
+            alice.until("faults.received.some(m => m.type === 'heartbeat')")
+                    .drawn()
+                    .shows("#clock", "10:30:00");
             alice.press(",").shows("#clock", "10:29:00").shows("#legend", "C " + closes.get(88));
             hasCandles(89);
             alice.click("#play")
