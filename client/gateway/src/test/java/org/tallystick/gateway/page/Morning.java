@@ -93,7 +93,8 @@ final class Morning implements SessionListener, AutoCloseable {
 
     private void trade(ExchangeSession session, int minute) {
         for (int i = 0; i < 7; i++) {
-            session.transactTimeNs(TimeUnit.SECONDS.toNanos(START_S + minute * 60 + i * 8 + 1));
+            // Closer together than the pauses that the player skips.
+            session.transactTimeNs(TimeUnit.SECONDS.toNanos(START_S + minute * 60 + i * 4 + 1));
             int index = i == 0 ? minute % prices.length : 0;
             prices[index] += random.nextInt(7) - 3;
             long quantity = quantity();
