@@ -116,7 +116,8 @@ public final class RecordedDay implements AutoCloseable {
     private void play(long elapsedNs) {
         long untilNs = nowNs + Math.min(lastNs - nowNs, (long) (elapsedNs * speed));
         if (hasNext(Long.MAX_VALUE) && next.last().timeNs() - untilNs > LONGEST_PAUSE_NS * speed) {
-            untilNs = next.last().timeNs();
+            // A second of the pause stays, or a quiet day would flash by.
+            untilNs = next.last().timeNs() - (long) (1e9 * speed);
         }
         long untilSeq = market.seq() + EVENTS_A_STEP;
         while (hasNext(untilNs) && market.seq() < untilSeq) {
