@@ -336,7 +336,7 @@ final class ReportEncoderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {20, 25, 39, 48})
+    @ValueSource(ints = {20, 25, 39, 59})
     void shouldAnswerAnyOtherRefusedMessageWithABusinessReject(int templateId) {
         encoder.commandRejected(7, templateId, ABSENT_ID, RejectReason.BAD_ENUM);
 
