@@ -47,6 +47,12 @@
       <artifactId>tallystick-gateway</artifactId>
     </dependency>
     <dependency>
+      <!-- For users' programs that run with the jars of tally. -->
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-connector</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-perf</artifactId>
     </dependency>

@@ -23,6 +23,7 @@ class ModuleArrowsTest {
         ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
         all = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(location -> !location.contains("-tests.jar"))
                 .importPackages("org.tallystick");
     }
 
