@@ -14,7 +14,7 @@ import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
 
 /** Makes the screens of the documentation, in the folder that the property names below the checkout. */
-@EnabledIfSystemProperty(named = "tallystick.screens", matches = ".+")
+@EnabledIfSystemProperty(named = "tallystick.screens", matches = ".+", disabledReason = "only redraws docs/screens")
 class ScreensTest {
     @Test
     void shouldMakeTheScreens(@TempDir Path folder) throws IOException {
