@@ -47,13 +47,25 @@ public final class ThisMachine {
 
     /** JVM flags of a process; none where the system does not tell. */
     public static List<String> flagsOf(long pid) {
-        String[] arguments = ProcessHandle.of(pid)
-                .flatMap(process -> process.info().arguments())
-                .orElse(new String[0]);
-        int end = Arrays.asList(arguments).indexOf("-cp");
-        return List.of(arguments).subList(0, end < 0 ? 0 : end).stream()
+        List<String> arguments = argumentsOf(pid);
+        return arguments.subList(0, Math.max(0, arguments.indexOf("-cp"))).stream()
                 .filter(argument -> !argument.endsWith("/java"))
                 .toList();
+    }
+
+    /** Arguments of a process. The JDK gives none on Linux beyond 4,096 bytes, which a class path soon reaches. */
+    public static List<String> argumentsOf(long pid) {
+        try {
+            byte[] line = Files.readAllBytes(Path.of("/proc", Long.toString(pid), "cmdline"));
+            return Arrays.stream(new String(line, StandardCharsets.UTF_8).split("\0"))
+                    .skip(1)
+                    .toList();
+        } catch (IOException e) {
+            return ProcessHandle.of(pid)
+                    .flatMap(process -> process.info().arguments())
+                    .map(List::of)
+                    .orElse(List.of());
+        }
     }
 
     private static Optional<String> field(Path file, String name, char separator) {

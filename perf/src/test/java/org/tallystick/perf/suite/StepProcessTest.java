@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.perf.rig.ThisMachine;
 
 /** A step in a JVM of its own. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
@@ -61,6 +62,6 @@ final class StepProcessTest {
     }
 
     private static boolean isOurs(ProcessHandle process) {
-        return process.info().commandLine().orElse("").contains(Program.class.getName());
+        return ThisMachine.argumentsOf(process.pid()).contains(Program.class.getName());
     }
 }
