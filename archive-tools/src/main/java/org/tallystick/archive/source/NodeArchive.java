@@ -21,6 +21,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.ClientCredentials;
+import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.storage.EventRecording;
@@ -147,6 +148,7 @@ public final class NodeArchive implements NodeSource {
         if (snapshots == null) {
             Map<Long, Long> services = positions(ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
             Map<Long, Long> modules = positions(ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
+            services.values().removeIf(id -> isUnfinished(recording(id)));
             modules.keySet().retainAll(services.keySet());
             snapshots = modules.keySet().stream()
                     .sorted(Comparator.reverseOrder())
@@ -166,6 +168,23 @@ public final class NodeArchive implements NodeSource {
         }
         found.remove(NO_SNAPSHOT);
         return found;
+    }
+
+    /** Whether the exchange's part ends without damage, but before its footer. A term begins with a frame. */
+    private boolean isUnfinished(Recording recording) {
+        long lastTerm = recording.stopPosition() - 1 & -recording.termLength();
+        try (Frames frames = frames(recording, Math.max(recording.startPosition(), lastTerm), Long.MAX_VALUE)) {
+            MessageHeaderDecoder header = new MessageHeaderDecoder();
+            boolean isFooter = false;
+            while (frames.next()) {
+                isFooter = frames.dataLength()
+                                == MessageHeaderDecoder.ENCODED_LENGTH + SnapshotFooterDecoder.BLOCK_LENGTH
+                        && header.wrap(frames.buffer(), frames.dataOffset()).schemaId()
+                                == SnapshotFooterDecoder.SCHEMA_ID
+                        && header.templateId() == SnapshotFooterDecoder.TEMPLATE_ID;
+            }
+            return !isFooter && frames.damage() == null;
+        }
     }
 
     private long snapshotPosition(Recording recording) {

@@ -34,14 +34,16 @@ public record NodeFolder(
                     + (Files.isDirectory(archive(path)) ? "cluster" : "archive")
                     + " folder. Name a node's own folder, not that of the cluster");
         }
-        ArchiveCatalog catalog = ArchiveCatalog.read(archive(path));
         LogEntries entries = new LogEntries(cluster(path));
+        // Before the catalog, which then has the end of each.
+        List<LogEntries.Snapshot> snapshots = entries.snapshots();
+        ArchiveCatalog catalog = ArchiveCatalog.read(archive(path));
         return new NodeFolder(
                 path,
                 catalog.recordings(),
                 catalog.find(entries.logRecordingId()),
                 EventRecording.find(catalog),
-                entries.snapshots(),
+                snapshots,
                 entries.terms(),
                 HighWaterMarkFile.read(path, false).mark());
     }

@@ -27,8 +27,10 @@ import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.ClientDriver;
+import org.tallystick.node.StoredFolder;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
@@ -91,6 +93,22 @@ final class NodeArchiveTest {
             }
             try (Frames none = archive.frames(archive.events(), end, end)) {
                 assertFalse(none.next());
+            }
+        }
+    }
+
+    @Test
+    void shouldNotListASnapshotThatEndsBeforeItsFooter(@TempDir Path other) {
+        try (RunningNode node = new RunningNode(other).bids(1, 100).snapshot().snapshot()) {
+            node.stop();
+            NodeFolder files = NodeFolder.open(other);
+            Recording older = files.recording(files.snapshots().get(1).serviceRecordingId());
+            ArchiveCatalog.read(NodeFolder.archive(other))
+                    .writeStopPosition(older, StoredFolder.frameBefore(older, older.stopPosition()));
+            node.start();
+
+            try (NodeArchive archive = NodeArchive.connect(node.archive())) {
+                assertEquals(files.snapshots().subList(0, 1), archive.snapshots());
             }
         }
     }

@@ -270,7 +270,7 @@ class VerificationTest {
                 .orElseThrow();
     }
 
-    private static void assertClean(VerifyReport report) {
+    static void assertClean(VerifyReport report) {
         assertEquals(VerifyReport.Verdict.CLEAN, report.verdict(), () -> text(report));
     }
 

@@ -187,11 +187,11 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
         long before = node.snapshots();
         IdleStrategy idle = idleStrategy();
         boolean isRequested = false;
-        while (node.snapshots() == before && System.nanoTime() - deadlineNs < 0) {
+        while (!node.hasSnapshotSince(before) && System.nanoTime() - deadlineNs < 0) {
             isRequested = isRequested || node.requestSnapshot();
             idle.idle(0);
         }
-        return node.snapshots() > before;
+        return node.hasSnapshotSince(before);
     }
 
     /** {@return what stopped the node, null while it runs} */

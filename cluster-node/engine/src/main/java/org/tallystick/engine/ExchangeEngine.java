@@ -1,5 +1,6 @@
 package org.tallystick.engine;
 
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
@@ -30,6 +31,7 @@ import org.tallystick.engine.session.SessionReplies;
 import org.tallystick.engine.snapshot.SnapshotException;
 import org.tallystick.engine.snapshot.SnapshotReader;
 import org.tallystick.engine.snapshot.SnapshotWriter;
+import org.tallystick.engine.snapshot.StateCopy;
 
 /**
  * The deterministic exchange, from command bytes to event-frame bytes. Its inputs are the connections that open and
@@ -441,13 +443,18 @@ public final class ExchangeEngine {
         writeRecords(sink);
     }
 
+    /** Copies the state for a snapshot that is written while the engine goes on; see {@link SnapshotWriter#copy}. */
+    public BooleanSupplier copySnapshot(StateCopy copy, SnapshotSink sink) {
+        return new SnapshotWriter(connections, venue, orders, blocks, sink).copy(this::writeState, copy);
+    }
+
     /** A snapshot with about so many orders is to be loaded; saves time, and changes no result. */
     public void expectOrders(long count) {
         orders.reserve(count);
     }
 
     private long writeRecords(SnapshotSink sink) {
-        return new SnapshotWriter(connections, venue, orders, blocks).write(this::writeState, sink);
+        return new SnapshotWriter(connections, venue, orders, blocks, sink).write(this::writeState);
     }
 
     private void writeState(SnapshotHeaderEncoder to) {

@@ -1,9 +1,13 @@
 package org.tallystick.engine;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
+import org.tallystick.engine.snapshot.StateCopy;
 
 /** An engine with all that it says: frames, replies, and the order in which sessions were told to send. */
 final class EngineOutput implements FrameSink, EgressSink {
@@ -23,6 +27,9 @@ final class EngineOutput implements FrameSink, EgressSink {
 
     /** An engine restored from this one's snapshot. */
     EngineOutput restored(long indexSeed) {
+        try (StateCopy state = new StateCopy()) {
+            assertArrayEquals(snapshot(), snapshotFrom(state, () -> {}), "the snapshot from a copy");
+        }
         EngineOutput copy = new EngineOutput(indexSeed);
         boolean[] finished = {false};
         engine.writeSnapshot(
@@ -47,6 +54,18 @@ final class EngineOutput implements FrameSink, EgressSink {
         List<byte[]> messages = new ArrayList<>();
         engine.writeSnapshot((buffer, offset, length) -> messages.add(bytes(buffer, offset, length)));
         return messages;
+    }
+
+    /** The same from a copy, of which nothing is written before {@code meanwhile} has run. */
+    byte[] snapshotFrom(StateCopy copy, Runnable meanwhile) {
+        List<byte[]> messages = new ArrayList<>();
+        BooleanSupplier writer =
+                engine.copySnapshot(copy, (buffer, offset, length) -> messages.add(bytes(buffer, offset, length)));
+        meanwhile.run();
+        while (writer.getAsBoolean()) {
+            // Its messages are collected.
+        }
+        return joined(messages);
     }
 
     private static byte[] joined(List<byte[]> parts) {

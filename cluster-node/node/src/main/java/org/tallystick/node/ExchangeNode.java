@@ -272,7 +272,7 @@ public final class ExchangeNode implements Agent {
 
     /**
      * Asks for a snapshot, which all nodes take at the next place in the log; a follower asks its leader.
-     * {@link #snapshots} tells when it is done. On the node's own thread, where it is a member of a cluster. False
+     * {@link #hasSnapshotSince} tells when it is done. On the node's own thread, where it is a member of a cluster. False
      * where the node does not run, has no leader, or works on an earlier request.
      */
     public boolean requestSnapshot() {
@@ -291,8 +291,18 @@ public final class ExchangeNode implements Agent {
         return isStarted ? consensusModule.context().commitPositionCounter().get() : 0;
     }
 
+    /** Snapshots since the start; the last may still be on its way to the archive. */
     public long snapshots() {
         return isStarted ? consensusModule.context().snapshotCounter().get() : 0;
+    }
+
+    /** Whether there are more {@link #snapshots} than so many, and the last is written to its end. */
+    public boolean hasSnapshotSince(long count) {
+        return snapshots() > count && !isWritingSnapshot();
+    }
+
+    boolean isWritingSnapshot() {
+        return storage.logEntries().hasUnfinished();
     }
 
     /** The node's counters and Aeron's, while it runs. */

@@ -77,10 +77,17 @@ public record NodeConfig(
         }
     }
 
-    /** When snapshots are taken, 0 for never, and how many of the newest are kept, at least 2; 0 keeps all. */
-    public record Snapshots(Duration interval, long logLength, boolean onStop, int kept) {
+    /**
+     * When snapshots are taken, 0 for never, and how many of the newest are kept, at least 2; 0 keeps all. A state
+     * of up to {@code copyLength} bytes is copied, and written while the market goes on.
+     */
+    public record Snapshots(Duration interval, long logLength, boolean onStop, int kept, long copyLength) {
         /** Only on command; a node that runs by its {@linkplain NodeSettings settings} takes them by itself. */
         public static final Snapshots DEFAULT = new Snapshots(Duration.ZERO, 0, false, 2);
+
+        public Snapshots(Duration interval, long logLength, boolean onStop, int kept) {
+            this(interval, logLength, onStop, kept, 256 << 20);
+        }
 
         public Snapshots {
             if (interval.isNegative() || logLength < 0) {

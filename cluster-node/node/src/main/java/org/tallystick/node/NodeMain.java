@@ -179,11 +179,11 @@ public final class NodeMain {
         long before = node.snapshots();
         long beganNs = System.nanoTime();
         boolean isAsked = false;
-        while (node.snapshots() == before && System.nanoTime() - beganNs < TimeUnit.SECONDS.toNanos(60)) {
+        while (!node.hasSnapshotSince(before) && System.nanoTime() - beganNs < TimeUnit.SECONDS.toNanos(60)) {
             isAsked = isAsked || node.requestSnapshot();
             idle.idle(node.doWork());
         }
-        if (node.snapshots() > before) {
+        if (node.hasSnapshotSince(before)) {
             log.info("took a snapshot");
         } else {
             log.warn("took no snapshot within 60 s: is there a leader?");

@@ -100,6 +100,12 @@ public final class NodeSettings {
                 "snapshotLogLength", "bytes", "512m", "0 for never", "log after which the next snapshot is taken"),
         SNAPSHOT_ON_STOP("snapshotOnStop", "true or false", "false", "", "whether stopping takes a snapshot first"),
         SNAPSHOTS_KEPT("snapshotsKept", "number", "2", "2 or more, 0 for all", "newest snapshots that are kept"),
+        SNAPSHOT_COPY_LENGTH(
+                "snapshotCopyLength",
+                "bytes",
+                "256m",
+                "0 for no copy",
+                "most memory for the copy from which a snapshot is written"),
         DISK_WARNING(
                 "diskWarning",
                 "bytes",
@@ -242,7 +248,8 @@ public final class NodeSettings {
                             durationOf(Key.SNAPSHOT_INTERVAL, "0", "0", "30d"),
                             bytesOf(Key.SNAPSHOT_LOG_LENGTH),
                             booleanOf(Key.SNAPSHOT_ON_STOP),
-                            intOf(Key.SNAPSHOTS_KEPT, snapshots.kept(), 0, Integer.MAX_VALUE)))
+                            intOf(Key.SNAPSHOTS_KEPT, snapshots.kept(), 0, Integer.MAX_VALUE),
+                            bytesOf(Key.SNAPSHOT_COPY_LENGTH)))
                     .disk(bytesOf(Key.DISK_WARNING), bytesOf(Key.DISK_RESERVE))
                     .acceptLoss(of(
                             Key.ACCEPT_LOSS,

@@ -33,6 +33,9 @@ public final class NodeStorage implements AutoCloseable {
 
     /** Whether what the archive has recorded was forced to the disk. */
     public final boolean isSynced;
+    /** Most memory for the copy of a snapshot, in bytes. */
+    public final long snapshotCopyLength;
+
     /** What was noted before the start, null where nothing was. */
     public final HighWaterMark mark;
 
@@ -60,6 +63,7 @@ public final class NodeStorage implements AutoCloseable {
         this.credentials = NodeCredentials.of("", node.access().nodeKey());
         this.memberId = node.memberId();
         this.isSynced = node.durability() == Durability.DISK;
+        this.snapshotCopyLength = node.snapshots().copyLength();
         this.mark = file.mark();
         this.clusterId = mark == null ? 0 : mark.clusterId();
         ArchiveCatalog catalog = ArchiveCatalog.read(folder.archive());

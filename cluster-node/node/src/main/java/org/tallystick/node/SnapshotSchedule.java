@@ -36,7 +36,7 @@ final class SnapshotSchedule {
         }
         boolean isOld = intervalNs > 0 && nowNs - lastNs >= intervalNs;
         boolean isLong = logLength > 0 && position - lastPosition >= logLength;
-        if ((isOld || isLong) && node.isLeader()) {
+        if ((isOld || isLong) && node.isLeader() && !node.isWritingSnapshot()) {
             node.requestSnapshot();
         }
     }

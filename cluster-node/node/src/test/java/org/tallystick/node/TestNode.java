@@ -132,7 +132,7 @@ public final class TestNode implements AutoCloseable, ConnectionListener, Sessio
     public TestNode snapshot() {
         long before = node.snapshots();
         await(node::requestSnapshot);
-        await(() -> node.snapshots() > before);
+        await(() -> node.hasSnapshotSince(before));
         return this;
     }
 

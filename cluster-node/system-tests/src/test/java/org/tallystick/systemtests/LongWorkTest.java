@@ -8,6 +8,7 @@ import io.aeron.AeronCounters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -41,14 +42,14 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.SnapshotTaken;
+import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.RecordsComparison;
 
 /**
  * A cascade of stops and a close, on three nodes in clock mode LOG. Neither causes an election, and a node that starts from
  * a snapshot in the middle of either comes to the same end. Sizes: {@code -Dtallystick.system.stops} and {@code
- * -Dtallystick.system.orders}; {@code -Dtallystick.system.step} is {@code maxWorkPerStep}.
+ * -Dtallystick.system.orders}; {@code -Dtallystick.system.step} is {@code maxWorkPerStep}. A large snapshot is long work too.
  */
-@EnabledIfSystemProperty(named = "tallystick.system.long", matches = "true")
 @Timeout(900)
 class LongWorkTest implements ConnectionListener, SessionListener {
     private static final int STOPS = Integer.getInteger("tallystick.system.stops", 100_000);
@@ -76,6 +77,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
 
     /** Each stop buys the one ask whose price elects the next. */
     @Test
+    @EnabledIfSystemProperty(named = "tallystick.system.long", matches = "true")
     void shouldRunACascadeOfStops() {
         openMarket(Integer.getInteger("tallystick.system.step", STOPS / 10));
         send(session.order(ABC).sell(1).limit(PRICE)::send);
@@ -92,6 +94,39 @@ class LongWorkTest implements ConnectionListener, SessionListener {
 
     /** Half of the orders are for the day, the others expire at the time of the close. */
     @Test
+    void shouldLoseNothingWhenTheLeaderIsKilledWhileItWritesASnapshot() {
+        int orders = 300_000;
+        openMarket(orders);
+        for (int i = 0; i < orders; i++) {
+            send(session.order(ABC).buy(1).limit(PRICE - i % 1000)::send);
+        }
+        await("all orders live", () -> liveOrders() == orders);
+        int killed = cluster.awaitLeader(Polling.TIMEOUT);
+        LogEntries entries = new LogEntries(cluster.nodes().get(killed).folder().resolve("cluster"));
+
+        CompletableFuture<SnapshotTaken> taking =
+                CompletableFuture.supplyAsync(() -> cluster.snapshot(Polling.TIMEOUT));
+        Polling.await(
+                () -> "the leader writes its copy",
+                () -> taking.isDone()
+                        || Snapshots.newest(cluster.nodes().get(killed).folder()) > 0,
+                this::poll);
+        cluster.kill(killed);
+        System.out.println("killed " + (entries.hasUnfinished() ? "within" : "behind") + " the snapshot");
+        send(session.order(ABC).sell(1000).market()::send);
+        await("the others have the snapshot", taking::isDone);
+        cluster.startMissing();
+        await(
+                "it has the snapshot too",
+                () -> cluster.glance().takesPart(killed) && !entries.snapshots().isEmpty());
+
+        leader = cluster.awaitLeader(Polling.TIMEOUT);
+        await("the last order has traded", () -> liveOrders() == orders - 1000);
+        assertSameEndFrom(taking.join(), killed);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "tallystick.system.long", matches = "true")
     void shouldCloseWithDatedAndDayOrders() {
         openMarket(Integer.getInteger("tallystick.system.step", ORDERS / 100));
         long beganMs = System.currentTimeMillis();
@@ -135,11 +170,10 @@ class LongWorkTest implements ConnectionListener, SessionListener {
                     counters.get(NodeCounter.SNAPSHOT_DURATION) / 1e6);
         }
         assertEquals(elections, elections(), "elections that each node has seen");
-        assertSameEndFrom(snapshot);
+        assertSameEndFrom(snapshot, (leader + 1) % 3);
     }
 
-    private void assertSameEndFrom(SnapshotTaken snapshot) {
-        int follower = (leader + 1) % 3;
+    private void assertSameEndFrom(SnapshotTaken snapshot, int follower) {
         cluster.kill(follower);
         cluster.startMissing();
         await("the node takes part again", () -> cluster.glance().takesPart(follower));

@@ -17,10 +17,16 @@ public final class OrderTerms {
     private final SideTable table = new SideTable(MARK + 1);
     private final TextIds texts;
     private int[] rows = {};
+    private int count;
 
     OrderTerms(Orders orders, long indexSeed) {
         this.orders = orders;
         texts = new TextIds(orders, this, indexSeed);
+    }
+
+    /** Number of the orders that have terms. */
+    public int count() {
+        return count;
     }
 
     public TextIds texts() {
@@ -37,6 +43,7 @@ public final class OrderTerms {
         }
         rows[order] = table.allocate();
         orders.markTerms(order);
+        count++;
         for (int column = 0; column <= MARK; column++) {
             cell(order, column, ABSENT);
         }
@@ -60,6 +67,7 @@ public final class OrderTerms {
     void free(int order) {
         texts.removeAll(order);
         table.free(rows[order]);
+        count--;
     }
 
     /** Fills in the terms of an order as they stand. */

@@ -89,6 +89,11 @@ public final class Orders {
         return liveCount;
     }
 
+    /** All handles that were ever given are below this number. */
+    public int handleCount() {
+        return firstUnused;
+    }
+
     public long memoryBytes() {
         long records = first.length + (long) chunks.length * CHUNK_ORDERS * RECORD_LONGS;
         return records * Long.BYTES + (long) links.length * Integer.BYTES + terms.memoryBytes();
@@ -311,6 +316,11 @@ public final class Orders {
     /** Whether the order also goes by names it had before a replace. */
     public boolean isAliased(int order) {
         return (get(order, ATTRIBUTES_SESSION) & ALIASED) != 0;
+    }
+
+    /** Not 0 where the order has terms or old names. */
+    public int extras(int order) {
+        return attributes(order) & (int) (HAS_TERMS | ALIASED);
     }
 
     public void markAliased(int order) {

@@ -65,6 +65,13 @@ public final class OrderIds {
         }
     }
 
+    /** Makes room for the handles below a count at once. */
+    public void reserve(int count) {
+        if (count > handles) {
+            growFor(count - 1);
+        }
+    }
+
     public void remove(int order) {
         long orderId = orders.orderId(order);
         if (orderId < listedBelow) {

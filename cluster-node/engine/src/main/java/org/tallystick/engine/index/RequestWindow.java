@@ -121,6 +121,10 @@ public final class RequestWindow {
         rows.free(row);
     }
 
+    public int count() {
+        return byKey == null ? 0 : byKey.size();
+    }
+
     private void resize(int participantId, Share share, int by) {
         share.size += by;
         bySize.remove(participantId);

@@ -240,6 +240,11 @@ public final class Exchange {
         return live.orders().liveCount();
     }
 
+    /** Number of the client order ids that live orders have given up. */
+    public int oldNames() {
+        return live.names().aliasCount();
+    }
+
     public long memoryBytes() {
         return live.memoryBytes() + instruments.memoryBytes();
     }

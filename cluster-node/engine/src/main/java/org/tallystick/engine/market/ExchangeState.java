@@ -2,6 +2,7 @@ package org.tallystick.engine.market;
 
 import java.util.function.Consumer;
 import org.agrona.collections.IntArrayList;
+import org.agrona.collections.IntIntConsumer;
 import org.agrona.collections.LongArrayList;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -9,6 +10,8 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.book.BookSide;
+import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.RadixOrder;
@@ -37,6 +40,17 @@ public final class ExchangeState {
         this.orders = live.orders();
     }
 
+    /** Visits instrument id and first order of each level, as snapshots have them. */
+    public void forEachLevel(IntIntConsumer visitor) {
+        exchange.instruments().forEach(instrument -> {
+            for (BookSide side : instrument.sides()) {
+                for (int level = side.best(); level != Levels.NONE; level = side.worse(level)) {
+                    visitor.accept(instrument.id(), instrument.book().levels().head(level));
+                }
+            }
+        });
+    }
+
     public void forEachWork(Consumer<WorkState> visitor) {
         exchange.work().forEach(visitor);
     }
@@ -47,7 +61,7 @@ public final class ExchangeState {
     }
 
     public int aliasCount() {
-        return live.names().aliasCount();
+        return exchange.oldNames();
     }
 
     public void restoreCounters(long nextOrderId, long nextTradeId) {
@@ -185,6 +199,7 @@ public final class ExchangeState {
         if (namesake != Orders.NONE) {
             throw bad("name that is there twice, of order", orders.orderId(namesake));
         }
+        live.byId().reserve(restored);
         enlist(restoredIds());
         withTerms.forEachInt(
                 order -> require(exchange.links().areWhole(order), "links of order", orders.orderId(order)));

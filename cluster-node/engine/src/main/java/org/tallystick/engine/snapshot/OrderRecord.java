@@ -4,7 +4,6 @@ import java.nio.ByteOrder;
 import org.agrona.UnsafeApi;
 import org.tallystick.codecs.snapshot.OrderChunkEncoder.OrdersEncoder;
 import org.tallystick.codecs.snapshot.TermsChunkDecoder;
-import org.tallystick.codecs.snapshot.TermsChunkEncoder;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
@@ -33,14 +32,24 @@ final class OrderRecord {
 
     private OrderRecord() {}
 
-    /** Writes all but the ids of the order and its session. */
+    /** Without an array, the place is an address. All is read first: the compiler then finds the record once. */
     static void write(Orders orders, int order, byte[] array, long place) {
-        putLong(array, place + CL_ORD_ID, orders.clOrdId(order));
-        putLong(array, place + PRICE, orders.price(order));
-        putLong(array, place + LEAVES, orders.leavesQty(order));
-        putLong(array, place + CUM, orders.cumQty(order));
-        putInt(array, place + ACCOUNT, orders.accountId(order));
-        putInt(array, place + KIND, orders.kindBytes(order));
+        long orderId = orders.orderId(order);
+        long clOrdId = orders.clOrdId(order);
+        long price = orders.price(order);
+        long leavesQty = orders.leavesQty(order);
+        long cumQty = orders.cumQty(order);
+        int accountId = orders.accountId(order);
+        int sessionId = orders.sessionId(order);
+        int kind = orders.kindBytes(order);
+        putLong(array, place + ORDER_ID, orderId);
+        putLong(array, place + CL_ORD_ID, clOrdId);
+        putLong(array, place + PRICE, price);
+        putLong(array, place + LEAVES, leavesQty);
+        putLong(array, place + CUM, cumQty);
+        putInt(array, place + ACCOUNT, accountId);
+        putInt(array, place + SESSION, sessionId);
+        putInt(array, place + KIND, kind);
     }
 
     static void putLong(byte[] array, long place, long value) {
@@ -82,21 +91,6 @@ final class OrderRecord {
         into.quantity = getLong(array, place + LEAVES);
         into.accountId = getInt(array, place + ACCOUNT);
         into.sessionId = getInt(array, place + SESSION);
-    }
-
-    /** Writes all but the terms. */
-    static void write(Orders orders, int order, TermsChunkEncoder.OrdersEncoder entry) {
-        entry.orderId(orders.orderId(order))
-                .sessionId(orders.sessionId(order))
-                .clOrdId(orders.clOrdId(order))
-                .price(orders.price(order))
-                .leavesQty(orders.leavesQty(order))
-                .cumQty(orders.cumQty(order))
-                .accountId(orders.accountId(order))
-                .side(orders.side(order))
-                .ordType(orders.ordType(order))
-                .timeInForce(orders.timeInForce(order));
-        entry.flags().buffer().putByte(entry.flags().offset(), (byte) orders.flags(order));
     }
 
     static void read(TermsChunkDecoder.OrdersDecoder entry, NewOrder into) {

@@ -1,5 +1,6 @@
 package org.tallystick.engine.snapshot;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -13,6 +14,8 @@ import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.block.Blocks;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.event.TermsCodec;
+import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.KeySnapshot;
 import org.tallystick.engine.session.SessionCounts;
@@ -34,33 +37,68 @@ public final class SnapshotWriter {
     private final SnapshotHeaderEncoder snapshotHeader = new SnapshotHeaderEncoder();
     private final SnapshotFooterEncoder footer = new SnapshotFooterEncoder();
 
-    private SnapshotSink sink;
+    private final OrderSource.Live live;
+    private final SnapshotSink sink;
+    private final SnapshotSink hashing = this::emit;
+    private OrderChunks chunks;
+    private SessionCounts counts;
     private long hash;
 
-    public SnapshotWriter(Connections connections, TradingVenue venue, Orders orders, Blocks blocks) {
+    /** For one snapshot. */
+    public SnapshotWriter(
+            Connections connections, TradingVenue venue, Orders orders, Blocks blocks, SnapshotSink sink) {
         this.connections = connections;
         this.venue = venue;
         this.blocks = new BlockSnapshotWriter(blocks);
-        market = new MarketSnapshotWriter(venue, orders);
+        this.sink = sink;
+        market = new MarketSnapshotWriter(venue);
+        live = new OrderSource.Live(orders, new ExchangeState(venue.exchange()), new TermsCodec(orders));
     }
 
     /** Writes everything; answers the hash over all messages but the footer. */
-    public long write(Consumer<SnapshotHeaderEncoder> state, SnapshotSink target) {
-        sink = target;
-        hash = 0;
-        writeHeader(state);
-        SessionCounts counts =
-                sessions.write(venue.participants(), venue.accounts(), connections, venue.sessions(), this::emit);
-        new KeySnapshot(venue.participants(), connections, venue.sessions()).write(this::emit);
-        market.write(this::emit);
-        new AlertAndRequestRecords(venue).write(this::emit);
-        blocks.write(this::emit);
-        long result = hash;
-        writeFooter(counts, result);
-        return result;
+    public long write(Consumer<SnapshotHeaderEncoder> state) {
+        chunks = new OrderChunks(live, live, hashing);
+        writeBeforeOrders(state, hashing);
+        while (chunks.writeNext()) {
+            // A chunk in each turn.
+        }
+        writeBehindOrders(hashing);
+        writeFooter();
+        return hash;
     }
 
-    private void writeHeader(Consumer<SnapshotHeaderEncoder> state) {
+    /** Only copies the state. Each call of the result writes a little of the same bytes, and is false with the footer. */
+    public BooleanSupplier copy(Consumer<SnapshotHeaderEncoder> state, StateCopy copy) {
+        copy.take(live);
+        chunks = new OrderChunks(live, copy, hashing);
+        SnapshotSink keeping = copy::addMessage;
+        writeBeforeOrders(state, keeping);
+        long ordersAt = copy.end();
+        writeBehindOrders(keeping);
+        return () -> {
+            boolean isMore =
+                    copy.nextMessage(ordersAt, hashing) || chunks.writeNext() || copy.nextMessage(copy.end(), hashing);
+            if (!isMore) {
+                writeFooter();
+            }
+            return isMore;
+        };
+    }
+
+    private void writeBeforeOrders(Consumer<SnapshotHeaderEncoder> state, SnapshotSink to) {
+        writeHeader(state, to);
+        counts = sessions.write(venue.participants(), venue.accounts(), connections, venue.sessions(), to);
+        new KeySnapshot(venue.participants(), connections, venue.sessions()).write(to);
+        market.writeInstruments(to);
+    }
+
+    private void writeBehindOrders(SnapshotSink to) {
+        market.writeRest(to);
+        new AlertAndRequestRecords(venue).write(to);
+        blocks.write(to);
+    }
+
+    private void writeHeader(Consumer<SnapshotHeaderEncoder> state, SnapshotSink to) {
         Genesis genesis = venue.genesis();
         state.accept(snapshotHeader.wrapAndApplyHeader(buffer, 0, header));
         snapshotHeader
@@ -81,10 +119,10 @@ public final class SnapshotWriter {
                 .clockMode(genesis.clockMode() == null ? ClockMode.NULL_VAL : genesis.clockMode())
                 .hasGenesis((short) (genesis == Genesis.NOT_YET ? 0 : 1))
                 .operator(genesis.operator());
-        emit(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + snapshotHeader.encodedLength());
+        to.onMessage(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + snapshotHeader.encodedLength());
     }
 
-    private void writeFooter(SessionCounts counts, long finalHash) {
+    private void writeFooter() {
         footer.wrapAndApplyHeader(buffer, 0, header)
                 .participants(counts.participants())
                 .accounts(counts.accounts())
@@ -92,12 +130,12 @@ public final class SnapshotWriter {
                 .sessions(counts.sessions())
                 .reports(counts.reports())
                 .instruments(market.instrumentCount)
-                .orders(market.orderCount)
-                .aliases(market.aliasCount)
+                .orders(chunks.orderCount)
+                .aliases(chunks.aliasCount)
                 .works(market.workCount)
                 .blocks(blocks.blockCount)
                 .members(blocks.memberCount)
-                .hash(finalHash);
+                .hash(hash);
         sink.onMessage(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + footer.encodedLength());
     }
 

@@ -128,6 +128,6 @@ final class OrderTypeBugs {
                         "int level = Levels.NONE;");
         bug(bugs, "old text ids lost in the snapshot")
                 .fromSeed(22)
-                .in("snapshot/MarketSnapshotWriter.java", "texts.oldCount() > 0", "false");
+                .in("snapshot/OrderChunks.java", "texts.oldCount() > 0", "false");
     }
 }

@@ -263,10 +263,7 @@ final class SeededBug {
                         "reports += 0;")
                 .in("session/ReportRing.java", "savedNextSeq <= savedOldestSeq ||", "savedNextSeq < savedOldestSeq ||");
         bug(bugs, "old names lost in the snapshot")
-                .in(
-                        "snapshot/MarketSnapshotWriter.java",
-                        "if (state.aliasCount() > 0) {",
-                        "if (state.aliasCount() < 0) {");
+                .in("snapshot/OrderChunks.java", "aliasCount() > 0", "aliasCount() < 0");
         bug(bugs, "a message that arrives twice is applied twice")
                 .in(
                         "session/Sessions.java",

@@ -3,8 +3,10 @@ package org.tallystick.engine.undertest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.Xxh64;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
@@ -14,6 +16,7 @@ import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.MarketView;
 import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.snapshot.StateCopy;
 
 /**
  * The whole engine, command bytes in and frames out, twice: one runs through; the other has another index seed and goes
@@ -24,9 +27,9 @@ public final class EngineUnderTest implements MarketUnderTest {
     private static final int SESSIONS = 3;
 
     /** An engine with what it says. */
-    private static final class Node implements FrameSink, EgressSink {
+    static final class Node implements FrameSink, EgressSink {
         private final List<byte[]> said = new ArrayList<>();
-        private ExchangeEngine engine;
+        ExchangeEngine engine;
 
         Node(long indexSeed) {
             engine = new ExchangeEngine(this, this, indexSeed);
@@ -70,6 +73,12 @@ public final class EngineUnderTest implements MarketUnderTest {
     private final UnsafeBuffer otherReport = new UnsafeBuffer(0, 0);
     private int asked;
 
+    private final StateCopy copy = new StateCopy();
+    private BooleanSupplier copyWriter;
+    private long hashAtCopy;
+    private long copyHash;
+    private long hashBeforeFooter;
+
     public EngineUnderTest(MarketTerms terms) {
         commands = new CommandBytes(terms);
         commands.opening().forEach(this::apply);
@@ -104,8 +113,23 @@ public final class EngineUnderTest implements MarketUnderTest {
         return happened;
     }
 
+    /** Writes the snapshot of the last copy, after all that happened since, and takes the next copy. */
+    private void compareCopy() {
+        while (copyWriter != null && copyWriter.getAsBoolean()) {
+            // Its messages are hashed.
+        }
+        require(hashBeforeFooter == hashAtCopy, "a copy keeps the state of its moment");
+        hashAtCopy = through.engine.stateHash();
+        copyHash = 0;
+        copyWriter = through.engine.copySnapshot(copy, (buffer, offset, length) -> {
+            hashBeforeFooter = copyHash;
+            copyHash = Xxh64.hash(buffer, offset, length, copyHash);
+        });
+    }
+
     private void compareStates() {
-        require(through.engine.stateHash() == restored.engine.stateHash(), "states are the same after a snapshot");
+        compareCopy();
+        require(hashAtCopy == restored.engine.stateHash(), "states are the same after a snapshot");
         require(through.engine.marketHash() == restored.engine.marketHash(), "markets are the same after a snapshot");
         for (int session = 1; session <= SESSIONS; session++) {
             compareReports(session);

@@ -36,6 +36,7 @@ public enum NodeCounter {
     TIMER_TIME_MAX(25, "timer_time_max_seconds", "Greatest time of a firing of the timer.", 9),
     SNAPSHOT_DURATION(18, "snapshot_duration_seconds", "Time that the last snapshot held the engine up.", 9),
     SNAPSHOT_BYTES(19, "snapshot_bytes", "Length of the last snapshot."),
+    SNAPSHOT_COPY_BYTES(31, "snapshot_copy_bytes", "Memory outside the heap that is kept for the copy of a snapshot."),
     SNAPSHOT_LOG_POSITION(
             20,
             "snapshot_log_position_bytes",

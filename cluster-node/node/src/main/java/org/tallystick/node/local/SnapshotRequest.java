@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.counters.CountersFile;
+import org.tallystick.node.storage.LogEntries;
 
 /** Asks the leader of a cluster for a snapshot through its control toggle, and watches the nodes take it. */
 record SnapshotRequest(List<LocalNode> nodes, Supplier<ClusterStatus> status) {
@@ -38,19 +39,20 @@ record SnapshotRequest(List<LocalNode> nodes, Supplier<ClusterStatus> status) {
         return new SnapshotTaken(position(taken.get(0)), Duration.ofNanos(System.nanoTime() - beganNs), taken);
     }
 
-    private static List<Integer> taken(ClusterStatus before, ClusterStatus now) {
+    private List<Integer> taken(ClusterStatus before, ClusterStatus now) {
         List<Integer> taken = new ArrayList<>();
         for (NodeStatus node : now.nodes()) {
             if (node.isRunning()
                     && node.snapshots()
-                            > Math.max(0, before.nodes().get(node.id()).snapshots())) {
+                            > Math.max(0, before.nodes().get(node.id()).snapshots())
+                    && !new LogEntries(clusterFolder(node.id())).hasUnfinished()) {
                 taken.add(node.id());
             }
         }
         return taken;
     }
 
-    private static List<Integer> missing(ClusterStatus before, ClusterStatus now) {
+    private List<Integer> missing(ClusterStatus before, ClusterStatus now) {
         List<Integer> taken = taken(before, now);
         return now.nodes().stream()
                 .filter(NodeStatus::isRunning)
@@ -73,9 +75,12 @@ record SnapshotRequest(List<LocalNode> nodes, Supplier<ClusterStatus> status) {
         }
     }
 
+    private Path clusterFolder(int id) {
+        return nodes.get(id).folder().resolve("cluster");
+    }
+
     private long position(int id) {
-        try (RecordingLog log =
-                new RecordingLog(nodes.get(id).folder().resolve("cluster").toFile(), false)) {
+        try (RecordingLog log = new RecordingLog(clusterFolder(id).toFile(), false)) {
             RecordingLog.Entry latest = log.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
             return latest == null ? NodeStatus.NONE : latest.logPosition;
         }

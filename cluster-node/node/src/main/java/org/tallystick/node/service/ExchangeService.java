@@ -44,6 +44,7 @@ public final class ExchangeService implements ClusteredService {
     private ExchangeEngine engine;
     private HighWaterMarkSampler marks;
     private SnapshotRetention retention;
+    private SlicedSnapshots snapshots;
     private ServiceWatch watch;
     private ServiceTimer timer;
 
@@ -126,6 +127,7 @@ public final class ExchangeService implements ClusteredService {
             long recordingLag = events.position() - events.recordedPosition();
             marks.onTimer(logPosition);
             retention.onTimer();
+            watch.onSnapshotCopy(snapshots.prepare());
             afterTimer.accept(engine);
             int connections = cluster.clientSessions().size();
             watch.onTimer(beganNs, logPosition, connections, engine, egress, recordingLag);
@@ -161,22 +163,23 @@ public final class ExchangeService implements ClusteredService {
     public void onTakeSnapshot(ExclusivePublication publication) {
         guarded(() -> {
             long beganNs = System.nanoTime();
-            long beganAt = publication.position();
             events.awaitRecorded();
-            SnapshotRecorder writer = new SnapshotRecorder(publication, cluster.idleStrategy());
-            writer.writeEventStreamState(events.position());
-            engine.writeSnapshot(writer);
-            retention.onSnapshot(cluster.logPosition());
-            watch.onSnapshot(beganNs, cluster.logPosition(), publication.position() - beganAt);
+            snapshots.take(publication, cluster.logPosition(), events.position(), cluster.idleStrategy());
+            watch.onSnapshotPause(beganNs);
         });
     }
 
     @Override
     public int doBackgroundWork(long nowNs) {
-        if (retention != null) {
-            retention.poll(nowNs);
+        if (snapshots == null) {
+            return 0;
         }
-        return 0;
+        retention.poll(nowNs);
+        try {
+            return snapshots.poll(nowNs);
+        } catch (Throwable e) {
+            throw failStop.fail(PART, e);
+        }
     }
 
     @Override
@@ -187,12 +190,16 @@ public final class ExchangeService implements ClusteredService {
     @Override
     public void onTerminate(Cluster cluster) {
         if (events != null) {
-            if (failStop.failure() == null) {
-                events.awaitRecorded();
-                marks.onEnd(cluster.logPosition());
+            try {
+                if (failStop.failure() == null) {
+                    events.awaitRecorded();
+                    marks.onEnd(cluster.logPosition());
+                    snapshots.finish();
+                }
+            } finally {
+                CloseHelper.closeAll(snapshots, retention, events);
+                events = null;
             }
-            CloseHelper.closeAll(retention, events);
-            events = null;
         }
     }
 
@@ -241,9 +248,21 @@ public final class ExchangeService implements ClusteredService {
                 cluster.idleStrategy());
         marks = new HighWaterMarkSampler(storage, cluster.aeron().countersReader(), engine, events);
         retention = new SnapshotRetention(storage, archiveContext);
+        snapshots = new SlicedSnapshots(
+                engine,
+                archiveContext,
+                events.archiveId(),
+                storage.logEntries(),
+                storage.snapshotCopyLength,
+                this::onSnapshotWhole);
         if (snapshotImage != null) {
             engine.resumeEgress();
         }
+    }
+
+    private void onSnapshotWhole(long logPosition, long bytes) {
+        retention.onSnapshot(logPosition);
+        watch.onSnapshotWhole(logPosition, bytes);
     }
 
     /** For callbacks off the hot path. */

@@ -75,8 +75,15 @@ final class ServiceWatch {
         counters.set(NodeCounter.LEADERSHIP_TERM, termId);
     }
 
-    void onSnapshot(long beganNs, long logPosition, long bytes) {
+    void onSnapshotCopy(long bytes) {
+        counters.set(NodeCounter.SNAPSHOT_COPY_BYTES, bytes);
+    }
+
+    void onSnapshotPause(long beganNs) {
         counters.set(NodeCounter.SNAPSHOT_DURATION, System.nanoTime() - beganNs);
+    }
+
+    void onSnapshotWhole(long logPosition, long bytes) {
         counters.set(NodeCounter.SNAPSHOT_BYTES, bytes);
         counters.set(NodeCounter.SNAPSHOT_LOG_POSITION, logPosition);
         counters.set(NodeCounter.SNAPSHOT_TIME, System.currentTimeMillis());

@@ -13,7 +13,7 @@ import org.tallystick.engine.SnapshotSink;
 /** Writes the messages of a snapshot to the publication that the archive records. */
 record SnapshotRecorder(ExclusivePublication publication, IdleStrategy idle) implements SnapshotSink {
     /** Without progress for so long, the snapshot has failed. */
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** First message: where the event stream stands with this state. */
     void writeEventStreamState(long position) {

@@ -44,6 +44,10 @@ public final class DataCheck {
     public List<String> run() {
         checkMark();
         checkVote();
+        if (entries.hasUnfinished()) {
+            entries.dropUnfinished();
+            notes.add("the node ended while it wrote a snapshot: it starts from what is older");
+        }
         open();
         checkLogAndEvents();
         mendOthers();

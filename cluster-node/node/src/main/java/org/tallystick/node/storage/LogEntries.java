@@ -26,8 +26,12 @@ public final class LogEntries {
 
     private final Path file;
 
+    /** Names the recording of a snapshot that is listed, but not yet written to its end. */
+    private final Path unfinished;
+
     public LogEntries(Path clusterFolder) {
         file = clusterFolder.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
+        unfinished = clusterFolder.resolve("unfinished-snapshot.txt");
     }
 
     /** A snapshot: two recordings of the same place in the log. */
@@ -60,6 +64,10 @@ public final class LogEntries {
                     bytes.getLong(at + RecordingLog.LOG_POSITION_OFFSET),
                     bytes.getLong(at + RecordingLog.TIMESTAMP_OFFSET),
                     bytes.getInt(at + RecordingLog.SERVICE_ID_OFFSET));
+        }
+
+        private Entry invalid() {
+            return new Entry(number, isTerm, false, recordingId, termId, termBase, logPosition, timeNs, serviceId);
         }
 
         private boolean isPartOf(int service) {
@@ -142,6 +150,54 @@ public final class LogEntries {
         });
     }
 
+    /**
+     * The snapshot with this recording counts as invalid until {@link #noteFinished}. The note is not forced to the disk:
+     * without it, a start finds that the snapshot has no footer.
+     */
+    public void noteUnfinished(long serviceRecordingId) {
+        try {
+            WholeFile.write(unfinished, serviceRecordingId + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + unfinished + ": " + e.getMessage(), e);
+        }
+    }
+
+    public void noteFinished() {
+        try {
+            Files.deleteIfExists(unfinished);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove " + unfinished + ": " + e.getMessage(), e);
+        }
+    }
+
+    public boolean hasUnfinished() {
+        return Files.exists(unfinished);
+    }
+
+    /** Marks the unfinished snapshot as invalid for good: the node that wrote it has ended. */
+    public void dropUnfinished() {
+        List<Entry> listed = listed(this::refuse);
+        long position = unfinishedPosition(listed);
+        snapshots(listed).stream()
+                .filter(snapshot -> snapshot.logPosition == position)
+                .forEach(this::invalidate);
+        noteFinished();
+    }
+
+    private long unfinishedPosition(List<Entry> listed) {
+        try {
+            long recordingId = Long.parseLong(Files.readString(unfinished).strip());
+            return listed.stream()
+                    .filter(entry -> !entry.isTerm && entry.recordingId == recordingId)
+                    .mapToLong(Entry::logPosition)
+                    .findAny()
+                    .orElse(Aeron.NULL_VALUE);
+        } catch (IOException | NumberFormatException e) {
+            // There is none, or a power cut has emptied the note.
+            return Aeron.NULL_VALUE;
+        }
+    }
+
     /** Forgets the snapshots and the terms that lie behind a position, where the log has come to end. */
     public void endAt(long logPosition) {
         edit((entry, channel) -> {
@@ -155,13 +211,23 @@ public final class LogEntries {
 
     /** All entries in the order of the file, which {@link RecordingLog} would open for writing. */
     private List<Entry> entries() {
-        return entries(damage -> {
-            throw new StorageException(file + " has " + damage);
-        });
+        return entries(this::refuse);
+    }
+
+    private void refuse(String damage) {
+        throw new StorageException(file + " has " + damage);
     }
 
     /** The entries that can be read, in the order of the file; the others are told. */
     public List<Entry> entries(Consumer<String> damages) {
+        // The note is read last, since it is written first.
+        List<Entry> entries = listed(damages);
+        long position = unfinishedPosition(entries);
+        entries.replaceAll(entry -> !entry.isTerm && entry.logPosition == position ? entry.invalid() : entry);
+        return entries;
+    }
+
+    private List<Entry> listed(Consumer<String> damages) {
         List<Entry> entries = new ArrayList<>();
         if (!exist()) {
             return entries;
@@ -194,7 +260,7 @@ public final class LogEntries {
     /** Hands over the valid entries. */
     private void edit(Editor editor) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            for (Entry entry : entries()) {
+            for (Entry entry : listed(this::refuse)) {
                 if (entry.isValid) {
                     editor.edit(entry, channel);
                 }
