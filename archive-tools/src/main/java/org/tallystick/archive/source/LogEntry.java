@@ -47,6 +47,17 @@ public final class LogEntry {
         bytes.wrap(0, 0);
     }
 
+    /** As {@link #set}, with as few stores of references as can be: nearly all entries are messages. */
+    void setMessage(long logPosition, long entryTimeNs, long connection, DirectBuffer buffer, int offset, int length) {
+        if (kind != Kind.MESSAGE) {
+            kind = Kind.MESSAGE;
+        }
+        position = logPosition;
+        timeNs = entryTimeNs;
+        connectionId = connection;
+        bytes.wrap(buffer, offset, length);
+    }
+
     public void setTerm(long logPosition, long entryTimeNs, long term, int leader) {
         set(Kind.NEW_TERM, logPosition, entryTimeNs, 0);
         termId = term;

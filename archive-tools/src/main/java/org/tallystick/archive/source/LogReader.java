@@ -102,9 +102,14 @@ public final class LogReader implements AutoCloseable {
         switch (header.templateId()) {
             case SessionMessageHeaderDecoder.TEMPLATE_ID -> {
                 sessionMessage.wrap(message, BODY, blockLength, version);
-                entry.set(Kind.MESSAGE, position, sessionMessage.timestamp(), sessionMessage.clusterSessionId());
                 int begin = AeronCluster.SESSION_HEADER_LENGTH;
-                entry.bytes().wrap(message, begin, length - begin);
+                entry.setMessage(
+                        position,
+                        sessionMessage.timestamp(),
+                        sessionMessage.clusterSessionId(),
+                        message,
+                        begin,
+                        length - begin);
             }
             case TimerEventDecoder.TEMPLATE_ID -> {
                 timer.wrap(message, BODY, blockLength, version);

@@ -1,5 +1,7 @@
 package org.tallystick.node.storage;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -7,7 +9,6 @@ import io.aeron.protocol.HeaderFlyweight;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -63,21 +64,24 @@ public final class RecordingBytes implements AutoCloseable {
 
     /** Whether a header of that place stands at a position. */
     public boolean isHeaderRight(long position) {
-        if (available(position) < HEADER_LENGTH) {
-            return false;
-        }
-        int length = length(position);
+        return available(position) >= HEADER_LENGTH && isHeaderRight(position, offset(position));
+    }
+
+    private boolean isHeaderRight(long position, int offset) {
+        int length = buffer.getInt(offset + HeaderFlyweight.FRAME_LENGTH_FIELD_OFFSET, LITTLE_ENDIAN);
         int termOffset = recording.termOffset(position);
         int left = recording.termLength() - termOffset;
-        int type = type(position);
+        int type = buffer.getShort(offset + HeaderFlyweight.TYPE_FIELD_OFFSET, LITTLE_ENDIAN);
         return length >= HEADER_LENGTH
                 && length <= left
                 && aligned(length) <= left
                 && (type == HeaderFlyweight.HDR_TYPE_PAD
                         || type == HeaderFlyweight.HDR_TYPE_DATA && length <= recording.mtuLength())
-                && termOffset(position) == termOffset
-                && termId(position) == recording.termId(position)
-                && streamId(position) == recording.streamId();
+                && buffer.getInt(offset + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, LITTLE_ENDIAN) == termOffset
+                && buffer.getInt(offset + DataHeaderFlyweight.TERM_ID_FIELD_OFFSET, LITTLE_ENDIAN)
+                        == recording.termId(position)
+                && buffer.getInt(offset + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, LITTLE_ENDIAN)
+                        == recording.streamId();
     }
 
     /** Tells which fields of a header cannot be those of the frame at a position; empty where all can. */
@@ -143,7 +147,7 @@ public final class RecordingBytes implements AutoCloseable {
     }
 
     private int field(long position, int field) {
-        return buffer.getInt(offset(position) + field, ByteOrder.LITTLE_ENDIAN);
+        return buffer.getInt(offset(position) + field, LITTLE_ENDIAN);
     }
 
     /** Whether the checksum in the header at a position is that of a frame of so many bytes, header included. */

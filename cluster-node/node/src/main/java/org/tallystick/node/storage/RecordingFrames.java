@@ -28,13 +28,14 @@ public class RecordingFrames extends CurrentFrame {
 
     @Override
     public boolean next() {
-        while (end < limit && bytes.length(end) != 0) {
+        int length;
+        while (end < limit && (length = bytes.length(end)) != 0) {
             position = end;
             if (!bytes.isHeaderRight(position)) {
                 damage = "what stands at " + position + " is no frame: " + bytes.wrong(position);
                 return false;
             }
-            int aligned = RecordingBytes.aligned(bytes.length(position));
+            int aligned = RecordingBytes.aligned(length);
             boolean isPadding = bytes.isPadding(position);
             if (!isPadding && !bytes.isChecksumRight(position, aligned)) {
                 damage = "the checksum of the frame at " + position + " is wrong";
@@ -44,7 +45,7 @@ public class RecordingFrames extends CurrentFrame {
             if (!isPadding) {
                 int offset = bytes.offset(position);
                 dataOffset = offset + RecordingBytes.HEADER_LENGTH;
-                dataLength = bytes.length(position) - RecordingBytes.HEADER_LENGTH;
+                dataLength = length - RecordingBytes.HEADER_LENGTH;
                 flags = buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET);
                 return true;
             }
