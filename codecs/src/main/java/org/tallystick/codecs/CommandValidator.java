@@ -36,7 +36,9 @@ public final class CommandValidator {
     private final int newestVersion;
 
     private DirectBuffer buffer;
-    private MessageLayout layout;
+    private boolean isAccepted;
+    private boolean isSequenced;
+    private int blockLength;
     private int base;
     private int version;
     private int groupOffset;
@@ -116,9 +118,13 @@ public final class CommandValidator {
         clientSeq = buffer.getLong(block + CommandHeaderDecoder.clientSeqEncodingOffset(), LITTLE_ENDIAN);
         transactTime = buffer.getLong(block + CommandHeaderDecoder.transactTimeEncodingOffset(), LITTLE_ENDIAN);
         sessionId = buffer.getInt(block + CommandHeaderDecoder.sessionIdEncodingOffset(), LITTLE_ENDIAN);
-        this.buffer = buffer;
+        if (this.buffer != buffer) {
+            this.buffer = buffer;
+        }
         base = block;
-        layout = plain;
+        isAccepted = true;
+        isSequenced = true;
+        blockLength = length - HEADER_LENGTH;
         templateId = template;
         version = 0;
         groupCount = 0;
@@ -160,7 +166,9 @@ public final class CommandValidator {
             reason = layout.checkHeader(buffer, base, version);
         }
         if (reason == RejectReason.NONE) {
-            this.layout = layout;
+            isAccepted = true;
+            isSequenced = layout.isSequenced();
+            this.blockLength = blockLength;
         }
         return reason;
     }
@@ -214,10 +222,20 @@ public final class CommandValidator {
      * @throws IllegalStateException if the last {@link #validateFrame} did not accept a message
      */
     public RejectReason validateFields() {
-        MessageLayout layout = this.layout;
-        if (layout == null) {
+        return isAccepted && version == 0 && FrequentMessages.areFieldsGood(templateId, buffer, base)
+                ? RejectReason.NONE
+                : judgeFields();
+    }
+
+    private MessageLayout accepted() {
+        if (!isAccepted) {
             throw new IllegalStateException("no frame was accepted");
         }
+        return layouts[templateId];
+    }
+
+    private RejectReason judgeFields() {
+        MessageLayout layout = accepted();
         if (FrequentMessages.areFieldsGood(templateId, buffer, base)) {
             return layout.checkLaterFields(buffer, base, version);
         }
@@ -236,9 +254,7 @@ public final class CommandValidator {
      * @throws IllegalStateException if the last {@link #validateFrame} did not accept a message
      */
     public String badField() {
-        if (layout == null) {
-            throw new IllegalStateException("no frame was accepted");
-        }
+        MessageLayout layout = accepted();
         String name = layout.badField(buffer, base, version);
         for (int i = 0; i < groupCount && name == null; i++) {
             int entry = groupOffset + i * layout.group.blockLength(version);
@@ -249,7 +265,8 @@ public final class CommandValidator {
     }
 
     private void forget() {
-        layout = null;
+        isAccepted = false;
+        isSequenced = false;
         version = 0;
         requestKeyOffset = 0;
         templateId = ABSENT_ID;
@@ -290,7 +307,7 @@ public final class CommandValidator {
 
     /** Length of the message's fields in bytes; meaningful where its frame was accepted. */
     public int blockLength() {
-        return layout.blockLength(version);
+        return blockLength;
     }
 
     /**
@@ -299,7 +316,7 @@ public final class CommandValidator {
      * @return false also where the frame was not accepted
      */
     public boolean isSequenced() {
-        return layout != null && layout.isSequenced();
+        return isSequenced;
     }
 
     /** Session that the message names, {@link #ABSENT_ID} where it names none; in a refused frame, any value. */

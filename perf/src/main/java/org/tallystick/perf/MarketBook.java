@@ -31,7 +31,7 @@ final class MarketBook implements BenchedBook, SelfTrades.AccountOwners {
     private final Orders orders = new Orders();
     final MarketTape tape = new MarketTape(orders);
     final Exchange exchange = new Exchange(orders, INDEX_SEED, tape);
-    private final NewOrder newOrder = new NewOrder();
+    private final NewOrder[] bySide = NewOrder.bySide();
     private final OrderChange change = new OrderChange();
 
     MarketBook(long tickSize, long lotSize) {
@@ -51,9 +51,10 @@ final class MarketBook implements BenchedBook, SelfTrades.AccountOwners {
         for (int i = 1; i <= instruments; i++) {
             define(i, tickSize, lotSize);
         }
-        newOrder.sessionId = SESSION;
-        newOrder.accountId = ACCOUNT;
-        newOrder.ordType = OrdType.LIMIT;
+        for (NewOrder newOrder : bySide) {
+            newOrder.sessionId = SESSION;
+            newOrder.accountId = ACCOUNT;
+        }
         change.sessionId = SESSION;
         change.accountId = ACCOUNT;
         change.orderId = NewOrder.ABSENT;
@@ -82,7 +83,7 @@ final class MarketBook implements BenchedBook, SelfTrades.AccountOwners {
 
     /** Says which instrument the orders from now on are for. */
     void instrument(int instrument) {
-        newOrder.instrumentId = instrument;
+
         change.instrumentId = instrument;
     }
 
@@ -114,9 +115,10 @@ final class MarketBook implements BenchedBook, SelfTrades.AccountOwners {
 
     /** Enters a limit order. */
     RejectReason place(long id, Side side, TimeInForce timeInForce, long price, long quantity) {
+        NewOrder newOrder = bySide[side.ordinal()];
+        newOrder.instrumentId = change.instrumentId;
         newOrder.clOrdId = id;
-        newOrder.side = side;
-        newOrder.timeInForce = timeInForce;
+        newOrder.kind(OrdType.LIMIT, timeInForce);
         newOrder.price = price;
         newOrder.quantity = quantity;
         return exchange.newOrder(newOrder);

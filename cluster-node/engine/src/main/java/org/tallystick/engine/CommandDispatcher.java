@@ -35,8 +35,6 @@ import org.tallystick.engine.session.Session;
 
 /** Decodes sequenced messages whose bytes were validated, decides who may ask for what, and calls the market. */
 final class CommandDispatcher {
-    /** Looked up without a branch, which buys and sells in turn would mislead. */
-    private static final Side[] SIDES = {Side.BUY, Side.SELL};
 
     private final Exchange exchange;
     private final Participants participants;
@@ -61,7 +59,7 @@ final class CommandDispatcher {
     private final NewAlertDecoder newAlert = new NewAlertDecoder();
     private final AlertCancelRequestDecoder alertCancel = new AlertCancelRequestDecoder();
     private final Alert alert = new Alert();
-    private final NewOrder newOrder = new NewOrder();
+    private final NewOrder[] bySide = NewOrder.bySide();
     private final NewOrder[] pair = {new NewOrder(), new NewOrder()};
     private final NewOrder[] bracket = {pair[0], pair[1], new NewOrder()};
     private final OrderChange change = new OrderChange();
@@ -95,8 +93,8 @@ final class CommandDispatcher {
                 massCancel(session, massCancelRequest.wrap(buffer, body, blockLength, version));
             case NewOrderExtendedDecoder.TEMPLATE_ID -> {
                 newOrderExtended.wrap(buffer, body, blockLength, version);
-                read(session, newOrderExtended.accountId(), newOrderExtended.order(), newOrder);
-                enter(session);
+                read(session, newOrderExtended.accountId(), newOrderExtended.order(), pair[0]);
+                enter(session, pair[0]);
             }
             case NewOrderPairDecoder.TEMPLATE_ID ->
                 pair(session, newOrderPair.wrap(buffer, body, blockLength, version));
@@ -147,6 +145,7 @@ final class CommandDispatcher {
     }
 
     private void newOrder(Session session, NewOrderSingleDecoder message) {
+        NewOrder newOrder = bySide[message.sideRaw() - Side.BUY.value()];
         newOrder.sessionId = session.id();
         newOrder.accountId = message.accountId();
         newOrder.clOrdId = message.clOrdId();
@@ -163,14 +162,12 @@ final class CommandDispatcher {
                     .set(Term.EXPIRE_TIME, message.expireTime());
         }
         newOrder.instrumentId = message.instrumentId();
-        newOrder.side = SIDES[message.sideRaw() - Side.BUY.value()];
-        newOrder.ordType = message.ordType();
-        newOrder.timeInForce = message.timeInForce();
+        newOrder.kind(message.ordType(), message.timeInForce());
         newOrder.flags = message.flags().getRaw();
-        enter(session);
+        enter(session, newOrder);
     }
 
-    private void enter(Session session) {
+    private void enter(Session session, NewOrder newOrder) {
         RejectReason reason = checkTrader(session, newOrder.accountId);
         if (reason == RejectReason.NONE) {
             exchange.newOrder(newOrder);

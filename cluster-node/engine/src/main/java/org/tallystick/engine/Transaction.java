@@ -17,7 +17,10 @@ public final class Transaction {
     public long engineTimeNs;
 
     public void begin(CauseKind causeKind, long logPosition, long logTimeNs, long engineTimeNs) {
-        this.causeKind = causeKind;
+        // Storing a reference costs a barrier of the collector, with G1 a fence.
+        if (this.causeKind != causeKind) {
+            this.causeKind = causeKind;
+        }
         this.sessionId = NO_SESSION;
         this.clientSeq = NO_SEQUENCE;
         this.logPosition = logPosition;

@@ -16,6 +16,9 @@ public final class Orders {
     public static final int NONE = -1;
     static final int RECORD_LONGS = 8;
 
+    /** With the header of an array, a cache line. G1 begins a large array at a line, so no record lies across two. */
+    private static final int LEAD_LONGS = 6;
+
     // Offsets within a record.
     static final int ORDER_ID = 0;
     static final int CL_ORD_ID = 1;
@@ -62,7 +65,7 @@ public final class Orders {
     private static final int[] KIND_BYTES = kindBytes();
 
     /** Records of the first orders, an array that grows up to a chunk: most books never have more. */
-    private long[] first = new long[LEAST_ORDERS * RECORD_LONGS];
+    private long[] first = new long[LEAD_LONGS + LEAST_ORDERS * RECORD_LONGS];
     /** Records of all others, in whole chunks, so that growth copies none of them. */
     private long[][] chunks = {};
 
@@ -134,7 +137,7 @@ public final class Orders {
             capacity *= 2;
         }
         if (capacity <= CHUNK_ORDERS && first.length < capacity * RECORD_LONGS) {
-            first = Arrays.copyOf(first, capacity * RECORD_LONGS);
+            first = Arrays.copyOf(first, LEAD_LONGS + capacity * RECORD_LONGS);
             links = Arrays.copyOf(links, 2 * capacity);
         }
     }
@@ -142,11 +145,11 @@ public final class Orders {
     private void grow() {
         if (capacity < CHUNK_ORDERS) {
             capacity *= 2;
-            first = Arrays.copyOf(first, capacity * RECORD_LONGS);
+            first = Arrays.copyOf(first, LEAD_LONGS + capacity * RECORD_LONGS);
         } else {
             capacity += CHUNK_ORDERS;
             chunks = Arrays.copyOf(chunks, chunks.length + 1);
-            chunks[chunks.length - 1] = new long[CHUNK_ORDERS * RECORD_LONGS];
+            chunks[chunks.length - 1] = new long[LEAD_LONGS + CHUNK_ORDERS * RECORD_LONGS];
         }
         if (nextAt(capacity) > links.length) {
             links = Arrays.copyOf(links, 2 * Math.max(capacity, links.length / 4 * 3));
@@ -159,7 +162,7 @@ public final class Orders {
     }
 
     public static int at(int order) {
-        return (order & CHUNK_ORDERS - 1) * RECORD_LONGS;
+        return LEAD_LONGS + (order & CHUNK_ORDERS - 1) * RECORD_LONGS;
     }
 
     /** Of each order, the one before it in its level and the one behind it, {@link #NONE} where there is none. */

@@ -32,6 +32,7 @@ final class FrameWriter {
     private Transaction transaction;
     private int limit = EVENTS_OFFSET;
     private int count;
+    private boolean isOpen;
     private boolean isFirst;
     private long eventSeq;
     private long runningHash;
@@ -45,32 +46,32 @@ final class FrameWriter {
     }
 
     void begin(Transaction transaction) {
-        if (this.transaction != null) {
+        if (isOpen) {
             throw new IllegalStateException("the transaction before has not ended");
         }
-        this.transaction = transaction;
+        if (this.transaction != transaction) {
+            this.transaction = transaction;
+        }
+        isOpen = true;
         isFirst = true;
     }
 
     /** Ends the transaction; one without events leaves no trace. */
     void end() {
-        if (transaction == null) {
+        if (!isOpen) {
             throw new IllegalStateException("no transaction has begun");
         }
         if (count > 0) {
             flush(true);
         }
-        transaction = null;
+        isOpen = false;
     }
 
     /** Makes room for the next event, numbers it, writes its SBE header, and answers where its block goes. */
     int claim(Topic topic, int templateId, int version, int blockLength, int groupLength) {
         int length = EVENT_OVERHEAD + blockLength + groupLength;
-        if (transaction == null || length > EventStreamFormat.MAX_FRAME_LENGTH - EVENTS_OFFSET) {
-            throw new IllegalStateException("event of " + length + " bytes, transaction " + transaction);
-        }
-        if (limit + length > EventStreamFormat.MAX_FRAME_LENGTH) {
-            flush(false);
+        if (!isOpen || limit + length > EventStreamFormat.MAX_FRAME_LENGTH) {
+            makeRoom(length);
         }
         int offset = limit;
         // Length, topic, and a reserved byte that is 0.
@@ -81,6 +82,13 @@ final class FrameWriter {
         count++;
         eventSeq++;
         return offset + EVENT_OVERHEAD;
+    }
+
+    private void makeRoom(int length) {
+        if (!isOpen || length > EventStreamFormat.MAX_FRAME_LENGTH - EVENTS_OFFSET) {
+            throw new IllegalStateException("event of " + length + " bytes" + (isOpen ? "" : " outside a transaction"));
+        }
+        flush(false);
     }
 
     private void flush(boolean isLast) {
@@ -133,7 +141,7 @@ final class FrameWriter {
     }
 
     void restore(long eventSeq, long runningHash, int rulesVersion) {
-        if (transaction != null) {
+        if (isOpen) {
             throw new IllegalStateException("restoring within a transaction");
         }
         this.eventSeq = eventSeq;

@@ -98,7 +98,9 @@ public final class ReportEncoder implements EventSink {
 
     /** Begins a transaction, which may still be filled after this call. */
     public void begin(Transaction transaction) {
-        this.transaction = transaction;
+        if (this.transaction != transaction) {
+            this.transaction = transaction;
+        }
     }
 
     @Override

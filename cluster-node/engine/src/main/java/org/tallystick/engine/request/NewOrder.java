@@ -29,6 +29,24 @@ public final class NewOrder {
     /** Set by the check that refuses it, where that names a field; otherwise null. */
     public OrderField rejectField;
 
+    /** A buy and a sell. Choosing one is cheaper than storing a side: each stored reference passes the collector's barrier. */
+    public static NewOrder[] bySide() {
+        NewOrder[] both = {new NewOrder(), new NewOrder()};
+        both[0].side = Side.BUY;
+        both[1].side = Side.SELL;
+        return both;
+    }
+
+    /** Stores only what differs from the last order, for the same reason. */
+    public void kind(OrdType type, TimeInForce time) {
+        if (ordType != type) {
+            ordType = type;
+        }
+        if (timeInForce != time) {
+            timeInForce = time;
+        }
+    }
+
     /** Notes the field if there is a reason, and answers the reason. */
     public RejectReason refuse(OrderField field, RejectReason reason) {
         rejectField = reason == RejectReason.NONE ? null : field;

@@ -1,7 +1,6 @@
 package org.tallystick.engine.session;
 
 import org.agrona.BitUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The room that all report rings share: {@value #MIN_CAPACITY} bytes for every session that can exist, and what the
@@ -14,7 +13,7 @@ public final class RingBudget {
     public static final int MAX_CAPACITY = 1 << 30;
 
     private final int capacityPerSession;
-    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[MIN_CAPACITY]);
+
     private long growthLeft;
     private long bytes;
 
@@ -79,11 +78,6 @@ public final class RingBudget {
 
     public long bytes() {
         return bytes;
-    }
-
-    /** Room for one report that must be read in one piece; overwritten by the next one of any ring. */
-    UnsafeBuffer scratch() {
-        return scratch;
     }
 
     /** Bytes that a report takes in a ring. */
