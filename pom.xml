@@ -38,10 +38,10 @@
     <sbe.version>1.38.1</sbe.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
-    <jetty.version>12.1.15</jetty.version>
-    <zstd.version>1.5.7-6</zstd.version>
-    <duckdb.version>1.4.1.0</duckdb.version>
-    <postgresql.driver.version>42.7.8</postgresql.driver.version>
+    <jetty.version>12.1.16</jetty.version>
+    <zstd.version>1.5.7-28</zstd.version>
+    <duckdb.version>1.4.4.0</duckdb.version>
+    <postgresql.driver.version>42.7.15</postgresql.driver.version>
     <jline.version>4.6.0</jline.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
