@@ -113,6 +113,28 @@ class DoorTest {
         return two.with("Cookie", logIn.header("Set-Cookie").split(";")[0]);
     }
 
+    /** The names stand in headers only; all requests go to loopback. */
+    @Test
+    void shouldShareALogInWithANamedPeerOfItsDomain() {
+        String peer = "http://b.venue.test";
+        int port = GatewayFixture.freePort();
+        try (GatewayFixture venue = new GatewayFixture()) {
+            venue.start(config -> config.port(port)
+                    .url(URI.create("http://a.venue.test"))
+                    .peers(List.of(URI.create(peer)))
+                    .cookieDomain("venue.test"));
+            WebClient alice = new WebClient(URI.create("http://127.0.0.1:" + port)).bearing(venue.token("ALICE"));
+
+            WebClient.Answer logIn = alice.with("Origin", peer).post("/session", "");
+
+            assertEquals(peer, logIn.header("Access-Control-Allow-Origin"));
+            assertTrue(logIn.header("Set-Cookie").endsWith("; Domain=venue.test"));
+            assertEquals(
+                    "403 BAD_ORIGIN Origin",
+                    alice.with("Origin", "http://c.venue.test").get("/session").error());
+        }
+    }
+
     @Test
     void shouldTakeASignatureOnlyForItsRequestAndTime() {
         ClientKey key = register("SIGNER", KeyRole.TRADE);
