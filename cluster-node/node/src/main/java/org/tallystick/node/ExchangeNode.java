@@ -310,6 +310,11 @@ public final class ExchangeNode implements Agent {
         return consensusModule.context().aeron().countersReader();
     }
 
+    /** Rounds made, those while a part waited included. */
+    long rounds() {
+        return dutyCycle.rounds();
+    }
+
     /** Port of the metrics page, 0 where there is none. */
     int metricsPort() {
         return metrics == null ? 0 : metrics.port();
@@ -317,7 +322,7 @@ public final class ExchangeNode implements Agent {
 
     private void launchMetrics() {
         if (config.metricsAddress() != null) {
-            Health health = new Health(this::failure, dutyCycle::rounds);
+            Health health = new Health(this::failure, this::rounds);
             metrics = MetricsServer.launch(
                     config.metricsAddress(), config.isOpenNetwork(), config.memberId(), config.diskRoom(), health);
             log.info("metrics page on port " + metrics.port());

@@ -49,6 +49,7 @@ public final class NodeStorage implements AutoCloseable {
     private Recording log;
 
     private long snapshotOrders;
+    private List<LogEntries.Snapshot> unfinished;
 
     private NodeStorage(
             DataFolder folder,
@@ -82,12 +83,18 @@ public final class NodeStorage implements AutoCloseable {
         check.run().forEach(say);
         NodeStorage storage = new NodeStorage(folder, node, config, file, failStop, say);
         storage.snapshotOrders = check.snapshotOrders();
+        storage.unfinished = check.unfinishedSnapshots();
         return storage;
     }
 
     /** Live orders in the snapshot that the node starts from. */
     public long snapshotOrders() {
         return snapshotOrders;
+    }
+
+    /** Snapshots over which the last run ended. */
+    public List<LogEntries.Snapshot> unfinishedSnapshots() {
+        return unfinished;
     }
 
     public Path archiveFolder() {

@@ -136,6 +136,17 @@ public final class TestNode implements AutoCloseable, ConnectionListener, Sessio
         return this;
     }
 
+    /** Drives the node alone until something is so; none of its parts may wait meanwhile. */
+    public void awaitWithoutWaits(BooleanSupplier condition) {
+        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
+            long before = node.rounds();
+            node.doWork();
+            assertEquals(before + 1, node.rounds(), "rounds, those of a part that waits included");
+            assertTrue(System.nanoTime() - deadlineNs < 0, "in time");
+        }
+    }
+
     /** Drives node and trader until something is so. */
     public void await(BooleanSupplier condition) {
         long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();

@@ -10,6 +10,8 @@ import io.aeron.archive.status.RecordingPos;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableRingBuffer;
 import org.agrona.collections.LongLongConsumer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
@@ -21,6 +23,8 @@ import org.tallystick.node.storage.LogEntries;
  * Takes snapshots. Aeron's leader reads no commands until the service has returned from a snapshot, so a large state is
  * only copied then. Afterwards the snapshot's recording is extended with the copy, a slice at a time, between commands.
  * Until it is whole, {@link LogEntries} has it as unfinished, and nothing starts from it.
+ *
+ * <p>No step between commands may wait. Waiting drives the consensus module, which in an election waits for the service.
  */
 final class SlicedSnapshots implements AutoCloseable {
     /** A smaller state is written at once. */
@@ -38,6 +42,7 @@ final class SlicedSnapshots implements AutoCloseable {
         IDLE,
         /** Aeron still records the beginning. */
         COPIED,
+        CONNECTING,
         /** The archive was asked to go on with the recording. */
         EXTENDING,
         WRITING,
@@ -54,6 +59,12 @@ final class SlicedSnapshots implements AutoCloseable {
     private final ExchangeEngine engine;
     private final StateCopy copy = new StateCopy();
 
+    /** Messages that the publication has not taken yet: those of one chunk of orders at most. */
+    private final ExpandableRingBuffer backlog = new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
+
+    private final ExpandableRingBuffer.MessageConsumer offering =
+            (buffer, offset, length, head) -> SnapshotRecorder.offer(this.publication, buffer, offset, length);
+
     private State state = State.IDLE;
     private long wantedCopyLength;
     private long progressNs = System.nanoTime();
@@ -62,7 +73,10 @@ final class SlicedSnapshots implements AutoCloseable {
 
     // Of the snapshot under way.
     private ExclusivePublication publication;
-    private SnapshotRecorder recorder;
+    private AeronArchive.AsyncConnect connecting;
+    private AeronArchive archive;
+    private String channel;
+    private long publicationId;
     private BooleanSupplier writer;
     private boolean isMore;
     private long logPosition;
@@ -110,7 +124,7 @@ final class SlicedSnapshots implements AutoCloseable {
             onWhole.accept(logPosition, head.position() - begin);
             return;
         }
-        writer = engine.copySnapshot(copy, (buffer, offset, length) -> recorder.onMessage(buffer, offset, length));
+        writer = engine.copySnapshot(copy, this::keep);
         isMore = true;
         end = head.position();
         publication = head;
@@ -121,6 +135,12 @@ final class SlicedSnapshots implements AutoCloseable {
         entries.noteUnfinished(recordingId);
         state = State.COPIED;
         progressNs = System.nanoTime();
+    }
+
+    private void keep(DirectBuffer buffer, int offset, int length) {
+        if (!backlog.append(buffer, offset, length)) {
+            throw new IllegalStateException("snapshot: more than " + backlog.size() + " bytes in one chunk of orders");
+        }
     }
 
     /** Does one short step, if one is due. */
@@ -138,14 +158,16 @@ final class SlicedSnapshots implements AutoCloseable {
     /** Writes what is left of the last snapshot, and waits for the archive. */
     void finish() {
         while (state != State.IDLE) {
+            archiveContext.aeron().conductorAgentInvoker().invoke();
             archiveContext.idleStrategy().idle(step());
         }
     }
 
     private int step() {
         State next = switch (state) {
-            case COPIED -> isRecording() ? null : extend();
-            case EXTENDING -> findRecording() ? State.WRITING : null;
+            case COPIED -> isRecording() ? null : connect();
+            case CONNECTING -> extend();
+            case EXTENDING -> awaitExtension();
             case WRITING -> write();
             case STOPPING -> isRecording() ? null : complete();
             case IDLE -> throw new IllegalStateException("no snapshot is under way");
@@ -171,39 +193,75 @@ final class SlicedSnapshots implements AutoCloseable {
         return 0;
     }
 
-    private State extend() {
-        Aeron aeron = archiveContext.aeron();
-        String channel = publication.channel();
+    private State connect() {
+        channel = publication.channel();
         String continued = new ChannelUriStringBuilder(channel)
                 .initialPosition(end, publication.initialTermId(), publication.termBufferLength())
                 .build();
-        publication = aeron.addExclusivePublication(continued, publication.streamId());
-        recorder = new SnapshotRecorder(publication, archiveContext.idleStrategy());
-        try (AeronArchive archive = AeronArchive.connect(archiveContext.clone())) {
-            String recorded = ChannelUri.addSessionId(channel, publication.sessionId());
-            archive.extendRecording(recordingId, recorded, publication.streamId(), SourceLocation.LOCAL, true);
-        }
-        return State.EXTENDING;
+        publicationId = archiveContext.aeron().asyncAddExclusivePublication(continued, publication.streamId());
+        publication = null;
+        connecting = AeronArchive.asyncConnect(archiveContext.clone());
+        return State.CONNECTING;
     }
 
-    /** Null while the archive has not recorded the slice before. */
+    private State extend() {
+        Aeron aeron = archiveContext.aeron();
+        publication = publication == null ? aeron.getExclusivePublication(publicationId) : publication;
+        if (connecting != null && (archive = connecting.poll()) != null) {
+            connecting = null;
+        }
+        boolean isAsked = publication != null
+                && archive != null
+                && archive.archiveProxy()
+                        .extendRecording(
+                                ChannelUri.addSessionId(channel, publication.sessionId()),
+                                publication.streamId(),
+                                SourceLocation.LOCAL,
+                                true,
+                                recordingId,
+                                aeron.nextCorrelationId(),
+                                archive.controlSessionId());
+        return isAsked ? State.EXTENDING : null;
+    }
+
+    private State awaitExtension() {
+        if (!findRecording()) {
+            archive.checkForErrorResponse();
+            return null;
+        }
+        archive.close();
+        archive = null;
+        return State.WRITING;
+    }
+
+    /** Null while the archive is behind. */
     private State write() {
         if (!isRecording()) {
             throw new IllegalStateException("snapshot: its recording " + recordingId + " stopped before " + end);
         }
+        if (isMore || !backlog.isEmpty()) {
+            return writeSlice() ? State.WRITING : null;
+        }
         if (counters.getCounterValue(counterId) < end) {
             return null;
         }
-        if (!isMore) {
-            publication.close();
-            return State.STOPPING;
-        }
+        publication.close();
+        return State.STOPPING;
+    }
+
+    private boolean writeSlice() {
         long beganNs = System.nanoTime();
-        do {
+        boolean hasWritten = backlog.consume(offering, Integer.MAX_VALUE) > 0;
+        while (isMore
+                && backlog.isEmpty()
+                && publication.position() - end < SLICE_LENGTH
+                && System.nanoTime() - beganNs < SLICE_NS) {
             isMore = writer.getAsBoolean();
-        } while (isMore && publication.position() - end < SLICE_LENGTH && System.nanoTime() - beganNs < SLICE_NS);
+            backlog.consume(offering, Integer.MAX_VALUE);
+            hasWritten = true;
+        }
         end = publication.position();
-        return State.WRITING;
+        return hasWritten;
     }
 
     private State complete() {
@@ -225,6 +283,6 @@ final class SlicedSnapshots implements AutoCloseable {
     public void close() {
         state = State.IDLE;
         wantedCopyLength = 0;
-        CloseHelper.closeAll(publication, copy);
+        CloseHelper.closeAll(connecting, archive, publication, copy);
     }
 }

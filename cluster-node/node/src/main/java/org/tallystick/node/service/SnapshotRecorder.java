@@ -31,15 +31,20 @@ record SnapshotRecorder(ExclusivePublication publication, IdleStrategy idle) imp
             throw new IllegalStateException("snapshot message of " + length + " bytes");
         }
         long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        long result;
-        while ((result = publication.offer(buffer, offset, length)) < 0) {
-            if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
-                throw new IllegalStateException("snapshot: " + Publication.errorString(result));
-            }
+        while (!offer(publication, buffer, offset, length)) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IllegalStateException("snapshot: nothing taken for 30 s");
             }
             idle.idle();
         }
+    }
+
+    /** False where the publication cannot take the message now. */
+    static boolean offer(ExclusivePublication publication, DirectBuffer buffer, int offset, int length) {
+        long result = publication.offer(buffer, offset, length);
+        if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
+            throw new IllegalStateException("snapshot: " + Publication.errorString(result));
+        }
+        return result > 0;
     }
 }

@@ -28,6 +28,8 @@ final class SnapshotRetention implements AutoCloseable {
         this.purge = new RecordingPurge(archive, storage::say);
         this.keep = storage.config.snapshotsToKeep();
         this.leftBefore = new ArrayList<>(storage.invalidSnapshots);
+        // At once: the replay takes it again, and then nothing lists these recordings any more.
+        storage.unfinishedSnapshots().forEach(this::purge);
     }
 
     void onSnapshot(long logPosition) {
@@ -64,8 +66,12 @@ final class SnapshotRetention implements AutoCloseable {
         leftBefore.clear();
         for (LogEntries.Snapshot old : snapshots.subList(Math.min(keep, snapshots.size()), snapshots.size())) {
             entries.invalidate(old);
-            purge.add(old.consensusRecordingId());
-            purge.add(old.serviceRecordingId());
+            purge(old);
         }
+    }
+
+    private void purge(LogEntries.Snapshot snapshot) {
+        purge.add(snapshot.consensusRecordingId());
+        purge.add(snapshot.serviceRecordingId());
     }
 }

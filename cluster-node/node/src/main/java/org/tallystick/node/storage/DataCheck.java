@@ -29,6 +29,7 @@ public final class DataCheck {
     private StoredSnapshot snapshot;
     private long snapshotLogPosition;
     private MarkVerdict verdict;
+    private List<LogEntries.Snapshot> unfinished = List.of();
 
     public DataCheck(DataFolder folder, int memberId, StorageConfig config, HighWaterMarkFile markFile) {
         this.folder = folder;
@@ -45,7 +46,7 @@ public final class DataCheck {
         checkMark();
         checkVote();
         if (entries.hasUnfinished()) {
-            entries.dropUnfinished();
+            unfinished = entries.dropUnfinished();
             notes.add("the node ended while it wrote a snapshot: it starts from what is older");
         }
         open();
@@ -66,6 +67,11 @@ public final class DataCheck {
     /** Live orders in the snapshot that the node starts from. */
     public long snapshotOrders() {
         return snapshot == null ? 0 : snapshot.orders();
+    }
+
+    /** Snapshots over which the node ended. */
+    public List<LogEntries.Snapshot> unfinishedSnapshots() {
+        return unfinished;
     }
 
     public MarkVerdict verdict() {

@@ -174,14 +174,16 @@ public final class LogEntries {
         return Files.exists(unfinished);
     }
 
-    /** Marks the unfinished snapshot as invalid for good: the node that wrote it has ended. */
-    public void dropUnfinished() {
+    /** Marks the unfinished snapshot as invalid for good, since its node has ended; answers it, if it was listed. */
+    public List<Snapshot> dropUnfinished() {
         List<Entry> listed = listed(this::refuse);
         long position = unfinishedPosition(listed);
-        snapshots(listed).stream()
+        List<Snapshot> dropped = snapshots(listed).stream()
                 .filter(snapshot -> snapshot.logPosition == position)
-                .forEach(this::invalidate);
+                .toList();
+        dropped.forEach(this::invalidate);
         noteFinished();
+        return dropped;
     }
 
     private long unfinishedPosition(List<Entry> listed) {

@@ -53,6 +53,16 @@ class SlicedSnapshotsTest {
         }
     }
 
+    /** A service that waits drives the consensus module, and in an election that waits for the service. */
+    @Test
+    void shouldNeverWaitBetweenCommands() {
+        try (TestNode node = filled(Durability.MEMORY, WHOLE_COPY)) {
+            begin(node);
+
+            node.awaitWithoutWaits(() -> node.node.hasSnapshotSince(0));
+        }
+    }
+
     @Test
     void shouldFinishOneBeforeTheNextAndBeforeTheNodeStops() {
         try (TestNode node = filled(Durability.MEMORY, WHOLE_COPY)) {
@@ -100,6 +110,8 @@ class SlicedSnapshotsTest {
     private TestNode filled(Durability durability, int copyLength) {
         TestNode node = TestNode.start(NodeConfig.builder(running().path)
                 .durability(durability)
+                // Less than a slice fits the window of the publication.
+                .buffers(new NodeConfig.Buffers(8192, 16 << 20, 128 << 10, 64 << 20))
                 .snapshots(new NodeConfig.Snapshots(Duration.ZERO, 0, false, 2, copyLength))
                 .build());
         return node.open().bid(1, ORDERS);
