@@ -35,7 +35,6 @@ import org.tallystick.engine.session.Session;
 
 /** Decodes sequenced messages whose bytes were validated, decides who may ask for what, and calls the market. */
 final class CommandDispatcher {
-
     private final Exchange exchange;
     private final Participants participants;
     private final Accounts accounts;
@@ -60,6 +59,7 @@ final class CommandDispatcher {
     private final AlertCancelRequestDecoder alertCancel = new AlertCancelRequestDecoder();
     private final Alert alert = new Alert();
     private final NewOrder[] bySide = NewOrder.bySide();
+    private final NewOrder extended = new NewOrder();
     private final NewOrder[] pair = {new NewOrder(), new NewOrder()};
     private final NewOrder[] bracket = {pair[0], pair[1], new NewOrder()};
     private final OrderChange change = new OrderChange();
@@ -93,8 +93,8 @@ final class CommandDispatcher {
                 massCancel(session, massCancelRequest.wrap(buffer, body, blockLength, version));
             case NewOrderExtendedDecoder.TEMPLATE_ID -> {
                 newOrderExtended.wrap(buffer, body, blockLength, version);
-                read(session, newOrderExtended.accountId(), newOrderExtended.order(), pair[0]);
-                enter(session, pair[0]);
+                read(session, newOrderExtended.accountId(), newOrderExtended.order(), extended);
+                enter(session, extended);
             }
             case NewOrderPairDecoder.TEMPLATE_ID ->
                 pair(session, newOrderPair.wrap(buffer, body, blockLength, version));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.AeronCounters;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -42,8 +43,10 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.SnapshotTaken;
+import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.RecordsComparison;
+import org.tallystick.node.storage.StoredSnapshot;
 
 /**
  * A cascade of stops and a close, on three nodes in clock mode LOG. Neither causes an election, and a node that starts from
@@ -77,7 +80,10 @@ class LongWorkTest implements ConnectionListener, SessionListener {
 
     /** Each stop buys the one ask whose price elects the next. */
     @Test
-    @EnabledIfSystemProperty(named = "tallystick.system.long", matches = "true")
+    @EnabledIfSystemProperty(
+            named = "tallystick.system.long",
+            matches = "true",
+            disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldRunACascadeOfStops() {
         openMarket(Integer.getInteger("tallystick.system.step", STOPS / 10));
         send(session.order(ABC).sell(1).limit(PRICE)::send);
@@ -92,7 +98,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
                 () -> send(session.order(ABC).buy(1).market()::send));
     }
 
-    /** Half of the orders are for the day, the others expire at the time of the close. */
+    /** On a busy machine the kill may come behind the snapshot; SlicedSnapshotsTest always ends within one. */
     @Test
     void shouldLoseNothingWhenTheLeaderIsKilledWhileItWritesASnapshot() {
         int orders = 300_000;
@@ -125,8 +131,12 @@ class LongWorkTest implements ConnectionListener, SessionListener {
         assertSameEndFrom(taking.join(), killed);
     }
 
+    /** Half of the orders are for the day, the others expire at the time of the close. */
     @Test
-    @EnabledIfSystemProperty(named = "tallystick.system.long", matches = "true")
+    @EnabledIfSystemProperty(
+            named = "tallystick.system.long",
+            matches = "true",
+            disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldCloseWithDatedAndDayOrders() {
         openMarket(Integer.getInteger("tallystick.system.step", ORDERS / 100));
         long beganMs = System.currentTimeMillis();
@@ -155,11 +165,15 @@ class LongWorkTest implements ConnectionListener, SessionListener {
         long beganNs = System.nanoTime();
         await("a quarter is done", () -> liveOrders() <= orders * 3 / 4);
         SnapshotTaken snapshot = cluster.snapshot(Polling.TIMEOUT);
-        long left = liveOrders();
+        Path folder = cluster.nodes().get(leader).folder();
+        LogEntries.Snapshot listed =
+                new LogEntries(folder.resolve("cluster")).snapshots().get(0);
+        long left = StoredSnapshot.read(ArchiveCatalog.read(folder.resolve("archive"))::find, listed)
+                .orders();
         assertTrue(left > 0, "the snapshot is taken before the end");
         await("all is done", () -> liveOrders() == 0);
         System.out.println(name + ": " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs) + " ms, " + left
-                + " orders live after the snapshot");
+                + " orders in the snapshot");
         for (LocalNode node : cluster.nodes()) {
             CounterValues counters = counters(node.id());
             System.out.printf(

@@ -83,7 +83,10 @@ class TortureTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "tallystick.system.long", matches = "true")
+    @EnabledIfSystemProperty(
+            named = "tallystick.system.long",
+            matches = "true",
+            disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldLoseNothingInAHundredThousandRowsWithTenKills() throws IOException {
         torture(5, 10, false, 100_000, 2_000);
     }

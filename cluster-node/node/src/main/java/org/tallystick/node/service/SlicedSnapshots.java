@@ -167,13 +167,14 @@ final class SlicedSnapshots implements AutoCloseable {
         State next = switch (state) {
             case COPIED -> isRecording() ? null : connect();
             case CONNECTING -> extend();
-            case EXTENDING -> awaitExtension();
+            case EXTENDING -> pollExtension();
             case WRITING -> write();
             case STOPPING -> isRecording() ? null : complete();
             case IDLE -> throw new IllegalStateException("no snapshot is under way");
         };
         if (next == null) {
-            return awaitArchive();
+            checkTimeout();
+            return 0;
         }
         state = next;
         progressNs = System.nanoTime();
@@ -183,14 +184,13 @@ final class SlicedSnapshots implements AutoCloseable {
     }
 
     /** Counts only time in which the node ran: a process that was held has not waited. */
-    private int awaitArchive() {
+    private void checkTimeout() {
         long nowNs = System.nanoTime();
         waitedNs += Math.min(nowNs - lookedNs, TimeUnit.SECONDS.toNanos(1));
         lookedNs = nowNs;
         if (waitedNs > SnapshotRecorder.TIMEOUT_NS) {
             throw new IllegalStateException("snapshot: the archive did nothing for 30 s with recording " + recordingId);
         }
-        return 0;
     }
 
     private State connect() {
@@ -224,7 +224,7 @@ final class SlicedSnapshots implements AutoCloseable {
         return isAsked ? State.EXTENDING : null;
     }
 
-    private State awaitExtension() {
+    private State pollExtension() {
         if (!findRecording()) {
             archive.checkForErrorResponse();
             return null;
