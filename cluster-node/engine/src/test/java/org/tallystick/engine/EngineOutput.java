@@ -27,7 +27,7 @@ final class EngineOutput implements FrameSink, EgressSink {
 
     /** An engine restored from this one's snapshot. */
     EngineOutput restored(long indexSeed) {
-        try (StateCopy state = new StateCopy()) {
+        try (StateCopy state = new StateCopy(() -> {})) {
             assertArrayEquals(snapshot(), snapshotFrom(state, () -> {}), "the snapshot from a copy");
         }
         EngineOutput copy = new EngineOutput(indexSeed);

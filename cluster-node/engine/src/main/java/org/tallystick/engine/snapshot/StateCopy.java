@@ -56,8 +56,15 @@ public final class StateCopy implements OrderSource, AutoCloseable {
         block(place).putBytes(offset(place), oldText.bytes());
     };
 
+    private final Runnable betweenBlocks;
+
     private long end;
     private long nextMessage;
+
+    /** {@code betweenBlocks} runs often while a state is copied, for work that cannot wait. It must not touch the engine. */
+    public StateCopy(Runnable betweenBlocks) {
+        this.betweenBlocks = betweenBlocks;
+    }
 
     /** About the bytes that a copy of this state takes. */
     public static long lengthOf(TradingVenue venue, Orders orders) {
@@ -91,10 +98,12 @@ public final class StateCopy implements OrderSource, AutoCloseable {
         Orders orders = market.orders();
         int orderBlocks = (orders.handleCount() + BLOCK_ORDERS - 1) / BLOCK_ORDERS;
         while (blocks.size() <= orderBlocks) {
+            betweenBlocks.run();
             addBlock();
         }
         end = (long) orderBlocks * BLOCK_LENGTH;
         for (int block = 0; block < orderBlocks; block++) {
+            betweenBlocks.run();
             if (copyOrders(orders, block) != 0) {
                 copyItems(market, block * BLOCK_ORDERS, endOf(block, orders));
             }
@@ -167,6 +176,7 @@ public final class StateCopy implements OrderSource, AutoCloseable {
     private long claim(int kind, int length) {
         if (offset(end) + length + 2 * ITEM_HEADER > BLOCK_LENGTH) {
             block(end).putInt(offset(end), SKIP);
+            betweenBlocks.run();
             end = nextBlock(end);
             if (end == capacity()) {
                 addBlock();

@@ -73,7 +73,7 @@ public final class EngineUnderTest implements MarketUnderTest {
     private final UnsafeBuffer otherReport = new UnsafeBuffer(0, 0);
     private int asked;
 
-    private final StateCopy copy = new StateCopy();
+    private final StateCopy copy = new StateCopy(() -> {});
     private BooleanSupplier copyWriter;
     private long hashAtCopy;
     private long copyHash;

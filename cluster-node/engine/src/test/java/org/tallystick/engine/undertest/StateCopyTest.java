@@ -52,9 +52,11 @@ class StateCopyTest {
         long hash = engine.stateHash();
         ExchangeEngine restored = new EngineUnderTest.Node(1).engine;
 
-        try (StateCopy copy = new StateCopy()) {
+        long[] turns = {0};
+        try (StateCopy copy = new StateCopy(() -> turns[0]++)) {
             BooleanSupplier writer = engine.copySnapshot(copy, restored::loadSnapshotMessage);
             assertTrue(copy.capacity() <= StateCopy.lengthOf(engine.venue(), engine.orders()), "the estimate holds");
+            assertTrue(turns[0] >= copy.capacity() >> 17, "heartbeats get a turn for every 128 KiB");
             for (long id = ORDERS; writer.getAsBoolean(); id--) {
                 change(ChangeKind.CANCEL, id, null, "");
                 enter(2L * PLENTY + id, "later " + id);

@@ -38,6 +38,8 @@ final class SlicedSnapshots implements AutoCloseable {
     private static final long SLICE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long GROWTH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
+    private static final long LONGEST_SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private enum State {
         IDLE,
         /** Aeron still records the beginning. */
@@ -57,7 +59,7 @@ final class SlicedSnapshots implements AutoCloseable {
     private final long maxCopyLength;
     private final LongLongConsumer onWhole;
     private final ExchangeEngine engine;
-    private final StateCopy copy = new StateCopy();
+    private final StateCopy copy = new StateCopy(this::keepHeartbeats);
 
     /** Messages that the publication has not taken yet: those of one chunk of orders at most. */
     private final ExpandableRingBuffer backlog = new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
@@ -135,6 +137,14 @@ final class SlicedSnapshots implements AutoCloseable {
         entries.noteUnfinished(recordingId);
         state = State.COPIED;
         progressNs = System.nanoTime();
+    }
+
+    /** Where one thread runs the node, idling drives the consensus module. */
+    private void keepHeartbeats() {
+        if (System.nanoTime() - progressNs >= LONGEST_SILENCE_NS) {
+            archiveContext.idleStrategy().idle();
+            progressNs = System.nanoTime();
+        }
     }
 
     private void keep(DirectBuffer buffer, int offset, int length) {
