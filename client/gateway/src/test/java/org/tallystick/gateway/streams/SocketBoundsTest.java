@@ -86,7 +86,7 @@ class SocketBoundsTest {
             Watcher stuck = server.watch("FLOW").subscribe("reports").reading(false);
             flood(server, healthy, 30);
             assertEquals(List.of("bids 900 30 30"), healthy.book("book ELM"));
-            assertTrue(stuck.reading(true).closed().matches("(1006|4008).*"));
+            assertTrue(stuck.reading(true).probing().closed().matches("(1006|4008).*"));
         }
     }
 

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -287,6 +288,21 @@ final class Watcher implements WebSocket.Listener {
     @Override
     public void onError(WebSocket from, Throwable error) {
         onClose(from, 1006, error.toString());
+    }
+
+    /** Writes until that fails: the JDK's client misses the end of a connection that comes while it asks for no message. */
+    Watcher probing() {
+        socket.sendPong(ByteBuffer.allocate(0))
+                .whenCompleteAsync(
+                        (sent, error) -> {
+                            if (error == null) {
+                                probing();
+                            } else {
+                                onError(socket, error);
+                            }
+                        },
+                        CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS));
+        return this;
     }
 
     String closed() {
