@@ -34,6 +34,7 @@ public final class CommandValidator {
 
     private final MessageLayout[] layouts;
     private final int newestVersion;
+    private final CommandFields fields = new CommandFields();
 
     private DirectBuffer buffer;
     private boolean isAccepted;
@@ -100,28 +101,30 @@ public final class CommandValidator {
      * @return {@code NONE}, or why the message is refused
      */
     public RejectReason validateFrame(DirectBuffer buffer, int offset, int length) {
-        return length >= HEADER_LENGTH && isPlainFrame(buffer, offset, length)
+        return length >= HEADER_LENGTH
+                        && length <= MessageLimits.MAX_CLIENT_MESSAGE_LENGTH
+                        && isPlainFrame(buffer, offset, length)
                 ? RejectReason.NONE
                 : judgeFrame(buffer, offset, length);
     }
 
     /** Accepts most messages by one comparison of their header; it never refuses. */
     private boolean isPlainFrame(DirectBuffer buffer, int offset, int length) {
-        long header = buffer.getLong(offset, LITTLE_ENDIAN);
+        fields.copy(buffer, offset, length);
+        long header = fields.header();
         int template = (int) header >>> Short.SIZE;
         MessageLayout plain = template < layouts.length ? layouts[template] : null;
         if (plain == null || header != plain.plainHeader || length != plain.plainLength) {
             return false;
         }
-        int block = offset + HEADER_LENGTH;
-        token = buffer.getLong(block + CommandHeaderDecoder.tokenEncodingOffset(), LITTLE_ENDIAN);
-        clientSeq = buffer.getLong(block + CommandHeaderDecoder.clientSeqEncodingOffset(), LITTLE_ENDIAN);
-        transactTime = buffer.getLong(block + CommandHeaderDecoder.transactTimeEncodingOffset(), LITTLE_ENDIAN);
-        sessionId = buffer.getInt(block + CommandHeaderDecoder.sessionIdEncodingOffset(), LITTLE_ENDIAN);
+        token = fields.int64(CommandHeaderDecoder.tokenEncodingOffset());
+        clientSeq = fields.int64(CommandHeaderDecoder.clientSeqEncodingOffset());
+        transactTime = fields.int64(CommandHeaderDecoder.transactTimeEncodingOffset());
+        sessionId = fields.int32(CommandHeaderDecoder.sessionIdEncodingOffset());
         if (this.buffer != buffer) {
             this.buffer = buffer;
         }
-        base = block;
+        base = offset + HEADER_LENGTH;
         isAccepted = true;
         isSequenced = true;
         blockLength = length - HEADER_LENGTH;
@@ -169,6 +172,7 @@ public final class CommandValidator {
             isAccepted = true;
             isSequenced = layout.isSequenced();
             this.blockLength = blockLength;
+            fields.copy(buffer, offset, HEADER_LENGTH + blockLength);
         }
         return reason;
     }
@@ -222,7 +226,7 @@ public final class CommandValidator {
      * @throws IllegalStateException if the last {@link #validateFrame} did not accept a message
      */
     public RejectReason validateFields() {
-        return isAccepted && version == 0 && FrequentMessages.areFieldsGood(templateId, buffer, base)
+        return isAccepted && version == 0 && FrequentMessages.areFieldsGood(templateId, fields)
                 ? RejectReason.NONE
                 : judgeFields();
     }
@@ -236,7 +240,7 @@ public final class CommandValidator {
 
     private RejectReason judgeFields() {
         MessageLayout layout = accepted();
-        if (FrequentMessages.areFieldsGood(templateId, buffer, base)) {
+        if (FrequentMessages.areFieldsGood(templateId, fields)) {
             return layout.checkLaterFields(buffer, base, version);
         }
         RejectReason reason = layout.checkBody(buffer, base, version);
@@ -308,6 +312,11 @@ public final class CommandValidator {
     /** Length of the message's fields in bytes; meaningful where its frame was accepted. */
     public int blockLength() {
         return blockLength;
+    }
+
+    /** The fields of the message's block; meaningful where its frame was accepted. */
+    public CommandFields fields() {
+        return fields;
     }
 
     /**

@@ -1,9 +1,6 @@
 package org.tallystick.codecs;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
 import java.util.function.ToIntFunction;
-import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestDecoder;
 import org.tallystick.codecs.entry.OrderCancelRequestDecoder;
@@ -38,46 +35,44 @@ final class FrequentMessages {
         return bits;
     }
 
-    /** Whether the fields behind the command header are certainly good; {@code base} is where the block begins. */
-    static boolean areFieldsGood(int templateId, DirectBuffer buffer, int base) {
+    /** Whether the fields behind the command header are certainly good. */
+    static boolean areFieldsGood(int templateId, CommandFields fields) {
         return switch (templateId) {
-            case NewOrderSingleDecoder.TEMPLATE_ID -> isGoodNewOrder(buffer, base);
-            case OrderCancelRequestDecoder.TEMPLATE_ID -> isGoodCancel(buffer, base);
-            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID -> isGoodReplace(buffer, base);
+            case NewOrderSingleDecoder.TEMPLATE_ID -> isGoodNewOrder(fields);
+            case OrderCancelRequestDecoder.TEMPLATE_ID -> isGoodCancel(fields);
+            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID -> isGoodReplace(fields);
             default -> false;
         };
     }
 
-    private static boolean isGoodNewOrder(DirectBuffer buffer, int base) {
-        long clOrdId = int64(buffer, base + NewOrderSingleDecoder.clOrdIdEncodingOffset());
-        int flags = uint8(buffer, base + NewOrderSingleDecoder.flagsEncodingOffset());
-        return int32(buffer, base + NewOrderSingleDecoder.accountIdEncodingOffset()) > 0
+    private static boolean isGoodNewOrder(CommandFields fields) {
+        long clOrdId = fields.int64(NewOrderSingleDecoder.clOrdIdEncodingOffset());
+        int flags = fields.uint8(NewOrderSingleDecoder.flagsEncodingOffset());
+        return fields.int32(NewOrderSingleDecoder.accountIdEncodingOffset()) > 0
                 && clOrdId > 0
                 && clOrdId <= MessageLimits.MAX_CL_ORD_ID
-                && int64(buffer, base + NewOrderSingleDecoder.orderQtyEncodingOffset()) != NO_LONG
-                && int32(buffer, base + NewOrderSingleDecoder.instrumentIdEncodingOffset()) > 0
-                && isOf(SIDES, uint8(buffer, base + NewOrderSingleDecoder.sideEncodingOffset()))
-                && isOf(ORD_TYPES, uint8(buffer, base + NewOrderSingleDecoder.ordTypeEncodingOffset()))
-                && isOf(TIMES_IN_FORCE, uint8(buffer, base + NewOrderSingleDecoder.timeInForceEncodingOffset()))
+                && fields.int64(NewOrderSingleDecoder.orderQtyEncodingOffset()) != NO_LONG
+                && fields.int32(NewOrderSingleDecoder.instrumentIdEncodingOffset()) > 0
+                && isOf(SIDES, fields.uint8(NewOrderSingleDecoder.sideEncodingOffset()))
+                && isOf(ORD_TYPES, fields.uint8(NewOrderSingleDecoder.ordTypeEncodingOffset()))
+                && isOf(TIMES_IN_FORCE, fields.uint8(NewOrderSingleDecoder.timeInForceEncodingOffset()))
                 && flags >>> ClientMessages.ORDER_FLAGS == 0;
     }
 
-    private static boolean isGoodCancel(DirectBuffer buffer, int base) {
-        return int32(buffer, base + OrderCancelRequestDecoder.accountIdEncodingOffset()) > 0
-                && isIdOrAbsent(int64(buffer, base + OrderCancelRequestDecoder.origClOrdIdEncodingOffset()))
-                && isIdOrAbsent(int64(buffer, base + OrderCancelRequestDecoder.orderIdEncodingOffset()))
-                && int32(buffer, base + OrderCancelRequestDecoder.instrumentIdEncodingOffset()) > 0;
+    private static boolean isGoodCancel(CommandFields fields) {
+        return fields.int32(OrderCancelRequestDecoder.accountIdEncodingOffset()) > 0
+                && isIdOrAbsent(fields.int64(OrderCancelRequestDecoder.origClOrdIdEncodingOffset()))
+                && isIdOrAbsent(fields.int64(OrderCancelRequestDecoder.orderIdEncodingOffset()))
+                && fields.int32(OrderCancelRequestDecoder.instrumentIdEncodingOffset()) > 0;
     }
 
-    private static boolean isGoodReplace(DirectBuffer buffer, int base) {
-        return int32(buffer, base + OrderCancelReplaceRequestDecoder.accountIdEncodingOffset()) > 0
-                && isIdOrAbsent(int64(buffer, base + OrderCancelReplaceRequestDecoder.origClOrdIdEncodingOffset()))
-                && isIdOrAbsent(int64(buffer, base + OrderCancelReplaceRequestDecoder.orderIdEncodingOffset()))
-                && isIdOrAbsent(int64(buffer, base + OrderCancelReplaceRequestDecoder.clOrdIdEncodingOffset()))
-                && int32(buffer, base + OrderCancelReplaceRequestDecoder.instrumentIdEncodingOffset()) > 0
-                && isOf(
-                        MEANINGS,
-                        uint8(buffer, base + OrderCancelReplaceRequestDecoder.quantityMeaningEncodingOffset()));
+    private static boolean isGoodReplace(CommandFields fields) {
+        return fields.int32(OrderCancelReplaceRequestDecoder.accountIdEncodingOffset()) > 0
+                && isIdOrAbsent(fields.int64(OrderCancelReplaceRequestDecoder.origClOrdIdEncodingOffset()))
+                && isIdOrAbsent(fields.int64(OrderCancelReplaceRequestDecoder.orderIdEncodingOffset()))
+                && isIdOrAbsent(fields.int64(OrderCancelReplaceRequestDecoder.clOrdIdEncodingOffset()))
+                && fields.int32(OrderCancelReplaceRequestDecoder.instrumentIdEncodingOffset()) > 0
+                && isOf(MEANINGS, fields.uint8(OrderCancelReplaceRequestDecoder.quantityMeaningEncodingOffset()));
     }
 
     private static boolean isIdOrAbsent(long id) {
@@ -86,17 +81,5 @@ final class FrequentMessages {
 
     private static boolean isOf(long values, int raw) {
         return raw < Long.SIZE && (values >>> raw & 1) != 0;
-    }
-
-    private static long int64(DirectBuffer buffer, int index) {
-        return buffer.getLong(index, LITTLE_ENDIAN);
-    }
-
-    private static int int32(DirectBuffer buffer, int index) {
-        return buffer.getInt(index, LITTLE_ENDIAN);
-    }
-
-    private static int uint8(DirectBuffer buffer, int index) {
-        return buffer.getByte(index) & 0xFF;
     }
 }

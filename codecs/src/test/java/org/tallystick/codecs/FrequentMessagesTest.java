@@ -24,6 +24,7 @@ final class FrequentMessagesTest {
     private static final int[] INTS = {Integer.MIN_VALUE, Integer.MIN_VALUE + 1, -1, 0, 1, 2, Integer.MAX_VALUE};
 
     private final Random random = new Random(1);
+    private final CommandFields fields = new CommandFields();
 
     @ParameterizedTest
     @ValueSource(strings = {"NewOrderSingle", "OrderCancelRequest", "OrderCancelReplaceRequest"})
@@ -41,7 +42,8 @@ final class FrequentMessagesTest {
                 changed.add(field.name);
             }
             boolean byRules = layout.checkBody(buffer, HEADER, 0) == RejectReason.NONE;
-            boolean atOnce = FrequentMessages.areFieldsGood(layout.templateId, buffer, HEADER);
+            fields.copy(buffer, 0, bytes.length);
+            boolean atOnce = FrequentMessages.areFieldsGood(layout.templateId, fields);
             assertEquals(byRules, atOnce, () -> name + ": " + changed);
             accepted += atOnce ? 1 : 0;
         }

@@ -1,6 +1,8 @@
 package org.tallystick.engine;
 
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.CommandFields;
+import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
@@ -17,8 +19,11 @@ import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
 import org.tallystick.codecs.entry.OrderReduceRequestDecoder;
 import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
 import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.alert.Alert;
 import org.tallystick.engine.alert.Alerts;
 import org.tallystick.engine.book.Term;
@@ -43,9 +48,6 @@ final class CommandDispatcher {
     private final Alerts alerts;
     private final EventSink events;
 
-    private final NewOrderSingleDecoder newOrderSingle = new NewOrderSingleDecoder();
-    private final OrderCancelRequestDecoder cancelRequest = new OrderCancelRequestDecoder();
-    private final OrderCancelReplaceRequestDecoder replaceRequest = new OrderCancelReplaceRequestDecoder();
     private final OrderReduceRequestDecoder reduceRequest = new OrderReduceRequestDecoder();
     private final OrderStatusRequestDecoder statusRequest = new OrderStatusRequestDecoder();
     private final OrderMassCancelRequestDecoder massCancelRequest = new OrderMassCancelRequestDecoder();
@@ -75,16 +77,20 @@ final class CommandDispatcher {
         this.events = events;
     }
 
-    /** Applies one sequenced message; {@code version} is that of the schema that it states. */
-    void dispatch(Session session, int templateId, int version, int blockLength, DirectBuffer buffer, int offset) {
+    /** Applies the sequenced message that the validator has accepted last. */
+    void dispatch(Session session, CommandValidator message, DirectBuffer buffer, int offset) {
+        switch (message.templateId()) {
+            case NewOrderSingleDecoder.TEMPLATE_ID -> newOrder(session, message.fields());
+            case OrderCancelRequestDecoder.TEMPLATE_ID -> cancel(session, message.fields());
+            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID -> replace(session, message.fields());
+            default -> decode(session, message.templateId(), message.version(), message.blockLength(), buffer, offset);
+        }
+    }
+
+    private void decode(
+            Session session, int templateId, int version, int blockLength, DirectBuffer buffer, int offset) {
         int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         switch (templateId) {
-            case NewOrderSingleDecoder.TEMPLATE_ID ->
-                newOrder(session, newOrderSingle.wrap(buffer, body, blockLength, version));
-            case OrderCancelRequestDecoder.TEMPLATE_ID ->
-                cancel(session, cancelRequest.wrap(buffer, body, blockLength, version));
-            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
-                replace(session, replaceRequest.wrap(buffer, body, blockLength, version));
             case OrderReduceRequestDecoder.TEMPLATE_ID ->
                 reduce(session, reduceRequest.wrap(buffer, body, blockLength, version));
             case OrderStatusRequestDecoder.TEMPLATE_ID ->
@@ -144,26 +150,29 @@ final class CommandDispatcher {
                 : reason;
     }
 
-    private void newOrder(Session session, NewOrderSingleDecoder message) {
-        NewOrder newOrder = bySide[message.sideRaw() - Side.BUY.value()];
+    private void newOrder(Session session, CommandFields message) {
+        NewOrder newOrder = bySide[message.uint8(NewOrderSingleDecoder.sideEncodingOffset()) - Side.BUY.value()];
         newOrder.sessionId = session.id();
-        newOrder.accountId = message.accountId();
-        newOrder.clOrdId = message.clOrdId();
-        newOrder.price = message.price();
-        newOrder.quantity = message.orderQty();
+        newOrder.accountId = message.int32(NewOrderSingleDecoder.accountIdEncodingOffset());
+        newOrder.clOrdId = message.int64(NewOrderSingleDecoder.clOrdIdEncodingOffset());
+        newOrder.price = message.int64(NewOrderSingleDecoder.priceEncodingOffset());
+        newOrder.quantity = message.int64(NewOrderSingleDecoder.orderQtyEncodingOffset());
         newOrder.rejectField = null;
         newOrder.terms.clear();
-        if (message.stopPx() != NewOrder.ABSENT
-                || message.displayQty() != NewOrder.ABSENT
-                || message.expireTime() != NewOrder.ABSENT) {
+        long stopPrice = message.int64(NewOrderSingleDecoder.stopPxEncodingOffset());
+        long displayQty = message.int64(NewOrderSingleDecoder.displayQtyEncodingOffset());
+        long expireTime = message.int64(NewOrderSingleDecoder.expireTimeEncodingOffset());
+        if (stopPrice != NewOrder.ABSENT || displayQty != NewOrder.ABSENT || expireTime != NewOrder.ABSENT) {
             newOrder.terms
-                    .set(Term.STOP_PRICE, message.stopPx())
-                    .set(Term.DISPLAY_QTY, message.displayQty())
-                    .set(Term.EXPIRE_TIME, message.expireTime());
+                    .set(Term.STOP_PRICE, stopPrice)
+                    .set(Term.DISPLAY_QTY, displayQty)
+                    .set(Term.EXPIRE_TIME, expireTime);
         }
-        newOrder.instrumentId = message.instrumentId();
-        newOrder.kind(message.ordType(), message.timeInForce());
-        newOrder.flags = message.flags().getRaw();
+        newOrder.instrumentId = message.int32(NewOrderSingleDecoder.instrumentIdEncodingOffset());
+        newOrder.kind(
+                OrdType.get((byte) message.uint8(NewOrderSingleDecoder.ordTypeEncodingOffset())),
+                TimeInForce.get((byte) message.uint8(NewOrderSingleDecoder.timeInForceEncodingOffset())));
+        newOrder.flags = message.uint8(NewOrderSingleDecoder.flagsEncodingOffset());
         enter(session, newOrder);
     }
 
@@ -240,20 +249,31 @@ final class CommandDispatcher {
         }
     }
 
-    private void cancel(Session session, OrderCancelRequestDecoder message) {
-        begin(session, message.accountId(), message.origClOrdId(), message.orderId(), message.instrumentId());
+    private void cancel(Session session, CommandFields message) {
+        begin(
+                session,
+                message.int32(OrderCancelRequestDecoder.accountIdEncodingOffset()),
+                message.int64(OrderCancelRequestDecoder.origClOrdIdEncodingOffset()),
+                message.int64(OrderCancelRequestDecoder.orderIdEncodingOffset()),
+                message.int32(OrderCancelRequestDecoder.instrumentIdEncodingOffset()));
         if (mayChange(session, ChangeKind.CANCEL)) {
             exchange.cancel(change);
         }
     }
 
-    private void replace(Session session, OrderCancelReplaceRequestDecoder message) {
-        begin(session, message.accountId(), message.origClOrdId(), message.orderId(), message.instrumentId());
-        change.clOrdId = message.clOrdId();
-        change.price = message.price();
-        change.quantity = message.orderQty();
-        change.assumedCumQty = message.assumedCumQty();
-        change.quantityMeaning = message.quantityMeaning();
+    private void replace(Session session, CommandFields message) {
+        begin(
+                session,
+                message.int32(OrderCancelReplaceRequestDecoder.accountIdEncodingOffset()),
+                message.int64(OrderCancelReplaceRequestDecoder.origClOrdIdEncodingOffset()),
+                message.int64(OrderCancelReplaceRequestDecoder.orderIdEncodingOffset()),
+                message.int32(OrderCancelReplaceRequestDecoder.instrumentIdEncodingOffset()));
+        change.clOrdId = message.int64(OrderCancelReplaceRequestDecoder.clOrdIdEncodingOffset());
+        change.price = message.int64(OrderCancelReplaceRequestDecoder.priceEncodingOffset());
+        change.quantity = message.int64(OrderCancelReplaceRequestDecoder.orderQtyEncodingOffset());
+        change.assumedCumQty = message.int64(OrderCancelReplaceRequestDecoder.assumedCumQtyEncodingOffset());
+        change.quantityMeaning = QuantityMeaning.get(
+                (short) message.uint8(OrderCancelReplaceRequestDecoder.quantityMeaningEncodingOffset()));
         if (mayChange(session, ChangeKind.REPLACE)) {
             exchange.replace(change);
         }

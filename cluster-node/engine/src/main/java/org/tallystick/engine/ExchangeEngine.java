@@ -26,6 +26,7 @@ import org.tallystick.engine.session.Admission;
 import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.Participant;
+import org.tallystick.engine.session.ReportRing;
 import org.tallystick.engine.session.Session;
 import org.tallystick.engine.session.SessionReplies;
 import org.tallystick.engine.snapshot.SnapshotException;
@@ -77,7 +78,7 @@ public final class ExchangeEngine {
         this.indexSeed = indexSeed;
         this.orders = new Orders(indexSeed);
         this.replies = new SessionReplies(egress);
-        this.events = new FrameEncoder(frames, orders, new ReportEncoder(new RingAppender(), orders), this::onReject);
+        this.events = new FrameEncoder(frames, orders, new ReportEncoder(new Rings(), orders), this::onReject);
         this.blocks = new Blocks(events);
         open(Genesis.NOT_YET);
     }
@@ -87,16 +88,16 @@ public final class ExchangeEngine {
         keyed.onReject(reason);
     }
 
-    /** Lets reports be written before there are sessions to hold them: there are none then. */
-    private final class RingAppender implements ReportSink {
+    /** Finds the sessions of the present venue, which the genesis makes anew. */
+    private final class Rings implements ReportSink {
         @Override
-        public void append(int sessionId, DirectBuffer buffer, int offset, int length) {
-            venue.sessions().appendReport(sessionId, buffer, offset, length);
+        public ReportRing ringOf(int sessionId) {
+            return venue.sessions().ringOf(sessionId);
         }
 
         @Override
-        public long nextReportSeq(int sessionId) {
-            return venue.sessions().nextReportSeq(sessionId);
+        public void onReport(int sessionId) {
+            venue.sessions().onReport(sessionId);
         }
     }
 
@@ -206,7 +207,7 @@ public final class ExchangeEngine {
             if (KeyedCommands.isKeyed(validator, buffer, offset)) {
                 keyed.dispatch(session, validator, buffer, offset, engineTimeNs);
             } else {
-                dispatcher.dispatch(session, templateId, validator.version(), validator.blockLength(), buffer, offset);
+                dispatcher.dispatch(session, validator, buffer, offset);
             }
         } else {
             events.commandRejected(sessionId, templateId, EventSink.NO_ENTITY, reason);

@@ -69,7 +69,7 @@ final class KeyedCommands {
         long orderId = venue.exchange().nextOrderId();
         long alertId = venue.alerts().lastId();
         request.reason = RejectReason.NONE;
-        dispatcher.dispatch(session, message.templateId(), message.version(), message.blockLength(), buffer, offset);
+        dispatcher.dispatch(session, message, buffer, offset);
         // Who may not send the message may not use up its key, or the participant's window, either.
         if (request.reason != RejectReason.NOT_AUTHORIZED) {
             request.bodyHash = key.bodyHash();

@@ -141,14 +141,12 @@ abstract class OrderEventEncoder implements EventSink {
                 OrderReplacedEncoder.TEMPLATE_ID,
                 OrderReplacedEncoder.termsEncodingOffset(),
                 OrderReplacedEncoder.BLOCK_LENGTH);
-        orderReplaced
-                .wrap(buffer, body)
-                .previousClOrdId(previousClOrdId)
-                .previousPrice(previousPrice)
-                .previousLeavesQty(previousLeavesQty)
-                .priorityKept((short) (priorityKept ? 1 : 0));
+        putLong(bytes, body + OrderReplacedEncoder.previousClOrdIdEncodingOffset(), previousClOrdId);
+        putLong(bytes, body + OrderReplacedEncoder.previousPriceEncodingOffset(), previousPrice);
+        putLong(bytes, body + OrderReplacedEncoder.previousLeavesQtyEncodingOffset(), previousLeavesQty);
+        putByte(bytes, body + OrderReplacedEncoder.priorityKeptEncodingOffset(), priorityKept ? 1 : 0);
         if (orders.hasTerms(order)) {
-            orderReplaced.putPreviousClOrdText(previousText.bytes(), 0);
+            orderReplaced.wrap(buffer, body).putPreviousClOrdText(previousText.bytes(), 0);
         }
         reports.orderReplaced(order, previousClOrdId, previousPrice, previousLeavesQty, priorityKept, previousText);
     }
@@ -237,16 +235,16 @@ abstract class OrderEventEncoder implements EventSink {
                 isExtended,
                 TradeEncoder.buyClOrdTextEncodingOffset(),
                 TradeEncoder.BLOCK_LENGTH);
-        trade.wrap(buffer, body)
-                .tradeId(tradeId)
-                .price(price)
-                .quantity(quantity)
-                .instrumentId(orders.instrumentId(buy))
-                .aggressor(aggressor);
+        putLong(bytes, body + TradeEncoder.tradeIdEncodingOffset(), tradeId);
+        putLong(bytes, body + TradeEncoder.priceEncodingOffset(), price);
+        putLong(bytes, body + TradeEncoder.quantityEncodingOffset(), quantity);
+        putInt(bytes, body + TradeEncoder.instrumentIdEncodingOffset(), orders.instrumentId(buy));
+        putByte(bytes, body + TradeEncoder.aggressorEncodingOffset(), aggressor.value());
         putSide(body + TradeEncoder.buyEncodingOffset(), buy);
         putSide(body + TradeEncoder.sellEncodingOffset(), sell);
         if (isExtended) {
-            trade.putBuyClOrdText(terms.textOf(buy), 0)
+            trade.wrap(buffer, body)
+                    .putBuyClOrdText(terms.textOf(buy), 0)
                     .putSellClOrdText(terms.textOf(sell), 0)
                     .selfTrade((short) (isSelfTrade ? 1 : 0));
         }

@@ -1,21 +1,15 @@
 package org.tallystick.engine.event;
 
-import org.agrona.DirectBuffer;
+import org.tallystick.engine.session.ReportRing;
 
-/** Keeps the reports of each session, in the order of their numbers. */
+/** Has the rings into which the reports of the sessions are written. */
 public interface ReportSink {
-    ReportSink NONE = new ReportSink() {
-        @Override
-        public void append(int sessionId, DirectBuffer buffer, int offset, int length) {}
+    /** Nobody gets reports. */
+    ReportSink NONE = sessionId -> null;
 
-        @Override
-        public long nextReportSeq(int sessionId) {
-            return 1;
-        }
-    };
+    /** The ring of a session; null where nobody wants its reports. */
+    ReportRing ringOf(int sessionId);
 
-    /** Appends a report, an SBE message of order entry, which takes the session's next number; valid during the call only. */
-    void append(int sessionId, DirectBuffer buffer, int offset, int length);
-
-    long nextReportSeq(int sessionId);
+    /** The latest report in the ring of a session is complete. */
+    default void onReport(int sessionId) {}
 }

@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * {@value #ALIGNMENT}. A report that does not fit lets the ring double, as far as {@link RingBudget} allows, then
  * evicts the oldest. Sizes alone decide, so a restored ring behaves the same.
  */
-final class ReportRing {
+public final class ReportRing {
     /** Records begin at multiples of this many bytes. */
     static final int ALIGNMENT = 8;
 
@@ -38,11 +38,11 @@ final class ReportRing {
     private long oldestSeq = 1;
     private long nextSeq = 1;
 
-    ReportRing(RingBudget budget) {
+    public ReportRing(RingBudget budget) {
         this.budget = budget;
     }
 
-    long nextSeq() {
+    public long nextSeq() {
         return nextSeq;
     }
 
@@ -59,7 +59,17 @@ final class ReportRing {
         return capacity;
     }
 
-    void append(DirectBuffer source, int offset, int length) {
+    /** Copies a report in, under the next number. */
+    public void append(DirectBuffer source, int offset, int length) {
+        int at = claim(length);
+        source.getBytes(offset, bytes, at, length);
+    }
+
+    /**
+     * Gives the next number to a report of at most 4,092 bytes, and answers where in {@link #bytes} it begins. The caller
+     * writes every byte of it: the place holds older reports.
+     */
+    public int claim(int length) {
         if (length < 0 || length > MAX_REPORT_LENGTH) {
             throw new IllegalArgumentException("report of " + length + " bytes");
         }
@@ -68,7 +78,12 @@ final class ReportRing {
             grow(size);
         }
         evict(size);
-        write(source, offset, length);
+        return take(length);
+    }
+
+    /** Holds the reports, until the next {@link #claim}. */
+    public byte[] bytes() {
+        return bytes;
     }
 
     private void grow(int size) {
@@ -98,24 +113,16 @@ final class ReportRing {
         tail = used;
     }
 
-    private void write(DirectBuffer source, int offset, int length) {
+    private int take(int length) {
         if (nextSeq - oldestSeq == positions.length) {
             growPositions();
         }
-        if (tail + length > bytes.length) {
+        int at = tail;
+        if (at + length > bytes.length) {
             bytes = Arrays.copyOf(bytes, capacity + MAX_REPORT_LENGTH);
         }
-        copy(source, offset, length);
         advance(length);
-    }
-
-    /** The copy between arrays saves the whole engine about a twentieth of its time. */
-    private void copy(DirectBuffer source, int offset, int length) {
-        if (source.byteArray() == null) {
-            source.getBytes(offset, bytes, tail, length);
-        } else {
-            System.arraycopy(source.byteArray(), source.wrapAdjustment() + offset, bytes, tail, length);
-        }
+        return at;
     }
 
     private void advance(int length) {
@@ -147,7 +154,7 @@ final class ReportRing {
     }
 
     /** Wraps a report until the next one comes; false, and the view untouched, where it is not held. */
-    boolean poll(long seq, UnsafeBuffer view) {
+    public boolean poll(long seq, UnsafeBuffer view) {
         if (seq < oldestSeq || seq >= nextSeq) {
             return false;
         }
@@ -175,7 +182,8 @@ final class ReportRing {
         if (length < 0 || length > MAX_REPORT_LENGTH || used + RingBudget.sizeOf(length) > capacity) {
             return false;
         }
-        write(source, offset, length);
+        int at = take(length);
+        source.getBytes(offset, bytes, at, length);
         return true;
     }
 }

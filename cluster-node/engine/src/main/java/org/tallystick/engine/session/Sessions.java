@@ -1,6 +1,5 @@
 package org.tallystick.engine.session;
 
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.RetransmitRequestDecoder;
 import org.tallystick.codecs.entry.SequenceDecoder;
@@ -223,11 +222,13 @@ public final class Sessions {
         return windows;
     }
 
-    /** Copies a report of at most 4,092 bytes into a session's ring, under the session's next report number. */
-    public void appendReport(int sessionId, DirectBuffer buffer, int offset, int length) {
-        Session session = require(sessionId);
-        session.reports.append(buffer, offset, length);
-        if (session.isAttached()) {
+    public ReportRing ringOf(int sessionId) {
+        return require(sessionId).reports;
+    }
+
+    /** The ring of a session has a new report. */
+    public void onReport(int sessionId) {
+        if (require(sessionId).isAttached()) {
             egress.onReportsReady(sessionId);
         }
     }

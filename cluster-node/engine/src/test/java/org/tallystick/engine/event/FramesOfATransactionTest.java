@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import net.jpountz.xxhash.XXHash64;
 import net.jpountz.xxhash.XXHashFactory;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.events.EventPrefixDecoder;
@@ -26,6 +25,7 @@ import org.tallystick.engine.Genesis;
 import org.tallystick.engine.Transaction;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.session.ReportRing;
 
 /** How events become frames: headers, flags, numbers and the running hash. */
 final class FramesOfATransactionTest {
@@ -198,10 +198,11 @@ final class FramesOfATransactionTest {
     @Test
     void shouldAllocateNothing() {
         int[] frames = new int[1];
+        ReportRing ring = RecordedReports.smallRing();
         FrameEncoder events = new FrameEncoder(
                 (buffer, offset, length) -> frames[0]++,
                 orders,
-                new ReportEncoder(new Discard(), orders),
+                new ReportEncoder(sessionId -> ring, orders),
                 reason -> {});
         Transaction transaction = timer();
         events.begin(transaction);
@@ -241,21 +242,6 @@ final class FramesOfATransactionTest {
             events.orderReduced(handles[1], 1);
             events.orderRejected(request, RejectReason.PRICE_OFF_TICK);
             events.end();
-        }
-    }
-
-    /** Takes reports and forgets them. */
-    private static final class Discard implements ReportSink {
-        private long next = 1;
-
-        @Override
-        public void append(int sessionId, DirectBuffer buffer, int offset, int length) {
-            next++;
-        }
-
-        @Override
-        public long nextReportSeq(int sessionId) {
-            return next;
         }
     }
 }

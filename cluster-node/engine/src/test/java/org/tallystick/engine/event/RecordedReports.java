@@ -1,27 +1,41 @@
 package org.tallystick.engine.event;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.engine.session.ReportRing;
+import org.tallystick.engine.session.RingBudget;
 
 /** Keeps every report as text, and numbers them per session. */
 final class RecordedReports implements ReportSink {
     final Map<Integer, List<String>> bySession = new TreeMap<>();
 
-    @Override
-    public void append(int sessionId, DirectBuffer buffer, int offset, int length) {
-        int blockLength = buffer.getShort(offset) & 0xFFFF;
-        if (length != 8 + blockLength) {
-            throw new AssertionError(length + " bytes, block of " + blockLength);
-        }
-        bySession.computeIfAbsent(sessionId, id -> new ArrayList<>()).add(DecodedText.of(buffer, offset));
+    private final Map<Integer, ReportRing> rings = new TreeMap<>();
+
+    static ReportRing smallRing() {
+        return new ReportRing(new RingBudget(RingBudget.MIN_CAPACITY, RingBudget.MIN_CAPACITY, 1));
     }
 
     @Override
-    public long nextReportSeq(int sessionId) {
-        return of(sessionId).size() + 1;
+    public ReportRing ringOf(int sessionId) {
+        return rings.computeIfAbsent(sessionId, id -> smallRing());
+    }
+
+    @Override
+    public void onReport(int sessionId) {
+        ReportRing ring = ringOf(sessionId);
+        UnsafeBuffer report = new UnsafeBuffer(0, 0);
+        ring.poll(ring.nextSeq() - 1, report);
+        int blockLength = report.getShort(0) & 0xFFFF;
+        if (report.capacity() != 8 + blockLength) {
+            throw new AssertionError(report.capacity() + " bytes, block of " + blockLength);
+        }
+        bySession.computeIfAbsent(sessionId, id -> new ArrayList<>()).add(DecodedText.of(report, 0));
+        // A field that the next report leaves out must show.
+        Arrays.fill(ring.bytes(), (byte) 0x5A);
     }
 
     List<String> of(int sessionId) {

@@ -92,7 +92,8 @@ class SessionAllocationTest {
             sessions.accept(1, 1, 7, seq, 20);
             sessions.accept(1, 1, 7, seq, 20);
             sessions.sequence(1, 1, 7, seq + 3);
-            sessions.appendReport(1, report, 0, 100 + i % 80);
+            sessions.ringOf(1).append(report, 0, 100 + i % 80);
+            sessions.onReport(1);
             sessions.pollReport(1, sessions.nextReportSeq(1) - 1, view);
             sessions.retransmitRequest(1, 1, 7, sessions.oldestReportSeq(1));
         }

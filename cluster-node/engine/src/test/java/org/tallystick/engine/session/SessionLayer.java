@@ -102,7 +102,8 @@ final class SessionLayer {
     void report(int sessionId, int length) {
         UnsafeBuffer bytes = new UnsafeBuffer(new byte[length]);
         bytes.setMemory(0, length, (byte) sessions.nextReportSeq(sessionId));
-        sessions.appendReport(sessionId, bytes, 0, length);
+        sessions.ringOf(sessionId).append(bytes, 0, length);
+        sessions.onReport(sessionId);
     }
 
     List<String> said() {

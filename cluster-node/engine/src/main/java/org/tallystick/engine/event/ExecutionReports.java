@@ -1,0 +1,318 @@
+package org.tallystick.engine.event;
+
+import static org.tallystick.engine.event.OwnBytes.putByte;
+import static org.tallystick.engine.event.OwnBytes.putInt;
+import static org.tallystick.engine.event.OwnBytes.putLong;
+
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.entry.ExecutionReportEncoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.ReportHeaderEncoder;
+import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.OrdStatus;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.engine.Transaction;
+import org.tallystick.engine.book.OrderText;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.session.ReportRing;
+
+/**
+ * The part of {@link ReportEncoder} for execution reports. Nearly all reports are such, so they are written where they
+ * stay, in the ring of their session. An order without terms gets schema version 0 under all rules.
+ */
+abstract class ExecutionReports implements EventSink {
+    static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
+
+    /** The null value of every 64-bit field of the wire. */
+    private static final long NO_LONG = Long.MIN_VALUE;
+
+    private static final int PLAIN_LENGTH = ExecutionReportEncoder.termsEncodingOffset();
+
+    final ReportSink sink;
+    Transaction transaction;
+
+    private final Orders orders;
+    private final TermsCodec terms;
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final ExecutionReportEncoder encoder = new ExecutionReportEncoder();
+    private int rulesVersion;
+
+    ExecutionReports(ReportSink sink, Orders orders) {
+        this.sink = sink;
+        this.orders = orders;
+        terms = new TermsCodec(orders);
+    }
+
+    final void rulesVersion(int rulesVersion) {
+        this.rulesVersion = rulesVersion;
+    }
+
+    /** Null where a report goes to nobody. */
+    final ReportRing ringOf(int sessionId) {
+        return sessionId > 0 ? sink.ringOf(sessionId) : null;
+    }
+
+    @Override
+    public void orderAccepted(int order) {
+        report(orders.sessionId(order), order, ExecType.NEW);
+    }
+
+    /** Answers the session that asked, which need not be the one that entered the order. */
+    @Override
+    public void orderStatus(int order) {
+        report(transaction.sessionId, order, ExecType.ORDER_STATUS);
+    }
+
+    private void report(int sessionId, int order, ExecType execType) {
+        ReportRing ring = ringOf(sessionId);
+        if (ring != null) {
+            begin(ring, sessionId, order, execType.value(), statusOf(order), false);
+            sink.onReport(sessionId);
+        }
+    }
+
+    @Override
+    public void orderRejected(NewOrder request, RejectReason reason) {
+        ReportRing ring = ringOf(request.sessionId);
+        if (ring == null) {
+            return;
+        }
+        boolean isExtended = TermsCodec.isExtended(request, rulesVersion);
+        int block = claim(ring, request.sessionId, isExtended);
+        ExecutionReportEncoder report = wrap(ring, block)
+                .execType(ExecType.REJECTED)
+                .ordStatus(OrdStatus.REJECTED)
+                .orderId(ExecutionReportEncoder.orderIdNullValue())
+                .accountId(request.accountId)
+                .clOrdId(request.clOrdId)
+                .price(request.price)
+                .orderQty(request.quantity)
+                .leavesQty(0)
+                .cumQty(0)
+                .instrumentId(request.instrumentId)
+                .side(request.side)
+                .ordType(request.ordType)
+                .timeInForce(request.timeInForce)
+                .rejectReason(reason);
+        putByte(ring.bytes(), block + ExecutionReportEncoder.flagsEncodingOffset(), request.flags);
+        if (isExtended) {
+            extend(report).rejectField(TermsCodec.optional(request.rejectField));
+            TermsCodec.write(request.terms, report.terms());
+        }
+        sink.onReport(request.sessionId);
+    }
+
+    @Override
+    public void orderReplaced(
+            int order,
+            long previousClOrdId,
+            long previousPrice,
+            long previousLeavesQty,
+            boolean priorityKept,
+            OrderText previousText) {
+        int owner = orders.sessionId(order);
+        reportReplaced(owner, order, previousClOrdId, previousText);
+        if (transaction.sessionId != owner) {
+            reportReplaced(transaction.sessionId, order, previousClOrdId, previousText);
+        }
+    }
+
+    private void reportReplaced(int sessionId, int order, long previousClOrdId, OrderText previousText) {
+        ReportRing ring = ringOf(sessionId);
+        if (ring == null) {
+            return;
+        }
+        int block = begin(ring, sessionId, order, ExecType.REPLACED.value(), statusOf(order), false);
+        if (previousClOrdId != orders.clOrdId(order)) {
+            putLong(ring.bytes(), block + ExecutionReportEncoder.origClOrdIdEncodingOffset(), previousClOrdId);
+        }
+        if (!previousText.isEmpty()) {
+            wrap(ring, block).putOrigClOrdText(previousText.bytes(), 0);
+        }
+        sink.onReport(sessionId);
+    }
+
+    @Override
+    public void orderRestated(int order, long previousLeavesQty, RestateReason reason) {
+        int sessionId = orders.sessionId(order);
+        ReportRing ring = ringOf(sessionId);
+        if (ring != null) {
+            ExecType execType = reason == RestateReason.TRIGGERED ? ExecType.TRIGGERED : ExecType.RESTATED;
+            wrap(ring, begin(ring, sessionId, order, execType.value(), statusOf(order), true))
+                    .restateReason(reason);
+            sink.onReport(sessionId);
+        }
+    }
+
+    @Override
+    public void orderReduced(int order, long reducedQty) {
+        int owner = orders.sessionId(order);
+        reportReduced(owner, order, reducedQty);
+        if (transaction.sessionId != owner) {
+            reportReduced(transaction.sessionId, order, reducedQty);
+        }
+    }
+
+    private void reportReduced(int sessionId, int order, long reducedQty) {
+        ReportRing ring = ringOf(sessionId);
+        if (ring != null) {
+            int block = begin(ring, sessionId, order, ExecType.RESTATED.value(), statusOf(order), false);
+            putLong(ring.bytes(), block + ExecutionReportEncoder.lastQtyEncodingOffset(), reducedQty);
+            sink.onReport(sessionId);
+        }
+    }
+
+    @Override
+    public void orderCancelled(int order, long cancelledQty, CancelReason reason) {
+        int owner = orders.sessionId(order);
+        reportEnd(owner, order, cancelledQty, reason);
+        if (transaction.sessionId != owner && isAskedFor(reason)) {
+            reportEnd(transaction.sessionId, order, cancelledQty, reason);
+        }
+    }
+
+    /** Whether the command that ended the order named it and asked for just that. A mass cancel is answered as a whole. */
+    private static boolean isAskedFor(CancelReason reason) {
+        return reason == CancelReason.REQUESTED
+                || reason == CancelReason.REDUCED_TO_ZERO
+                || reason == CancelReason.REPLACED_BELOW_FILLED;
+    }
+
+    @Override
+    public void orderExpired(int order, long expiredQty) {
+        reportEnd(orders.sessionId(order), order, expiredQty, CancelReason.NULL_VAL);
+    }
+
+    /** An order that ends without a reason has expired. */
+    private void reportEnd(int sessionId, int order, long endedQty, CancelReason reason) {
+        ReportRing ring = ringOf(sessionId);
+        if (ring == null) {
+            return;
+        }
+        boolean isExpiry = reason == CancelReason.NULL_VAL;
+        ExecType execType = isExpiry ? ExecType.EXPIRED : ExecType.CANCELED;
+        OrdStatus status = isExpiry ? OrdStatus.EXPIRED : OrdStatus.CANCELED;
+        long orderQty = orders.cumQty(order) + endedQty;
+        int block = begin(ring, sessionId, order, execType.value(), status.value(), false);
+        byte[] bytes = ring.bytes();
+        putLong(bytes, block + ExecutionReportEncoder.orderQtyEncodingOffset(), orderQty);
+        putByte(bytes, block + ExecutionReportEncoder.cancelReasonEncodingOffset(), reason.value());
+        sink.onReport(sessionId);
+    }
+
+    @Override
+    public void trade(
+            long tradeId, long price, long quantity, int buy, int sell, AggressorSide aggressor, boolean isSelfTrade) {
+        reportTrade(buy, tradeId, price, quantity, aggressor, isSelfTrade);
+        reportTrade(sell, tradeId, price, quantity, aggressor, isSelfTrade);
+    }
+
+    private void reportTrade(
+            int order, long tradeId, long price, long quantity, AggressorSide aggressor, boolean isSelfTrade) {
+        int sessionId = orders.sessionId(order);
+        ReportRing ring = ringOf(sessionId);
+        if (ring == null) {
+            return;
+        }
+        int block = begin(ring, sessionId, order, ExecType.TRADE.value(), statusOf(order), isSelfTrade);
+        byte[] bytes = ring.bytes();
+        putLong(bytes, block + ExecutionReportEncoder.tradeIdEncodingOffset(), tradeId);
+        putLong(bytes, block + ExecutionReportEncoder.lastPxEncodingOffset(), price);
+        putLong(bytes, block + ExecutionReportEncoder.lastQtyEncodingOffset(), quantity);
+        putByte(bytes, block + ExecutionReportEncoder.aggressorEncodingOffset(), aggressor.value());
+        if (isSelfTrade) {
+            wrap(ring, block).selfTrade((short) 1);
+        }
+        sink.onReport(sessionId);
+    }
+
+    private byte statusOf(int order) {
+        if (orders.leavesQty(order) == 0) {
+            return OrdStatus.FILLED.value();
+        }
+        return orders.cumQty(order) == 0 ? OrdStatus.NEW.value() : OrdStatus.PARTIALLY_FILLED.value();
+    }
+
+    /** Writes a report of the order as it stands, with terms if it has some or they are wanted; answers where its block is. */
+    private int begin(ReportRing ring, int sessionId, int order, byte execType, byte status, boolean wantsTerms) {
+        boolean isExtended = wantsTerms || orders.hasTerms(order);
+        int block = claim(ring, sessionId, isExtended);
+        long orderId = orders.orderId(order);
+        long clOrdId = orders.clOrdId(order);
+        long price = orders.price(order);
+        long leavesQty = orders.leavesQty(order);
+        long cumQty = orders.cumQty(order);
+        int accountId = orders.accountId(order);
+        int instrumentId = orders.instrumentId(order);
+        int kind = orders.kindBytes(order);
+        byte[] bytes = ring.bytes();
+        putInt(bytes, block + ExecutionReportEncoder.accountIdEncodingOffset(), accountId);
+        putLong(bytes, block + ExecutionReportEncoder.orderIdEncodingOffset(), orderId);
+        putLong(bytes, block + ExecutionReportEncoder.clOrdIdEncodingOffset(), clOrdId);
+        putLong(bytes, block + ExecutionReportEncoder.priceEncodingOffset(), price);
+        putLong(bytes, block + ExecutionReportEncoder.orderQtyEncodingOffset(), leavesQty + cumQty);
+        putLong(bytes, block + ExecutionReportEncoder.leavesQtyEncodingOffset(), leavesQty);
+        putLong(bytes, block + ExecutionReportEncoder.cumQtyEncodingOffset(), cumQty);
+        putInt(bytes, block + ExecutionReportEncoder.instrumentIdEncodingOffset(), instrumentId);
+        putByte(bytes, block + ExecutionReportEncoder.execTypeEncodingOffset(), execType);
+        putByte(bytes, block + ExecutionReportEncoder.ordStatusEncodingOffset(), status);
+        putInt(bytes, block + ExecutionReportEncoder.sideEncodingOffset(), kind);
+        if (isExtended) {
+            terms.write(order, extend(wrap(ring, block)).terms());
+        }
+        return block;
+    }
+
+    /** Takes the place of the next report, and writes its headers and, as absent, what only some reports have. */
+    private int claim(ReportRing ring, int sessionId, boolean isExtended) {
+        int blockLength = isExtended ? ExecutionReportEncoder.BLOCK_LENGTH : PLAIN_LENGTH;
+        long reportSeq = ring.nextSeq();
+        int at = ring.claim(HEADER_LENGTH + blockLength);
+        byte[] bytes = ring.bytes();
+        int version = isExtended ? 1 : 0;
+        putLong(
+                bytes,
+                at,
+                OwnBytes.header(
+                        blockLength, ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.SCHEMA_ID, version));
+        int block = at + HEADER_LENGTH;
+        putReportHeader(bytes, block, sessionId, reportSeq);
+        putLong(bytes, block + ExecutionReportEncoder.origClOrdIdEncodingOffset(), NO_LONG);
+        putLong(bytes, block + ExecutionReportEncoder.tradeIdEncodingOffset(), NO_LONG);
+        putLong(bytes, block + ExecutionReportEncoder.lastPxEncodingOffset(), NO_LONG);
+        putLong(bytes, block + ExecutionReportEncoder.lastQtyEncodingOffset(), NO_LONG);
+        putByte(bytes, block + ExecutionReportEncoder.aggressorEncodingOffset(), AggressorSide.NONE.value());
+        putByte(bytes, block + ExecutionReportEncoder.cancelReasonEncodingOffset(), CancelReason.NULL_VAL.value());
+        putByte(bytes, block + ExecutionReportEncoder.rejectReasonEncodingOffset(), RejectReason.NONE.value());
+        return block;
+    }
+
+    /** The first field of all reports. */
+    final void putReportHeader(byte[] bytes, int block, int sessionId, long reportSeq) {
+        Transaction cause = transaction;
+        long clientSeq = sessionId == cause.sessionId ? cause.clientSeq : NO_LONG;
+        putLong(bytes, block + ReportHeaderEncoder.reportSeqEncodingOffset(), reportSeq);
+        putLong(bytes, block + ReportHeaderEncoder.clientSeqEncodingOffset(), clientSeq);
+        putLong(bytes, block + ReportHeaderEncoder.logPositionEncodingOffset(), cause.logPosition);
+        putLong(bytes, block + ReportHeaderEncoder.transactTimeEncodingOffset(), cause.engineTimeNs);
+        putInt(bytes, block + ReportHeaderEncoder.sessionIdEncodingOffset(), sessionId);
+    }
+
+    private ExecutionReportEncoder wrap(ReportRing ring, int block) {
+        view.wrap(ring.bytes());
+        return encoder.wrap(view, block);
+    }
+
+    /** Writes the fields of schema version 1 as absent; the terms are the caller's to write. */
+    private static ExecutionReportEncoder extend(ExecutionReportEncoder report) {
+        return report.putOrigClOrdText(TermsCodec.NO_TEXT, 0)
+                .restateReason(RestateReason.NULL_VAL)
+                .rejectField(OrderField.NULL_VAL)
+                .selfTrade((short) 0);
+    }
+}
