@@ -39,7 +39,12 @@ final class BookOperations {
 
     /** Of a placed order. */
     static boolean isBuy(byte kind) {
-        return (kind & 1) == 0;
+        return side(kind) == 0;
+    }
+
+    /** Of a placed order: 0 for a buy, 1 for a sell. */
+    static int side(byte kind) {
+        return kind & 1;
     }
 
     /** Of a placed order. */

@@ -96,9 +96,8 @@ final class MarketBook implements BenchedBook, SelfTrades.AccountOwners {
             instrument(operations.instrument(i));
             exchange.advance(i);
             if (BookOperations.isPlace(kind)) {
-                Side side = BookOperations.isBuy(kind) ? Side.BUY : Side.SELL;
                 TimeInForce timeInForce = BookOperations.isImmediate(kind) ? TimeInForce.IOC : TimeInForce.GTC;
-                place(id, side, timeInForce, operations.price(i), operations.quantity(i));
+                place(bySide[BookOperations.side(kind)], id, timeInForce, operations.price(i), operations.quantity(i));
             } else if (kind == BookOperations.CANCEL) {
                 exchange.cancel(change);
             } else if (kind == BookOperations.MOVE) {
@@ -115,7 +114,10 @@ final class MarketBook implements BenchedBook, SelfTrades.AccountOwners {
 
     /** Enters a limit order. */
     RejectReason place(long id, Side side, TimeInForce timeInForce, long price, long quantity) {
-        NewOrder newOrder = bySide[side.ordinal()];
+        return place(bySide[side.ordinal()], id, timeInForce, price, quantity);
+    }
+
+    private RejectReason place(NewOrder newOrder, long id, TimeInForce timeInForce, long price, long quantity) {
         newOrder.instrumentId = change.instrumentId;
         newOrder.clOrdId = id;
         newOrder.kind(OrdType.LIMIT, timeInForce);

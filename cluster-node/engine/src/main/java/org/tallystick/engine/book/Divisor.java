@@ -28,7 +28,12 @@ public final class Divisor {
 
     /** Whether it divides a number that is 0 or more. */
     public boolean divides(long number) {
-        return !Levels.isBelow(greatestQuotient, Long.rotateRight(number * inverse, shift));
+        return !Levels.isBelow(greatestQuotient, exactQuotient(number));
+    }
+
+    /** The quotient of a multiple that is 0 or more. Any other number gives a result below 0 or above all such quotients. */
+    public long exactQuotient(long number) {
+        return Long.rotateRight(number * inverse, shift);
     }
 
     /** How often it goes into a number, of any sign, that it divides. */

@@ -4,12 +4,12 @@ import java.util.Arrays;
 
 /**
  * Hash table of handles: heads of chains in one array, links in another, by handle, each beside 32 bits of its key's
- * hash, so growing reads no keys. Runs of eight neighbouring keys stand side by side, for ids given in sequence.
+ * hash, so growing reads no keys. Runs of 256 neighbouring keys stand side by side, for ids given in sequence.
  * Nothing iterates over it: its order never shows.
  */
 public final class HandleTable {
     public static final int NONE = -1;
-    private static final int RUN_BITS = 3;
+    private static final int RUN_BITS = 8;
     private static final int RUN_MASK = (1 << RUN_BITS) - 1;
     private static final long MIXER = 0xD6E8_FEB8_6659_FD93L;
     private static final int LEAST_CAPACITY = 1 << 10;

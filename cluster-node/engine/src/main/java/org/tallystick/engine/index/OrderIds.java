@@ -17,12 +17,17 @@ public final class OrderIds {
     /** Bounds the orders that one walk of a list has to enter first. */
     private static final int MOST_UNLISTED = 1 << 18;
 
-    /** The ring has so many entries for each live order. */
-    private static final int SPARSENESS = 4;
+    /** The ring has so many entries for each live order: few orders live that long. */
+    private static final int SPARSENESS = 32;
 
     private final Orders orders;
     private final HandleTable old;
     private final OwnedOrders owned = new OwnedOrders();
+    // The orders of one word of bits, on their way into the lists.
+    private final int[] listed = new int[Long.SIZE];
+    private final int[] listedAccounts = new int[Long.SIZE];
+    private final int[] listedSessions = new int[Long.SIZE];
+
     private int[] ring;
     private long[] liveBits;
 
@@ -120,15 +125,25 @@ public final class OrderIds {
 
     private void listBelow(long endId) {
         while (listedBelow < endId) {
-            long from = listedBelow;
-            for (long bits = liveBits[word(from)] >>> from; bits != 0; bits &= bits - 1) {
-                int order = ring[(int) from + Long.numberOfTrailingZeros(bits) & ring.length - 1];
-                owned.accounts().append(orders.accountId(order), order);
-                owned.sessions().append(sessionOf(order), order);
-                unlisted--;
-            }
-            listedBelow = Math.min(endId, (from | Long.SIZE - 1) + 1);
+            list(listedBelow);
+            listedBelow = Math.min(endId, (listedBelow | Long.SIZE - 1) + 1);
         }
+    }
+
+    /** Lists the orders from an id to the end of its word. Their records are read first: the processor fetches them together. */
+    private void list(long from) {
+        int count = 0;
+        for (long bits = liveBits[word(from)] >>> from; bits != 0; bits &= bits - 1) {
+            int order = ring[(int) from + Long.numberOfTrailingZeros(bits) & ring.length - 1];
+            listed[count] = order;
+            listedAccounts[count] = orders.accountId(order);
+            listedSessions[count++] = sessionOf(order);
+        }
+        for (int i = 0; i < count; i++) {
+            owned.accounts().append(listedAccounts[i], listed[i]);
+            owned.sessions().append(listedSessions[i], listed[i]);
+        }
+        unlisted -= count;
     }
 
     /** Grows with the number of live orders, not with their age, so that a market of steady size allocates nothing. */

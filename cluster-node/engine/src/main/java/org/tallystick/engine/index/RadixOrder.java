@@ -7,28 +7,38 @@ public final class RadixOrder {
 
     private RadixOrder() {}
 
-    /** Index of the least of these numbers, all 0 or greater, of the next, and so on; of equal ones the first first. */
-    public static int[] of(long[] numbers) {
+    /**
+     * Sorts numbers, all 0 or greater, and answers the index that each had; equal ones keep their order. Numbers and
+     * indexes move together, so every pass reads memory in sequence.
+     */
+    public static int[] sort(long[] numbers) {
         long differing = 0;
         int[] order = new int[numbers.length];
         for (int i = 0; i < numbers.length; i++) {
             differing |= numbers[i] ^ numbers[0];
             order[i] = i;
         }
-        int[] next = new int[numbers.length];
+        Column from = new Column(numbers, order);
+        Column to = new Column(new long[numbers.length], new int[numbers.length]);
         for (int shift = 0; shift < Long.SIZE && differing >>> shift != 0; shift += DIGIT_BITS) {
             if ((differing >>> shift & DIGITS - 1) != 0) {
-                sort(numbers, shift, order, next);
-                int[] sorted = next;
-                next = order;
-                order = sorted;
+                sort(from, shift, to);
+                Column sorted = to;
+                to = from;
+                from = sorted;
             }
         }
-        return order;
+        if (from.numbers != numbers) {
+            System.arraycopy(from.numbers, 0, numbers, 0, numbers.length);
+        }
+        return from.indexes;
     }
 
+    private record Column(long[] numbers, int[] indexes) {}
+
     /** Sorts by one digit what is sorted by those below it. */
-    private static void sort(long[] numbers, int shift, int[] order, int[] sorted) {
+    private static void sort(Column from, int shift, Column to) {
+        long[] numbers = from.numbers;
         int[] begins = new int[DIGITS + 1];
         for (long number : numbers) {
             begins[digit(number, shift) + 1]++;
@@ -36,8 +46,10 @@ public final class RadixOrder {
         for (int i = 0; i < DIGITS; i++) {
             begins[i + 1] += begins[i];
         }
-        for (int index : order) {
-            sorted[begins[digit(numbers[index], shift)]++] = index;
+        for (int i = 0; i < numbers.length; i++) {
+            int at = begins[digit(numbers[i], shift)]++;
+            to.numbers[at] = numbers[i];
+            to.indexes[at] = from.indexes[i];
         }
     }
 

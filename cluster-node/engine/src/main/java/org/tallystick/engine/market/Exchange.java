@@ -48,7 +48,7 @@ public final class Exchange {
         executions = new Executions(live, withdrawals, selfTrades, events);
         Pegs pegs = new Pegs(live, executions);
         work = new PendingWork(live, withdrawals, events);
-        frequent = new FrequentRequests(live, work, events);
+        frequent = new FrequentRequests(live, executions, work, events);
         entry = new OrderEntry(live, executions, withdrawals.links(), pegs, events);
         changes = new OrderChanges(live, executions, withdrawals, pegs, events);
         cascades = new Cascades(live, executions, withdrawals.links(), pegs, events);
@@ -130,7 +130,7 @@ public final class Exchange {
 
     /** A new order; answers with {@link MarketEvents#orderAccepted} and what follows, or {@link MarketEvents#orderRejected}. */
     public RejectReason newOrder(NewOrder request) {
-        return frequent.rest(request) ? NONE : entry.newOrder(request);
+        return frequent.enter(request) ? NONE : entry.newOrder(request);
     }
 
     /** Two orders of one account as a pair, or three as a bracket: entry, take-profit, stop. All are accepted, or none. */

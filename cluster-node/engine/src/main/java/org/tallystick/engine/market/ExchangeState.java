@@ -1,7 +1,7 @@
 package org.tallystick.engine.market;
 
+import java.util.BitSet;
 import java.util.function.Consumer;
-import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntIntConsumer;
 import org.agrona.collections.LongArrayList;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -30,7 +30,7 @@ public final class ExchangeState {
     /** Orders restored, which is the next handle: a new exchange gives the handles in turn. */
     private int restored;
 
-    private final IntArrayList withTerms = new IntArrayList();
+    private final BitSet withTerms = new BitSet();
 
     private boolean isFinished;
 
@@ -141,7 +141,7 @@ public final class ExchangeState {
         orders.restoreCumQty(order, cumQty);
         if (!state.terms.areAbsent()) {
             orders.terms().open(order, state.terms);
-            withTerms.addInt(order);
+            withTerms.set(order);
         }
         live.rest(instrument, order);
         restored++;
@@ -201,8 +201,9 @@ public final class ExchangeState {
         }
         live.byId().reserve(restored);
         enlist(restoredIds());
-        withTerms.forEachInt(
-                order -> require(exchange.links().areWhole(order), "links of order", orders.orderId(order)));
+        for (int order = withTerms.nextSetBit(0); order >= 0; order = withTerms.nextSetBit(order + 1)) {
+            require(exchange.links().areWhole(order), "links of order", orders.orderId(order));
+        }
     }
 
     private long[] restoredIds() {
@@ -213,12 +214,12 @@ public final class ExchangeState {
         return ids;
     }
 
+    /** By age, which is not the order of the records in memory: so it reads none without a need. */
     private void enlist(long[] ids) {
-        long lastId = 0;
-        for (int order : RadixOrder.of(ids)) {
-            require(ids[order] != lastId, "order that is there twice", lastId);
-            lastId = ids[order];
-            live.enlist(order, lastId);
+        int[] byAge = RadixOrder.sort(ids);
+        for (int i = 0; i < byAge.length; i++) {
+            require(i == 0 || ids[i] != ids[i - 1], "order that is there twice", ids[i]);
+            live.enlist(byAge[i], ids[i], withTerms.get(byAge[i]));
         }
     }
 

@@ -74,8 +74,17 @@ final class Executions {
         }
     }
 
+    /** Lets a new order without terms trade and rest. It is admitted only if it rests. */
+    void enter(Instrument instrument, int order) {
+        if (execute(instrument, order)) {
+            live.admit(order);
+        } else {
+            live.discard(order);
+        }
+    }
+
     /** Lets an active order trade and rest; false where it has ended, and its record is the caller's to free. */
-    boolean execute(Instrument instrument, int order) {
+    private boolean execute(Instrument instrument, int order) {
         OrderBook book = instrument.book();
         long price = orders.price(order);
         boolean justRests = !orders.isImmediate(order) && !book.isMarketable(orders.isBuy(order), price);
@@ -122,6 +131,10 @@ final class Executions {
             }
             work++;
             int maker = book.levels().head(opposite.best());
+            if (areOrdinary(taker, maker)) {
+                fillOrdinary(instrument, taker, maker, opposite.bestPrice(), buy);
+                continue;
+            }
             if (orders.hasTerms(maker) && links.keepApart(maker, taker)) {
                 continue;
             }
@@ -141,6 +154,28 @@ final class Executions {
             afterFill(book, maker);
         }
         return null;
+    }
+
+    /** Whether two orders just trade: neither has terms, and they have two owners. */
+    private boolean areOrdinary(int taker, int maker) {
+        return !orders.hasTerms(taker) && !orders.hasTerms(maker) && !selfTrades.haveOneAccount(taker, maker);
+    }
+
+    private void fillOrdinary(Instrument instrument, int taker, int maker, long price, boolean buy) {
+        long open = orders.leavesQty(maker);
+        long quantity = Math.min(orders.leavesQty(taker), open);
+        if (quantity == open) {
+            live.leaveBook(instrument, maker);
+        } else {
+            instrument.book().levels().subtract(orders.level(maker), quantity);
+        }
+        orders.fill(maker, quantity);
+        orders.fill(taker, quantity);
+        AggressorSide aggressor = buy ? AggressorSide.BUY : AggressorSide.SELL;
+        trade(instrument, price, quantity, buy ? taker : maker, buy ? maker : taker, aggressor, false);
+        if (quantity == open) {
+            live.retire(maker);
+        }
     }
 
     /** Answers whether the taker ends. */

@@ -12,7 +12,7 @@ import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
 
 /**
- * The short way of most requests: an ordinary limit order that rests, and its cancel or move by client order id. It
+ * The short way of most requests: an ordinary limit order, and its cancel or move by client order id. It
  * only ever accepts. Where a method answers false nothing has changed, and {@link OrderEntry} or {@link OrderChanges}
  * judges the request by all rules.
  */
@@ -22,46 +22,51 @@ final class FrequentRequests {
     private final Orders orders;
     private final OrderNames names;
     private final OrderIds byId;
+    private final Executions executions;
     private final PendingWork work;
     private final MarketEvents events;
     private final OrderText noText = new OrderText();
 
-    FrequentRequests(LiveOrders live, PendingWork work, MarketEvents events) {
+    FrequentRequests(LiveOrders live, Executions executions, PendingWork work, MarketEvents events) {
         this.live = live;
         this.instruments = live.instruments();
         this.orders = live.orders();
         this.names = live.names();
         this.byId = live.byId();
+        this.executions = executions;
         this.work = work;
         this.events = events;
     }
 
-    boolean rest(NewOrder request) {
+    boolean enter(NewOrder request) {
         Instrument instrument = instruments.get(request.instrumentId);
-        int side = request.side.ordinal();
         long price = request.price;
         if (instrument == null
                 || !isOrdinary(request)
                 || !instrument.tradesAt(price)
                 || !instrument.isOrderQuantity(request.quantity)
-                || instrument.book().isMarketable(side, price)
                 || !live.hasRoom(1)
                 || !names.isFree(request.accountId, request.clOrdId)) {
             return false;
         }
         long orderId = live.ids().take();
         int order = live.record(request, orderId);
-        names.add(order, request.accountId, request.clOrdId);
-        byId.add(order, orderId);
-        instrument.book().rest(order, side, price);
-        instrument.touched();
         events.orderAccepted(order);
+        int side = request.side.ordinal();
+        if (request.timeInForce == TimeInForce.IOC || instrument.book().isMarketable(side, price)) {
+            executions.enter(instrument, order);
+        } else {
+            names.add(order, request.accountId, request.clOrdId);
+            byId.add(order, orderId);
+            instrument.book().rest(order, side, price);
+        }
+        instrument.touched();
         return true;
     }
 
     private static boolean isOrdinary(NewOrder request) {
         return request.ordType == OrdType.LIMIT
-                && request.timeInForce.ordinal() <= TimeInForce.GTC.ordinal()
+                && request.timeInForce.ordinal() <= TimeInForce.IOC.ordinal()
                 && request.flags == 0
                 && request.terms.areAbsent();
     }

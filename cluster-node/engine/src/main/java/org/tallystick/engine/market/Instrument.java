@@ -25,6 +25,10 @@ public final class Instrument {
     private final InstrumentDefinition definition;
     private final Divisor tick;
     private final Divisor lot;
+    private final int id;
+    private final long mostTicks;
+    private final long leastLots;
+    private final long mostLots;
     private TradingPhase phase = TradingPhase.CLOSED;
     private long lastPrice = NO_PRICE;
     private final OrderBook book;
@@ -56,6 +60,10 @@ public final class Instrument {
         this.tick = new Divisor(definition.tickSize());
         this.lot = new Divisor(definition.lotSize());
         this.book = book;
+        id = definition.id();
+        mostTicks = Long.MAX_VALUE / definition.tickSize();
+        leastLots = definition.minQty() / definition.lotSize();
+        mostLots = definition.maxQty() / definition.lotSize();
     }
 
     public InstrumentDefinition definition() {
@@ -63,7 +71,7 @@ public final class Instrument {
     }
 
     public int id() {
-        return definition.id();
+        return id;
     }
 
     public String symbol() {
@@ -228,10 +236,12 @@ public final class Instrument {
 
     /** Whether orders match now, and this is a positive price on the tick. */
     boolean tradesAt(long price) {
-        return phase == TradingPhase.CONTINUOUS && price > 0 && tick.divides(price) && !hasDueOrders();
+        long ticks = tick.exactQuotient(price);
+        return phase == TradingPhase.CONTINUOUS && ticks > 0 && ticks <= mostTicks && !hasDueOrders();
     }
 
     boolean isOrderQuantity(long quantity) {
-        return quantity >= definition.minQty() && quantity <= definition.maxQty() && lot.divides(quantity);
+        long lots = lot.exactQuotient(quantity);
+        return lots >= leastLots && lots <= mostLots;
     }
 }

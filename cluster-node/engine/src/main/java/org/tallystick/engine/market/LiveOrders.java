@@ -106,13 +106,13 @@ final class LiveOrders {
     /** Makes an order that is younger than all others known to every index. */
     void admit(int order) {
         names.add(order);
-        enlist(order, orders.orderId(order));
+        enlist(order, orders.orderId(order), orders.hasTerms(order));
     }
 
     /** The part of admitting that goes by age. */
-    void enlist(int order, long orderId) {
+    void enlist(int order, long orderId, boolean hasTerms) {
         byId.add(order, orderId);
-        if (orders.hasTerms(order)) {
+        if (hasTerms) {
             EntryList list = listOf(order);
             if (list != null) {
                 list.add(order);
@@ -146,6 +146,12 @@ final class LiveOrders {
                 instrument.special().waiting.remove(order);
             }
         }
+    }
+
+    /** Takes an order from its place in the book. */
+    void leaveBook(Instrument instrument, int order) {
+        departures.onLeavingBook(order);
+        instrument.book().remove(order);
     }
 
     /** Frees an order that was not admitted. */

@@ -65,10 +65,8 @@ final class OrderEntry {
         if (orders.hasTerms(order)) {
             live.admit(order);
             executions.place(instrument, order);
-        } else if (executions.execute(instrument, order)) {
-            live.admit(order);
         } else {
-            live.discard(order);
+            executions.enter(instrument, order);
         }
         instrument.touched();
         return NONE;

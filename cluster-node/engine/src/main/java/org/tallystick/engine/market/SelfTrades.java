@@ -48,10 +48,15 @@ public final class SelfTrades {
         if (owners == null || group != terms.get(other, Term.SELF_TRADE_GROUP)) {
             return false;
         }
-        int account = orders.accountId(order);
         return group == ABSENT
-                ? account == orders.accountId(other) && !owners.isAnonymous(account)
-                : owners.participantOf(account) == owners.participantOf(orders.accountId(other));
+                ? haveOneAccount(order, other)
+                : owners.participantOf(orders.accountId(order)) == owners.participantOf(orders.accountId(other));
+    }
+
+    /** Whether orders without a self-trade group have one owner. */
+    boolean haveOneAccount(int order, int other) {
+        int account = orders.accountId(order);
+        return account == orders.accountId(other) && owners != null && !owners.isAnonymous(account);
     }
 
     SelfTradePrevention modeOf(int aggressor) {

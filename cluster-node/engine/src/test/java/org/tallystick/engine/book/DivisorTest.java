@@ -58,7 +58,13 @@ class DivisorTest {
     private static void check(long value, long number) {
         Divisor divisor = new Divisor(value);
         assertEquals(number % value == 0, divisor.divides(number), () -> number + " by " + value);
+        for (long signed : new long[] {number, -number, ~number}) {
+            long exact = divisor.exactQuotient(signed);
+            boolean isInRange = exact >= 0 && exact <= Long.MAX_VALUE / value;
+            assertEquals(signed >= 0 && signed % value == 0, isInRange, () -> signed + " by " + value);
+        }
         if (number % value == 0) {
+            assertEquals(number / value, divisor.exactQuotient(number), () -> number + " by " + value);
             assertEquals(number / value, divisor.quotient(number), () -> number + " by " + value);
             assertEquals(-number / value, divisor.quotient(-number), () -> -number + " by " + value);
         }

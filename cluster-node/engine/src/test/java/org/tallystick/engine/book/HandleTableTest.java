@@ -87,24 +87,24 @@ class HandleTableTest {
     }
 
     @Test
-    void shouldKeepEightNeighboursTogetherAndScatterTheirRuns() {
-        assertEquals(table.hash(16, 1) & ~7, table.hash(23, 1) & ~7);
-        assertNotEquals(table.hash(16, 1) & ~7, table.hash(24, 1) & ~7);
-        assertNotEquals(table.hash(16, 1) & ~7, table.hash(16, 2) & ~7);
+    void shouldKeepNeighboursTogetherAndScatterTheirRuns() {
+        assertEquals(table.hash(256, 1) & ~255, table.hash(511, 1) & ~255);
+        assertNotEquals(table.hash(256, 1) & ~255, table.hash(512, 1) & ~255);
+        assertNotEquals(table.hash(256, 1) & ~255, table.hash(256, 2) & ~255);
         assertNotEquals(new HandleTable(1).hash(16, 1), new HandleTable(2).hash(16, 1));
     }
 
     @Test
     void shouldScatterRegularlySpacedKeys() {
         for (long stride : new long[] {8, 64, 1_000, 1L << 20, 1L << 32, 1L << 51}) {
-            Set<Integer> runs = new TreeSet<>();
+            Set<Integer> hashes = new TreeSet<>();
             Set<Integer> slots = new TreeSet<>();
             for (long i = 0; i < 1_000; i++) {
                 int hash = table.hash(i * stride, 1);
-                runs.add(hash & ~7);
+                hashes.add(hash);
                 slots.add(hash & 2_047);
             }
-            assertTrue(runs.size() > 998, () -> runs.size() + " runs, stride " + stride);
+            assertTrue(hashes.size() > 998, () -> hashes.size() + " hashes, stride " + stride);
             // Of 2,048 slots, 1,000 random keys take about 791.
             assertTrue(slots.size() > 700, () -> slots.size() + " slots, stride " + stride);
         }

@@ -2,6 +2,7 @@ package org.tallystick.engine.index;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -12,8 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RadixOrderTest {
     @Test
     void shouldOrderNothingAndOne() {
-        assertArrayEquals(new int[0], RadixOrder.of(new long[0]));
-        assertArrayEquals(new int[] {0}, RadixOrder.of(new long[] {Long.MAX_VALUE}));
+        assertArrayEquals(new int[0], RadixOrder.sort(new long[0]));
+        assertArrayEquals(new int[] {0}, RadixOrder.sort(new long[] {Long.MAX_VALUE}));
     }
 
     @ParameterizedTest
@@ -29,6 +30,8 @@ class RadixOrderTest {
                 .sorted(Comparator.comparingLong(index -> numbers[index]))
                 .mapToInt(Integer::intValue)
                 .toArray();
-        assertArrayEquals(expected, RadixOrder.of(numbers));
+        long[] sorted = Arrays.stream(numbers).sorted().toArray();
+        assertArrayEquals(expected, RadixOrder.sort(numbers));
+        assertArrayEquals(sorted, numbers);
     }
 }

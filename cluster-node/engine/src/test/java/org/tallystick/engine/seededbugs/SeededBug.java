@@ -83,6 +83,13 @@ final class SeededBug {
                         "market/Executions.java",
                         "terms.displayedQty(maker));",
                         "Math.max(1, terms.displayedQty(maker) - 1));");
+        bug(bugs, "a partial fill of an ordinary order does not lower its level")
+                .in(
+                        "market/Executions.java",
+                        "subtract(orders.level(maker), quantity);",
+                        "count(orders.level(maker));");
+        bug(bugs, "an ordinary immediate-or-cancel order rests where it meets nobody")
+                .in("market/FrequentRequests.java", "request.timeInForce == TimeInForce.IOC ||", "");
         bug(bugs, "trade at the aggressor's price")
                 .in("market/Executions.java", "long price = opposite.bestPrice();", "long price = limit;");
         bug(bugs, "stale best price after a level was emptied")
