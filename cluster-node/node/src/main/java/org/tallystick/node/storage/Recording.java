@@ -86,7 +86,7 @@ public record Recording(
 
     /** Term of the frame at a position. */
     public int termId(long position) {
-        return initialTermId + (int) (position / termLength);
+        return initialTermId + (int) (position >> Integer.numberOfTrailingZeros(termLength));
     }
 
     /** The file that begins at a position. */
