@@ -1,11 +1,17 @@
 package org.tallystick.perf.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
@@ -110,6 +116,21 @@ final class ClusterDeployment implements Deployment {
         CloseHelper.close(driver);
         driver = null;
         hold();
+        forceRecordings();
+    }
+
+    /** Otherwise the kernel writes them in the next participant's turn, and one that waits for the disk stands still. */
+    private void forceRecordings() {
+        try (Stream<Path> files = Files.walk(cluster.folder())) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".rec")).toList()) {
+                try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                    channel.force(false);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the recordings in " + cluster.folder() + " to the disk", e);
+        }
     }
 
     /** Followers first: they do not miss their leader then. */
