@@ -58,13 +58,19 @@ public final class HandleTable {
     }
 
     public void insert(int hash, int handle) {
+        if (++size * 2L > heads.length || handle >= links.length) {
+            growFor(handle);
+        }
+        link(hash, handle);
+    }
+
+    private void growFor(int handle) {
         if (handle >= links.length) {
             links = Arrays.copyOf(links, Math.max(handle + 1, links.length + links.length / 2));
         }
-        if (++size * 2L > heads.length) {
+        if (size * 2L > heads.length) {
             rehash(heads.length * 2);
         }
-        link(hash, handle);
     }
 
     private void link(int hash, int handle) {

@@ -40,6 +40,9 @@ public final class OrderIds {
     /** Both indexes have room for the handles below this one. */
     private int handles;
 
+    /** The ring has room for the ids below this multiple of 64. */
+    private long preparedBelow;
+
     private long lastId;
     private int unlisted;
 
@@ -56,18 +59,17 @@ public final class OrderIds {
 
     /** Adds an order that is younger than all others. */
     public void add(int order, long orderId) {
-        if (order >= handles) {
-            growFor(order);
-        }
-        if (orderId - ringFrom >= ring.length) {
-            makeRoom(orderId);
+        if (orderId >= preparedBelow || order >= handles) {
+            prepare(order, orderId);
         }
         ring[(int) orderId & ring.length - 1] = order;
+        markLive(orderId);
+    }
+
+    private void markLive(long orderId) {
         liveBits[word(orderId)] |= 1L << orderId;
         lastId = orderId;
-        if (++unlisted > MOST_UNLISTED) {
-            listBelow((listedBelow | Long.SIZE - 1) + 1);
-        }
+        unlisted++;
     }
 
     /** Makes room for the handles below a count at once. */
@@ -156,7 +158,9 @@ public final class OrderIds {
         }
     }
 
-    private void makeRoom(long orderId) {
+    /** Makes room for a handle, and for the ids of one word of bits. */
+    private void prepare(int order, long orderId) {
+        reserve(order + 1);
         while (orderId - ringFrom >= ring.length) {
             if (ringFrom > lastId) {
                 ringFrom = orderId & -Long.SIZE;
@@ -165,6 +169,10 @@ public final class OrderIds {
                 moveOldestOut();
             }
         }
+        while (unlisted > MOST_UNLISTED) {
+            listBelow((listedBelow | Long.SIZE - 1) + 1);
+        }
+        preparedBelow = (orderId | Long.SIZE - 1) + 1;
     }
 
     private void moveOldestOut() {
