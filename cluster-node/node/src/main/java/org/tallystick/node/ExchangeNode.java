@@ -354,6 +354,7 @@ public final class ExchangeNode implements Agent {
             ownConnection = connect(contexts, NodePrincipal.of(config.memberId()));
             blocks = new BlockReporter(
                     ownConnection, config.memberId(), config.members().size());
+            dutyCycle.add(OWN_CONNECTION, 1, this::pollOwnConnection);
         }
 
         rules = new RulesStatement(
@@ -401,10 +402,6 @@ public final class ExchangeNode implements Agent {
             // What the consensus module commits is applied in the same round.
             dutyCycle.moveToEnd(SERVICE);
         }
-        if (ownConnection != null) {
-            dutyCycle.add(
-                    OWN_CONNECTION, 1, () -> ownConnection.poll(System.nanoTime()) + (isReady() ? blocks.poll() : 0));
-        }
         dutyCycle.add("the statement of its rules", RULES_EVERY, () -> rules.poll(isReady()));
     }
 
@@ -414,6 +411,13 @@ public final class ExchangeNode implements Agent {
                 showsKey -> contexts.ownConnection(principal, showsKey),
                 gate.areKeysRequired(),
                 error -> failStop.warn(OWN_CONNECTION, error));
+    }
+
+    /** Its client of the media driver ends unless it is driven, also while a long start reads a snapshot. */
+    private int pollOwnConnection() {
+        return isStarted
+                ? ownConnection.poll(System.nanoTime()) + (isReady() ? blocks.poll() : 0)
+                : ownConnection.keepClient();
     }
 
     private void afterTimer(ExchangeEngine engine) {

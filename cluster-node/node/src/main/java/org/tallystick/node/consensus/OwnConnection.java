@@ -47,7 +47,7 @@ public final class OwnConnection implements AutoCloseable {
             return 0;
         }
         pollNs = nowNs + POLL_NS;
-        int work = aeron.conductorAgentInvoker().invoke();
+        int work = keepClient();
         try {
             return work + (cluster == null ? connect(nowNs) : keep(nowNs));
         } catch (AeronException e) {
@@ -57,6 +57,11 @@ public final class OwnConnection implements AutoCloseable {
             drop(nowNs);
             return work + 1;
         }
+    }
+
+    /** Drives its client of the media driver, and connects to nobody. */
+    public int keepClient() {
+        return aeron.conductorAgentInvoker().invoke();
     }
 
     public boolean offer(DirectBuffer buffer, int length) {
