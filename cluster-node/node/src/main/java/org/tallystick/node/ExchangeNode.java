@@ -386,8 +386,8 @@ public final class ExchangeNode implements Agent {
                 storage::logEnd,
                 this::commitPosition,
                 (end, committed) -> LostLog.note(config.folder(), config.memberId(), end, committed));
-        ConsensusModule.Context consensus =
-                contexts.consensusModule(contexts.aeron("consensus", driverInvoker, consensusErrors), consensusErrors);
+        ConsensusModule.Context consensus = contexts.consensusModule(
+                contexts.aeron("consensus", driverInvoker, consensusErrors), consensusErrors, storage::correctTerms);
         if (storage.isCatchingUp()) {
             holdBack(consensus);
         }

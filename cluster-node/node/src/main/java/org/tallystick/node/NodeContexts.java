@@ -19,6 +19,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
@@ -239,7 +240,8 @@ public final class NodeContexts {
         return threads == null ? context : context.threadFactory(threads.factory(4, "service"));
     }
 
-    public ConsensusModule.Context consensusModule(Aeron aeron, ErrorHandler errorHandler) {
+    public ConsensusModule.Context consensusModule(
+            Aeron aeron, ErrorHandler errorHandler, BooleanSupplier correctTerms) {
         long heartbeatNs = config.heartbeatTimeout().toNanos();
         ConsensusModule.Context context = new ConsensusModule.Context()
                 .aeron(aeron)
@@ -284,7 +286,7 @@ public final class NodeContexts {
             context.ingressChannel(UDP_CHANNEL)
                     .egressChannel(UDP_CHANNEL + "?mtu=" + config.buffers().mtuLength());
         }
-        TermGuard guard = config.members().size() > 1 ? new TermGuard(context) : null;
+        TermGuard guard = config.members().size() > 1 ? new TermGuard(context, correctTerms) : null;
         if (threads == null) {
             return context.useAgentInvoker(true);
         }

@@ -20,6 +20,7 @@ import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.ReseedNote;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.storage.StorageException;
+import org.tallystick.node.storage.TermBases;
 
 /** A node's data on the disk, checked before anything of Aeron started on it, and its high-water mark. */
 public final class NodeStorage implements AutoCloseable {
@@ -107,11 +108,21 @@ public final class NodeStorage implements AutoCloseable {
 
     /** Where the log's recording ends, as the archive noted it when it stopped it; while it records, the end of all. */
     public long logEnd() {
+        Recording now = log();
+        return now == null || !now.isStopped() ? Long.MAX_VALUE : now.stopPosition();
+    }
+
+    /** Lets the last terms begin where the log has them; answers whether their list has changed. */
+    boolean correctTerms() {
+        return TermBases.correct(logEntries(), log());
+    }
+
+    private Recording log() {
         log = log == null ? null : ArchiveCatalog.readAgain(log);
         if (log == null) {
             log = ArchiveCatalog.read(folder.archive()).find(logEntries().logRecordingId());
         }
-        return log == null || !log.isStopped() ? Long.MAX_VALUE : log.stopPosition();
+        return log;
     }
 
     /** Whether the folder was emptied and does not hold again what it had: the node must not be elected. */

@@ -24,11 +24,13 @@ import io.aeron.logbuffer.Header;
 import java.lang.reflect.Field;
 import java.nio.ByteOrder;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.node.storage.TermBases;
 
 /**
  * Holds the members of a cluster to rules of Raft that Aeron Cluster 1.51.0 breaks, so that two leaders, each with a majority,
@@ -42,6 +44,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  *       Aeron compares positions alone.
  *   <li>A member that could not get the log of its leader leaves time for another candidate before it tries again, and gives
  *       no vote while it tries. Else a leader that cannot be followed would keep every other from being elected.
+ *   <li>A leader never cuts off log of its own term. Aeron's announces that the term ends where it begins, and a member that
+ *       reads this late drops what it has acknowledged since.
+ *   <li>A member's last term has no end until the next begins. Aeron notes one when it cuts or copies log, and lets the next
+ *       term begin there although the log has grown. As leader, that member would cut committed log off the others.
+ *   <li>A term without entries begins where the log ends; see {@link TermBases}. The harm would be the same.
  * </ol>
  */
 public final class TermGuard extends DutyCycleTracker implements FragmentHandler {
@@ -54,6 +61,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     private static final int NO_TEMPLATE = -1;
 
     private final ConsensusModule.Context context;
+    private final BooleanSupplier correctTerms;
     private FragmentHandler consensusModule;
     private ClusterMember[] members;
     private long[] toldNs;
@@ -74,16 +82,18 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     /** Of the leader that was heard last. */
     private long leaderTerm;
 
-    /** Whether the election had a leader to follow when the last round began. */
-    private boolean wasJoining;
+    /** Of the election when the last round began. */
+    private long lastState;
 
     /** Leader that could not be followed, by its term, and until when it is not heard. */
     private long avoidedTerm = Aeron.NULL_VALUE;
 
     private long avoidedUntilNs;
 
-    public TermGuard(ConsensusModule.Context context) {
+    /** {@code correctTerms} changes the file that lists the terms, and answers whether it did. */
+    public TermGuard(ConsensusModule.Context context, BooleanSupplier correctTerms) {
         this.context = context.dutyCycleTracker(this);
+        this.correctTerms = correctTerms;
     }
 
     /** Guards a consensus module that its caller drives, before its first round. Throws for another Aeron. */
@@ -122,11 +132,25 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     @Override
     public void reportMeasurement(long durationNs) {
         long state = electionState();
-        if (wasJoining && state == ElectionState.INIT.code()) {
+        if (isJoining(lastState) && state == ElectionState.INIT.code()) {
             avoidedTerm = leaderTerm;
             avoidedUntilNs = System.nanoTime() + context.leaderHeartbeatTimeoutNs();
         }
-        wasJoining = isJoining(state);
+        // Whenever its log was cut or copied, a member looks for a leader again.
+        if (isSeeking(state) && !isSeeking(lastState) && correctTerms.getAsBoolean()) {
+            context.recordingLog().reload();
+        }
+        lastState = state;
+        if (state != ElectionState.CLOSED.code()) {
+            keepLastTermOpen();
+        }
+    }
+
+    private void keepLastTermOpen() {
+        RecordingLog.Entry last = context.recordingLog().findLastTerm();
+        if (last != null && last.logPosition != AeronArchive.NULL_POSITION) {
+            context.recordingLog().commitLogPosition(last.leadershipTermId, AeronArchive.NULL_POSITION);
+        }
     }
 
     private static Field accessible(Class<?> type, String name) throws NoSuchFieldException {
@@ -148,6 +172,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         switch (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID ? header.templateId() : NO_TEMPLATE) {
             case NewLeadershipTermDecoder.TEMPLATE_ID -> {
                 newLeadershipTerm.wrap(buffer, body, block, version);
+                if (newLeadershipTerm.logLeadershipTermId() == newLeadershipTerm.leadershipTermId()) {
+                    change(
+                            NewLeadershipTermDecoder.nextTermBaseLogPositionEncodingOffset(),
+                            AeronArchive.NULL_POSITION);
+                }
                 onLeader(newLeadershipTerm.leadershipTermId(), newLeadershipTerm.leaderMemberId());
             }
             case CommitPositionDecoder.TEMPLATE_ID -> {
@@ -223,18 +252,23 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         consensusModule.onFragment(message, begin, end - begin, frame);
     }
 
-    /** Changes the message, in a copy, where it tells of a position up to which the sender's log is not the same as this one. */
+    /** Changes the message where it tells of a position up to which the sender's log is not the same as this one. */
     private void limitPosition(long logTerm, long logPosition, int at) {
         RecordingLog.Entry next = context.recordingLog().findTermEntry(logTerm + 1);
         if (next != null
                 && next.termBaseLogPosition != AeronArchive.NULL_POSITION
                 && next.termBaseLogPosition < logPosition) {
-            copy.putBytes(0, message, begin, end - begin);
-            copy.putLong(BODY + at, next.termBaseLogPosition, ByteOrder.LITTLE_ENDIAN);
-            message = copy;
-            end -= begin;
-            begin = 0;
+            change(at, next.termBaseLogPosition);
         }
+    }
+
+    /** Sets a position in a copy of the message, which is delivered in its place. */
+    private void change(int at, long position) {
+        copy.putBytes(0, message, begin, end - begin);
+        copy.putLong(BODY + at, position, ByteOrder.LITTLE_ENDIAN);
+        message = copy;
+        end -= begin;
+        begin = 0;
     }
 
     /** Kept on the disk, where Aeron keeps the greatest term in which the member stood or voted. */
@@ -244,6 +278,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     private long electionState() {
         return context.electionStateCounter().getPlain();
+    }
+
+    /** Whether the member canvasses, stands or votes. */
+    private static boolean isSeeking(long electionState) {
+        return electionState >= ElectionState.CANVASS.code() && electionState <= ElectionState.FOLLOWER_BALLOT.code();
     }
 
     /** Whether the member gets the log of a leader that it has found. */

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -207,6 +208,18 @@ public final class LogEntries {
                 invalidate(entry, channel);
             } else if (entry.logPosition > logPosition) {
                 write(channel, entry, RecordingLog.LOG_POSITION_OFFSET, Long.BYTES, Aeron.NULL_VALUE);
+            }
+        });
+    }
+
+    /** Lets terms begin at other positions, given by their ids; the term before each ends there. */
+    void moveTerms(Map<Long, Long> bases) {
+        edit((entry, channel) -> {
+            if (entry.isTerm && bases.containsKey(entry.termId)) {
+                write(channel, entry, RecordingLog.TERM_BASE_LOG_POSITION_OFFSET, Long.BYTES, bases.get(entry.termId));
+            }
+            if (entry.isTerm && bases.containsKey(entry.termId + 1)) {
+                write(channel, entry, RecordingLog.LOG_POSITION_OFFSET, Long.BYTES, bases.get(entry.termId + 1));
             }
         });
     }

@@ -7,16 +7,22 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.BooleanType;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
+import io.aeron.cluster.codecs.ClusterTimeUnit;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
+import io.aeron.cluster.codecs.NewLeadershipTermEventEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
 import io.aeron.cluster.codecs.VoteDecoder;
@@ -28,6 +34,7 @@ import io.aeron.driver.ThreadingMode;
 import java.io.File;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -37,6 +44,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.tallystick.node.Member;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.node.storage.ArchiveCatalog;
+import org.tallystick.node.storage.LogEntries;
+import org.tallystick.node.storage.TermBases;
 
 /**
  * Member 2 of a cluster is Aeron's own consensus module with an empty log; members 0 and 1 are played by the test, which sends
@@ -51,19 +61,28 @@ final class PlayedMembers implements AutoCloseable {
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int LOG_SESSION_ID = 77;
 
+    private final Path archiveFolder;
+    private final LogEntries list;
     private final ClusteredMediaDriver node;
     private final ClusteredServiceContainer container;
     private final Aeron aeron;
     private final Subscription[] fromReal = new Subscription[MEMBERS - 1];
     private final Subscription logOfReal;
     private final ExclusivePublication toReal;
+    private final ExclusivePublication logToReal;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final MessageHeaderDecoder received = new MessageHeaderDecoder();
     private final RequestVoteDecoder requestVote = new RequestVoteDecoder();
     private final VoteDecoder vote = new VoteDecoder();
+    private final CanvassPositionDecoder canvass = new CanvassPositionDecoder();
+    private final AppendPositionDecoder appended = new AppendPositionDecoder();
+    private final NewLeadershipTermDecoder announcement = new NewLeadershipTermDecoder();
     private final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
 
     private final boolean[] isHeard = new boolean[MEMBERS - 1];
+
+    /** Of the log that played leaders announce; nobody sends it before {@link #replicate}. */
+    private int logSessionId = LOG_SESSION_ID + 1;
 
     /** Greatest term for which the real member asked each played one to vote, or that it told it. */
     final long[] askedTerm = {Aeron.NULL_VALUE, Aeron.NULL_VALUE};
@@ -74,8 +93,19 @@ final class PlayedMembers implements AutoCloseable {
     /** Latest term in which the real member answered a played one that wanted its vote. */
     final long[] answeredTerm = {Aeron.NULL_VALUE, Aeron.NULL_VALUE};
 
+    /** Length of the real member's log, as it told last. */
+    long toldPosition;
+
+    /** Where the real member, as leader, told member 1 that the term of that member's log ends. */
+    long toldEndOfTerm = AeronArchive.NULL_POSITION;
+
+    /** Term of member 1's log, as it told last. */
+    private long logTermOf1;
+
     /** @param isGuarded whether a {@link TermGuard} stands before the consensus module, or it is Aeron's alone */
     PlayedMembers(Path folder, boolean isGuarded) {
+        archiveFolder = folder.resolve("archive");
+        list = new LogEntries(folder.resolve("cluster"));
         int port = TestPorts.next();
         StringBuilder members = new StringBuilder();
         String[] consensus = new String[MEMBERS];
@@ -109,7 +139,7 @@ final class PlayedMembers implements AutoCloseable {
                 .terminationHook(() -> {})
                 .errorHandler(e -> {});
         if (isGuarded) {
-            context.threadFactory(new TermGuard(context).installing(Thread::new));
+            context.threadFactory(new TermGuard(context, this::correctTerms).installing(Thread::new));
         }
         node = ClusteredMediaDriver.launch(
                 new MediaDriver.Context()
@@ -124,6 +154,8 @@ final class PlayedMembers implements AutoCloseable {
                         .threadingMode(ArchiveThreadingMode.SHARED)
                         .controlChannel("aeron:udp?endpoint=" + archive)
                         .replicationChannel("aeron:udp?endpoint=localhost:0")
+                        .recordChecksum(Checksums.crc32c())
+                        .replayChecksum(Checksums.crc32c())
                         .recordingEventsEnabled(false),
                 context);
         container = ClusteredServiceContainer.launch(new ClusteredServiceContainer.Context()
@@ -140,6 +172,9 @@ final class PlayedMembers implements AutoCloseable {
         logOfReal = aeron.addSubscription("aeron:udp?endpoint=" + log[0], ConsensusModule.Configuration.logStreamId());
         toReal = aeron.addExclusivePublication(
                 "aeron:udp?term-length=64k|endpoint=" + consensus[REAL], CONSENSUS_STREAM_ID);
+        logToReal = aeron.addExclusivePublication(
+                "aeron:udp?term-length=64k|session-id=" + LOG_SESSION_ID + "|endpoint=" + log[REAL],
+                ConsensusModule.Configuration.logStreamId());
         await(() -> toReal.isConnected() && isHeard[0] && isHeard[1] && state() == ElectionState.CANVASS);
     }
 
@@ -151,6 +186,12 @@ final class PlayedMembers implements AutoCloseable {
     /** Log that the real member takes for committed. */
     long committed() {
         return context().commitPositionCounter().get();
+    }
+
+    /** The latest term in the real member's list. */
+    LogEntries.Entry lastTerm() {
+        List<LogEntries.Entry> terms = list.terms();
+        return terms.get(terms.size() - 1);
     }
 
     void requestVote(int candidate, long term) {
@@ -177,6 +218,7 @@ final class PlayedMembers implements AutoCloseable {
     }
 
     void canvassPosition(int member, long logTerm, long logPosition) {
+        logTermOf1 = member == 1 ? logTerm : logTermOf1;
         send(new CanvassPositionEncoder()
                 .wrapAndApplyHeader(message, 0, header)
                 .logLeadershipTermId(logTerm)
@@ -199,9 +241,14 @@ final class PlayedMembers implements AutoCloseable {
 
     /** A played member says that it leads in a term that begins with the log. */
     void newLeadershipTerm(int leader, long term) {
+        newLeadershipTerm(leader, term, Aeron.NULL_VALUE);
+    }
+
+    /** The same, for a member whose log is of the term {@code logTerm}. */
+    void newLeadershipTerm(int leader, long term, long logTerm) {
         send(new NewLeadershipTermEncoder()
                 .wrapAndApplyHeader(message, 0, header)
-                .logLeadershipTermId(Aeron.NULL_VALUE)
+                .logLeadershipTermId(logTerm)
                 .nextLeadershipTermId(term)
                 .nextTermBaseLogPosition(0)
                 .nextLogPosition(AeronArchive.NULL_POSITION)
@@ -212,10 +259,31 @@ final class PlayedMembers implements AutoCloseable {
                 .leaderRecordingId(0)
                 .timestamp(System.currentTimeMillis())
                 .leaderMemberId(leader)
-                .logSessionId(LOG_SESSION_ID)
+                .logSessionId(logSessionId)
                 .appVersion(context().appVersion())
                 .isStartup(BooleanType.TRUE)
                 .encodedLength());
+    }
+
+    /**
+     * Member 0 leads in a term until the real one has acknowledged one entry: the event that begins {@code eventTerm}.
+     * Answers the position behind it.
+     */
+    long replicate(long term, long eventTerm) {
+        logSessionId = LOG_SESSION_ID;
+        ExpandableArrayBuffer event = new ExpandableArrayBuffer();
+        int length = MessageHeaderEncoder.ENCODED_LENGTH
+                + new NewLeadershipTermEventEncoder()
+                        .wrapAndApplyHeader(event, 0, header)
+                        .leadershipTermId(eventTerm)
+                        .timeUnit(ClusterTimeUnit.MILLIS)
+                        .appVersion(context().appVersion())
+                        .encodedLength();
+        await(
+                () -> state() == ElectionState.CLOSED && logToReal.offer(event, 0, length) > 0,
+                () -> newLeadershipTerm(0, term));
+        await(() -> toldPosition == logToReal.position());
+        return toldPosition;
     }
 
     /** Takes what the real member sends until something is so. */
@@ -243,6 +311,10 @@ final class PlayedMembers implements AutoCloseable {
         CloseHelper.closeAll(aeron, container, node);
     }
 
+    private boolean correctTerms() {
+        return TermBases.correct(list, ArchiveCatalog.read(archiveFolder).find(list.logRecordingId()));
+    }
+
     private ConsensusModule.Context context() {
         return node.consensusModule().context();
     }
@@ -259,6 +331,13 @@ final class PlayedMembers implements AutoCloseable {
             if (vote.vote() == BooleanType.TRUE) {
                 votedTerm[member] = vote.candidateTermId();
             }
+        } else if (member == 0 && received.templateId() == CanvassPositionDecoder.TEMPLATE_ID) {
+            toldPosition = canvass.wrapAndApplyHeader(buffer, offset, received).logPosition();
+        } else if (member == 0 && received.templateId() == AppendPositionDecoder.TEMPLATE_ID) {
+            toldPosition = appended.wrapAndApplyHeader(buffer, offset, received).logPosition();
+        } else if (received.templateId() == NewLeadershipTermDecoder.TEMPLATE_ID
+                && announcement.wrapAndApplyHeader(buffer, offset, received).logLeadershipTermId() == logTermOf1) {
+            toldEndOfTerm = announcement.nextTermBaseLogPosition();
         }
     }
 

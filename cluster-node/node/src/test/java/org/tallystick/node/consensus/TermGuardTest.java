@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ElectionState;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -100,6 +101,86 @@ class TermGuardTest {
             assertEquals(0, members.committed());
             members.await(() -> members.committed() > 0, () -> members.appendPosition(0, term, 1 << 20));
         }
+    }
+
+    @Test
+    void shouldDropAcknowledgedLogForALateAnnouncementWithoutIt() {
+        try (PlayedMembers members = new PlayedMembers(folder, false)) {
+            acknowledgeAndLoseTheLeader(members);
+            members.newLeadershipTerm(0, 5, 5);
+            members.await(() -> members.toldPosition == 0);
+        }
+    }
+
+    @Test
+    void shouldKeepAcknowledgedLogForALateAnnouncement() {
+        try (PlayedMembers members = new PlayedMembers(folder, true)) {
+            long acknowledged = acknowledgeAndLoseTheLeader(members);
+            members.newLeadershipTerm(0, 5, 5);
+            members.await(() -> isFollowing(members));
+            members.toldPosition = -1;
+            members.await(() -> members.toldPosition >= 0);
+            assertEquals(acknowledged, members.toldPosition);
+            assertEquals(0, members.lastTerm().termBase());
+        }
+    }
+
+    @Test
+    void shouldEndTheLastTermWhereItWasCutWithoutIt() {
+        try (PlayedMembers members = new PlayedMembers(folder, false)) {
+            assertEquals(0, endOfTermAfterCut(members));
+        }
+    }
+
+    @Test
+    void shouldLeaveTheLastTermOpenAfterACut() {
+        try (PlayedMembers members = new PlayedMembers(folder, true)) {
+            assertEquals(AeronArchive.NULL_POSITION, endOfTermAfterCut(members));
+        }
+    }
+
+    @Test
+    void shouldCutOffAnEarlierTermListedAsALaterOneWithoutIt() {
+        try (PlayedMembers members = new PlayedMembers(folder, false)) {
+            leadWithTerm4ListedAs5(members);
+            assertEquals(0, members.toldEndOfTerm);
+        }
+    }
+
+    @Test
+    void shouldLetATermWithoutEntriesBeginWhereTheLogEnds() {
+        try (PlayedMembers members = new PlayedMembers(folder, true)) {
+            assertEquals(leadWithTerm4ListedAs5(members), members.toldEndOfTerm);
+        }
+    }
+
+    /** The real member gets log of term 4 after it has listed term 5, is elected, and tells member 1 where term 4 ends. */
+    private static long leadWithTerm4ListedAs5(PlayedMembers members) {
+        long end = members.replicate(5, 4);
+        members.await(() -> members.toldEndOfTerm >= 0, () -> {
+            members.canvassPosition(1, 4, end);
+            if (members.askedTerm[1] >= 0) {
+                members.vote(1, members.askedTerm[1]);
+            }
+        });
+        return end;
+    }
+
+    /** The real member records log of term 5, hears no more of its leader, and canvasses; answers how far it got. */
+    private static long acknowledgeAndLoseTheLeader(PlayedMembers members) {
+        long acknowledged = members.replicate(5, 5);
+        assertTrue(acknowledged > 0);
+        members.await(() -> members.state() == ElectionState.CANVASS);
+        return acknowledged;
+    }
+
+    /** A leader of term 6 lacks what the real member has of term 5; answers where that term ends for the member then. */
+    private static long endOfTermAfterCut(PlayedMembers members) {
+        acknowledgeAndLoseTheLeader(members);
+        members.newLeadershipTerm(1, 6, 5);
+        members.await(() -> members.toldPosition == 0);
+        assertEquals(5, members.lastTerm().termId());
+        return members.lastTerm().logPosition();
     }
 
     /** The real member votes for member 1 in term 5, hears no more of it, and canvasses again. */
