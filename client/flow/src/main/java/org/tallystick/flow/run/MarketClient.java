@@ -233,9 +233,22 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
                 beganNs = System.nanoTime();
             }
             if (!connection.isOpen() || System.nanoTime() - beganNs > patience.toNanos()) {
-                throw new IOException("waited in vain until " + what);
+                throw new IOException("waited in vain until " + what + ": " + obstacle());
             }
         }
+    }
+
+    private String obstacle() {
+        if (!connection.isConnected()) {
+            RuntimeException failure = connection.lastFailure();
+            return (connection.isOpen() ? "no leader takes the connection" : "the connection has ended")
+                    + (failure == null ? "" : "; the last failure was " + failure.getMessage());
+        }
+        if (session != null && !session.isEstablished()) {
+            return session.isEnded() ? "the session has ended" : "the exchange does not establish the session";
+        }
+        return "the exchange is connected, but no report came for " + patience.toSeconds() + " s"
+                + (session == null ? "" : "; unanswered messages: " + session.unacknowledged());
     }
 
     @Override
