@@ -2,6 +2,7 @@ package org.tallystick.archive.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +29,8 @@ import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.RunSummary;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.NodeStatus;
@@ -57,6 +61,9 @@ class ThreeNodesReplayTest {
         cluster = LocalCluster.start(LocalClusterConfig.builder(TestPorts.clusterFolder(folder))
                 .nodes(3)
                 .durability(Durability.MEMORY)
+                // Three other classes of tests use the cores, too: with the defaults, election follows election.
+                .threading(Threading.QUIET)
+                .setting(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "2s")
                 .heap("256m")
                 .build());
         cluster.awaitLeader(TIMEOUT);
@@ -121,13 +128,23 @@ class ThreeNodesReplayTest {
         return nodes;
     }
 
-    private RunSummary run(Path flow) throws IOException {
-        return new SessionRunner(
-                        new FlowRun(flow, InstrumentsFile.beside(flow), folder.resolve("ran"), 0),
-                        () -> new ClusterAccess(cluster.members(), cluster.durability()),
-                        0,
-                        (stage, done, total) -> {})
-                .run();
+    private RunSummary run(Path flow) {
+        SessionRunner runner = new SessionRunner(
+                new FlowRun(flow, InstrumentsFile.beside(flow), folder.resolve("ran"), 0),
+                () -> new ClusterAccess(cluster.members(), cluster.durability()),
+                0,
+                (stage, done, total) -> {});
+        try {
+            return runner.run();
+        } catch (IOException e) {
+            return fail(e.getMessage() + "; the nodes said last:\n" + lastLines(), e);
+        }
+    }
+
+    private String lastLines() {
+        return cluster.nodes().stream()
+                .flatMap(node -> cluster.lastLines(node.id(), 5).stream())
+                .collect(Collectors.joining("\n"));
     }
 
     private Path generate() throws IOException {

@@ -60,6 +60,7 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
                 .nodes(3)
                 .durability(Durability.MEMORY)
                 .threading(Threading.QUIET)
+                .setting("heartbeatTimeout", "1s")
                 .jvmFlag("-XX:TieredStopAtLevel=1")
                 .build());
         cluster.startMissing();

@@ -58,6 +58,7 @@ class GatewayProcessesTest {
                 .nodes(3)
                 .durability(Durability.MEMORY)
                 .threading(Threading.QUIET)
+                .setting("heartbeatTimeout", "1s")
                 .build())) {
             Running first = start();
             Running second = start();
