@@ -19,10 +19,13 @@ public final class NodeCounters {
     private final ApplyTimes applyTimes = new ApplyTimes();
     private final RejectCounters rejects;
     private final ToLongFunction<RejectReason> refusals;
+    private final ToLongFunction<RejectReason> allRejects;
+    private EngineCounts counts;
 
     /** {@code refusals} are those of the node itself, which never reach the log. */
     public NodeCounters(Aeron aeron, int memberId, ToLongFunction<RejectReason> refusals) {
         this.refusals = refusals;
+        this.allRejects = reason -> counts.rejects(reason) + refusals.applyAsLong(reason);
         for (NodeCounter counter : NodeCounter.values()) {
             if (!counter.isOneOfMany()) {
                 counters.put(counter, allocate(aeron, counter, memberId, 0, ""));
@@ -46,7 +49,7 @@ public final class NodeCounters {
     }
 
     public void publish(ExchangeEngine engine) {
-        EngineCounts counts = engine.counts();
+        counts = engine.counts();
         TradingVenue venue = engine.venue();
         set(NodeCounter.EVENT_SEQUENCE, engine.eventSeq());
         set(NodeCounter.DUPLICATES, counts.duplicates());
@@ -57,7 +60,7 @@ public final class NodeCounters {
         set(NodeCounter.BOOKS, venue.exchange().instruments().count());
         set(NodeCounter.LIVE_ORDERS, venue.exchange().openOrders());
         set(NodeCounter.PENDING_WORK, venue.exchange().pendingWork());
-        rejects.publish(reason -> counts.rejects(reason) + refusals.applyAsLong(reason));
+        rejects.publish(allRejects);
         long refused = 0;
         for (RejectReason reason : RejectCounters.REASONS) {
             refused += refusals.applyAsLong(reason);

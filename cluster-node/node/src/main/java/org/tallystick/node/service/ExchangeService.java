@@ -113,7 +113,8 @@ public final class ExchangeService implements ClusteredService {
 
     @Override
     public void onTimerEvent(long correlationId, long timestamp) {
-        guarded(() -> {
+        failStop.check();
+        try {
             if (!ServiceTimer.isOwn(correlationId)) {
                 throw new IllegalStateException("timer " + correlationId);
             }
@@ -132,7 +133,9 @@ public final class ExchangeService implements ClusteredService {
             int connections = cluster.clientSessions().size();
             watch.onTimer(beganNs, logPosition, connections, engine, egress, recordingLag);
             timer.schedule(timestamp);
-        });
+        } catch (Throwable e) {
+            throw failStop.fail(PART, e);
+        }
     }
 
     /** A leader was elected, or the node started: the first place where a timer may be scheduled, on every node. */
@@ -265,7 +268,7 @@ public final class ExchangeService implements ClusteredService {
         watch.onSnapshotWhole(logPosition, bytes);
     }
 
-    /** For callbacks off the hot path. */
+    /** For rare callbacks: each call allocates. */
     private void guarded(Runnable callback) {
         failStop.check();
         try {

@@ -1,5 +1,6 @@
 package org.tallystick.node.storage;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -52,9 +53,12 @@ public final class DiskRoom {
         } catch (IOException e) {
             return () -> UNKNOWN;
         }
+        File file = folder.toFile();
         return () -> {
+            // The file allocates nothing, but answers 0 for an error, too.
+            long bytes = file.getUsableSpace();
             try {
-                return store.getUsableSpace();
+                return bytes > 0 ? bytes : store.getUsableSpace();
             } catch (IOException e) {
                 return UNKNOWN;
             }
