@@ -53,6 +53,10 @@ public record NodeConfig(
             throw new IllegalArgumentException("the stall timeout " + stallTimeout.toMillis()
                     + " ms is shorter than the heartbeat timeout " + heartbeatTimeout.toMillis() + " ms");
         }
+        if (stallTimeout.compareTo(Duration.ofSeconds(1)) <= 0) {
+            throw new IllegalArgumentException("the stall timeout " + stallTimeout.toMillis()
+                    + " ms must be above 1 s: the media driver checks its clients once a second");
+        }
     }
 
     /** Lengths of Aeron's buffers in bytes, powers of two but the first; the last is fixed with the first start. */

@@ -83,7 +83,7 @@ public final class NodeSettings {
                 "stallTimeout",
                 "duration",
                 "60s",
-                "heartbeatTimeout to 1h",
+                "heartbeatTimeout to 1h, above 1s",
                 "after which a part or a client of the media driver that does nothing is given up"),
         MAX_CONNECTIONS("maxConnections", "number", "1024", "1 to 10000", "connections at once"),
         MTU("mtu", "bytes", "8k", "1408 to 65504, by 32", "greatest length of a frame on the network"),

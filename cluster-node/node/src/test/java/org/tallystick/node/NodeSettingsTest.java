@@ -134,6 +134,7 @@ class NodeSettingsTest {
                 "heartbeatTimeout=99ms; expected duration, 100ms to 60s",
                 "heartbeatTimeout=300; expected duration",
                 "stallTimeout=200ms; shorter than the heartbeat timeout",
+                "stallTimeout=1s; must be above 1 s",
                 "logTermLength=100k; no power of two",
                 "logTermLength=2g; expected bytes, 64k to 1g",
                 "segmentLength=1m; segmentLength 1048576 < logTermLength",
