@@ -168,24 +168,6 @@ public final class RecordingBytes implements AutoCloseable {
         return isHeaderRight(position) && (isPadding(position) || isChecksumRight(position, aligned(length(position))));
     }
 
-    /** As {@link #length}, for a whole frame of data in the file that is open; 0 for anything else. */
-    int lengthOfData(long position) {
-        long offset = position - segmentBegin;
-        if (segmentBegin < 0 || offset < 0 || offset > buffer.capacity() - HEADER_LENGTH) {
-            return 0;
-        }
-        int at = (int) offset;
-        int length = buffer.getInt(at + HeaderFlyweight.FRAME_LENGTH_FIELD_OFFSET, LITTLE_ENDIAN);
-        int aligned = aligned(length);
-        boolean isData =
-                buffer.getShort(at + HeaderFlyweight.TYPE_FIELD_OFFSET, LITTLE_ENDIAN) == HeaderFlyweight.HDR_TYPE_DATA
-                        && isHeaderRight(position, at)
-                        && aligned <= buffer.capacity() - at
-                        && checksum.compute(buffer.addressOffset(), at + HEADER_LENGTH, aligned - HEADER_LENGTH)
-                                == buffer.getInt(at + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET, LITTLE_ENDIAN);
-        return isData ? length : 0;
-    }
-
     /** Position of the first byte that is not zero; {@code to} where there is none before that. */
     public long firstByte(long from, long to) {
         long at = from;

@@ -28,22 +28,6 @@ public class RecordingFrames extends CurrentFrame {
 
     @Override
     public boolean next() {
-        int length = end < limit ? bytes.lengthOfData(end) : 0;
-        return length > 0 ? take(length) : judgeNext();
-    }
-
-    private boolean take(int length) {
-        int offset = bytes.offset(end);
-        position = end;
-        end += RecordingBytes.aligned(length);
-        dataOffset = offset + RecordingBytes.HEADER_LENGTH;
-        dataLength = length - RecordingBytes.HEADER_LENGTH;
-        flags = buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET);
-        return true;
-    }
-
-    /** Opens the next file, passes padding, or names the damage. */
-    private boolean judgeNext() {
         int length;
         while (end < limit && (length = bytes.length(end)) != 0) {
             position = end;
@@ -57,10 +41,14 @@ public class RecordingFrames extends CurrentFrame {
                 damage = "the checksum of the frame at " + position + " is wrong";
                 return false;
             }
-            if (!isPadding) {
-                return take(length);
-            }
             end = position + aligned;
+            if (!isPadding) {
+                int offset = bytes.offset(position);
+                dataOffset = offset + RecordingBytes.HEADER_LENGTH;
+                dataLength = length - RecordingBytes.HEADER_LENGTH;
+                flags = buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET);
+                return true;
+            }
         }
         return false;
     }
