@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -21,6 +23,10 @@ import org.tallystick.perf.rig.Spread;
  */
 final class BookComparison {
     private static final int WARM_UP_ROUNDS = 3;
+
+    /** Operations of a turn: so few that all meet the machine at one speed, so many that filling the caches costs little. */
+    private static final int TURN = 100_000;
+
     private static final int SERVICE_TIME_ROUNDS = 2;
     private static final long HIGHEST_SERVICE_TIME_NS = 10_000_000_000L;
     private static final String[] KIND_NAMES = {"buy", "sell", "IOC buy", "IOC sell", "cancel", "move", "reduce"};
@@ -109,9 +115,7 @@ final class BookComparison {
         // Series come behind a profile, which has warmed the code up.
         int warmUpRounds = isOnProfile() ? Math.min(WARM_UP_ROUNDS, rounds) : 1;
         for (int i = -warmUpRounds; i < rounds; i++) {
-            for (Subject subject : order) {
-                measure(subject, i);
-            }
+            measure(order, i);
             Collections.reverse(order);
         }
         for (int i = 0; i < SERVICE_TIME_ROUNDS; i++) {
@@ -200,22 +204,30 @@ final class BookComparison {
     private BenchedBook built(Subject subject) {
         BenchedBook built = subject.factory.get();
         built.apply(operations, 0, operations.buildCount());
-        System.gc();
         return built;
     }
 
-    private void measure(Subject subject, int round) {
-        BenchedBook built = built(subject);
-        subject.cost.measure(
-                count, round < 0, () -> built.apply(operations, operations.buildCount(), operations.count()));
-        if (round == rounds - 1) {
-            subject.trades = built.trades();
-            built.describe(subject.details);
+    private void measure(List<Subject> order, int round) {
+        Map<Subject, BenchedBook> books = new LinkedHashMap<>();
+        order.forEach(subject -> books.put(subject, built(subject)));
+        System.gc();
+        for (int next = operations.buildCount(); next < operations.count(); next += TURN) {
+            int from = next;
+            int to = Math.min(from + TURN, operations.count());
+            books.forEach((subject, book) -> subject.cost.measure(() -> book.apply(operations, from, to)));
         }
+        books.forEach((subject, book) -> {
+            subject.cost.endRound(count, round < 0);
+            if (round == rounds - 1) {
+                subject.trades = book.trades();
+                book.describe(subject.details);
+            }
+        });
     }
 
     private void time(Subject subject) {
         BenchedBook built = built(subject);
+        System.gc();
         subject.serviceTime.reset();
         for (int i = operations.buildCount(); i < operations.count(); i++) {
             long began = System.nanoTime();

@@ -15,22 +15,32 @@ final class ThreadCost {
 
     private final List<Double> wallNs = new ArrayList<>();
     private double bytes = Double.MAX_VALUE;
+    private long cpu;
+    private long wall;
+    private long allocated;
 
-    /** Runs so many operations; what a warm-up costs is not kept. */
-    void measure(int operations, boolean isWarmUp, Runnable work) {
+    /** Runs a part of the round's operations. */
+    void measure(Runnable work) {
         long thread = Thread.currentThread().getId();
         long bytesBefore = THREADS.getThreadAllocatedBytes(thread);
         long began = System.nanoTime();
         long cpuBefore = THREADS.getCurrentThreadCpuTime();
         work.run();
-        long cpu = THREADS.getCurrentThreadCpuTime() - cpuBefore;
-        long wall = System.nanoTime() - began;
-        long allocated = THREADS.getThreadAllocatedBytes(thread) - bytesBefore;
+        cpu += THREADS.getCurrentThreadCpuTime() - cpuBefore;
+        wall += System.nanoTime() - began;
+        allocated += THREADS.getThreadAllocatedBytes(thread) - bytesBefore;
+    }
+
+    /** Ends a round of so many operations; what a warm-up costs is not kept. */
+    void endRound(int operations, boolean isWarmUp) {
         if (!isWarmUp) {
             cpuNs.add((double) cpu / operations);
             wallNs.add((double) wall / operations);
             bytes = Math.min(bytes, (double) allocated / operations);
         }
+        cpu = 0;
+        wall = 0;
+        allocated = 0;
     }
 
     double medianNs() {
