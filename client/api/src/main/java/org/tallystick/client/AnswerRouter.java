@@ -10,6 +10,7 @@ import org.tallystick.codecs.entry.EstablishmentAckDecoder;
 import org.tallystick.codecs.entry.EstablishmentRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
+import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationRejectDecoder;
@@ -27,6 +28,7 @@ final class AnswerRouter {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final OpenSessions sessions;
+    private final PendingGenesis genesis;
     private final ConnectionListener listener;
     private final Consumer<RejectReason> onCut;
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
@@ -44,9 +46,11 @@ final class AnswerRouter {
     private final GenesisAckDecoder genesisAck = new GenesisAckDecoder();
     private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
 
-    AnswerRouter(OpenSessions sessions, ConnectionListener listener, Consumer<RejectReason> onCut) {
+    AnswerRouter(
+            OpenSessions sessions, PendingGenesis genesis, ConnectionListener listener, Consumer<RejectReason> onCut) {
         this.onCut = onCut;
         this.sessions = sessions;
+        this.genesis = genesis;
         this.listener = listener;
     }
 
@@ -123,8 +127,10 @@ final class AnswerRouter {
                 listener.onRulesUpgraded(new RulesUpgradeDecoder()
                         .wrapAndApplyHeader(message, 0, header)
                         .rulesVersion());
-            case GenesisAckDecoder.TEMPLATE_ID ->
+            case GenesisAckDecoder.TEMPLATE_ID -> {
+                genesis.onAnswer();
                 listener.onGenesisAck(genesisAck.wrapAndApplyHeader(message, 0, header));
+            }
             default -> {
                 // Retransmission only announces what follows; anything else is of a later version.
             }
@@ -133,6 +139,9 @@ final class AnswerRouter {
 
     private void onMessageReject() {
         messageReject.wrapAndApplyHeader(message, 0, header);
+        if (messageReject.refTemplateId() == GenesisDecoder.TEMPLATE_ID && !genesis.onAnswer()) {
+            return;
+        }
         SessionDialog dialog = sessions.bySessionId(messageReject.sessionId());
         if (dialog == null) {
             if (messageReject.reason() == RejectReason.UNKNOWN_TEMPLATE) {

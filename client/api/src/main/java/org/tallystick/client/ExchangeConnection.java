@@ -33,6 +33,7 @@ public final class ExchangeConnection implements AutoCloseable {
     private final NanoClock clock;
     private final SecureRandom random = new SecureRandom();
     private final OpenSessions sessions = new OpenSessions();
+    private final PendingGenesis pendingGenesis = new PendingGenesis();
     private final UnsafeBuffer out = new UnsafeBuffer(new byte[512]);
     private final Outbound outbound = new Sending();
     private final ClusterLink link;
@@ -148,13 +149,14 @@ public final class ExchangeConnection implements AutoCloseable {
 
     /**
      * Sends the first command of a log. Answered by {@link ConnectionListener#onGenesisAck} or
-     * {@link ConnectionListener#onConnectionMessageReject}. It is not repeated by itself where it is lost.
+     * {@link ConnectionListener#onConnectionMessageReject}. Until then it is sent again to each new leader and on each
+     * new connection. If only its answer was lost, the answer is {@code GENESIS_EXISTS}.
      *
      * @param genesis what never changes
      * @return a positive number, or a negative result of {@link ExchangeSession}; then nothing was sent
      */
     public long sendGenesis(GenesisParameters genesis) {
-        return link.offer(out, 0, genesis.encode(out, 0));
+        return pendingGenesis.send(genesis, link, out);
     }
 
     /**
@@ -183,7 +185,11 @@ public final class ExchangeConnection implements AutoCloseable {
         }
         nowNs = clock.nanoTime();
         int work = link.poll(nowNs);
-        return link.isConnected() ? work + sessions.poll(nowNs) : work;
+        if (!link.isConnected()) {
+            return work;
+        }
+        pendingGenesis.resend(link, out);
+        return work + sessions.poll(nowNs);
     }
 
     /** {@return whether the connection lives; false once it has ended, and does not come back} */
@@ -271,12 +277,14 @@ public final class ExchangeConnection implements AutoCloseable {
     }
 
     private final class Link implements ClusterLink.Listener {
-        private final AnswerRouter router = new AnswerRouter(sessions, listener, reason -> link.onCut(reason));
+        private final AnswerRouter router =
+                new AnswerRouter(sessions, pendingGenesis, listener, reason -> link.onCut(reason));
 
         @Override
         public void onConnected(long connectionId) {
             boolean isFirst = !hasBeenConnected;
             hasBeenConnected = true;
+            pendingGenesis.onPossibleLoss();
             sessions.forEach(SessionDialog::onConnected);
             if (!isFirst) {
                 listener.onReconnected(connectionId);
@@ -298,6 +306,7 @@ public final class ExchangeConnection implements AutoCloseable {
 
         @Override
         public void onNewLeader(int memberId) {
+            pendingGenesis.onPossibleLoss();
             sessions.forEach(SessionDialog::onNewLeader);
             listener.onNewLeader(memberId);
         }

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
-import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -46,7 +45,6 @@ class LeaderChangeTest implements ConnectionListener, SessionListener {
             + UUID.randomUUID().toString().substring(0, 8);
     private ExchangeConnection connection;
     private ExchangeSession session;
-    private boolean hasGenesis;
 
     @Test
     void shouldLoseAndRepeatNothingWhateverNodesAreStopped() {
@@ -100,7 +98,6 @@ class LeaderChangeTest implements ConnectionListener, SessionListener {
 
     private void prepare() {
         await(() -> connection.sendGenesis(GenesisParameters.of(1, ClockMode.LOG, "operator")) > 0);
-        await(() -> hasGenesis);
         session = connection.openSession(SessionConfig.of("operator", "s"), this);
         assertTrue(connection.awaitEstablished(session));
         await(() -> session.defineAccount(1, 1, "") > 0);
@@ -130,11 +127,6 @@ class LeaderChangeTest implements ConnectionListener, SessionListener {
             idle.idle(connection.poll());
             assertTrue(System.nanoTime() - deadlineNs < 0, () -> "in time: " + orders.size() + " orders, told " + told);
         }
-    }
-
-    @Override
-    public void onGenesisAck(GenesisAckDecoder ack) {
-        hasGenesis = true;
     }
 
     @Override

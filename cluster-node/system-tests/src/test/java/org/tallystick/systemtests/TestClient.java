@@ -64,7 +64,6 @@ final class TestClient implements ConnectionListener, AutoCloseable {
         await(
                 "the genesis",
                 () -> connection.sendGenesis(GenesisParameters.of(CLUSTER_ID, ClockMode.LOG, OPERATOR)) > 0);
-        await("the genesis is answered", () -> hasGenesis);
         TestSession session = attach("main");
         // Without a name, so that it may trade with itself.
         send("an account", () -> session.session().defineAccount(ACCOUNT, 1, ""));

@@ -47,7 +47,6 @@ import org.tallystick.codecs.types.TradingPhase;
  */
 public final class MarketSetup implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_QUANTITY = 1_000_000_000_000_000L;
     private static final int MAX_ATTEMPTS = 100;
     private static final int TRADER_ROLE = 1;
@@ -93,12 +92,8 @@ public final class MarketSetup implements AutoCloseable {
     }
 
     private void begin(GenesisParameters genesis) {
-        long[] askedNs = {System.nanoTime() - ASK_AGAIN_NS};
-        await("the genesis", () -> {
-            if (System.nanoTime() - askedNs[0] >= ASK_AGAIN_NS && connection.sendGenesis(genesis) > 0) {
-                askedNs[0] = System.nanoTime();
-            }
-        });
+        boolean[] isSent = {false};
+        await("the genesis", () -> isSent[0] = isSent[0] || connection.sendGenesis(genesis) > 0);
         lease = exchange.leaseSession("setup");
         session = connection.openSession(SessionConfig.of(genesis.operator(), lease.name()), answers);
         // Ignored with the clock of the log; it leaves the clock of a flow where it is.

@@ -2,7 +2,6 @@ package org.tallystick.flow.run;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
@@ -32,8 +31,6 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
     /** For connecting, since an election may be under way. */
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
-
     /** Few enough messages under way for the session's ring to hold their reports. */
     private static final int MAX_UNANSWERED = 1024;
 
@@ -44,7 +41,7 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
     private final IdleStrategy idle;
     private final Duration patience;
     private ExchangeSession session;
-    private int timesGenesisSent;
+    private boolean hasReconnected;
     private RejectReason genesisAnswer;
     private long newLeaderNs;
 
@@ -123,38 +120,18 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
     /** Gives a new exchange its genesis; fails if it has one. */
     public void begin(GenesisParameters parameters) throws IOException {
         RejectReason answer = sendGenesis(parameters);
-        // The second one is refused if the first was taken and its answer lost.
-        if (answer != RejectReason.NONE && (answer != RejectReason.GENESIS_EXISTS || timesGenesisSent == 1)) {
+        // The connection's copy is refused if the first was taken and its answer lost.
+        boolean mayBeOwn = answer == RejectReason.GENESIS_EXISTS && (hasReconnected || newLeaderNs != 0);
+        if (answer != RejectReason.NONE && !mayBeOwn) {
             throw new IOException("the exchange refused the genesis: " + answer);
         }
     }
 
-    /** Gives the genesis until it is answered, and returns the answer: {@code NONE} if it was taken. */
+    /** Gives the genesis and returns the answer: {@code NONE} if it was taken. */
     RejectReason sendGenesis(GenesisParameters parameters) throws IOException {
-        ask("the genesis is answered", () -> sendOnce(parameters), this::hasGenesisAnswer);
+        send(() -> connection.sendGenesis(parameters));
+        await("the genesis is answered", () -> genesisAnswer != null);
         return genesisAnswer;
-    }
-
-    long sendOnce(GenesisParameters parameters) {
-        long result = connection.sendGenesis(parameters);
-        timesGenesisSent += result > 0 ? 1 : 0;
-        return result;
-    }
-
-    boolean hasGenesisAnswer() {
-        return genesisAnswer != null;
-    }
-
-    /** Sends a message every second until it is answered: one without a number is lost with a leader that is lost. */
-    void ask(String what, LongSupplier message, BooleanSupplier isAnswered) throws IOException {
-        long[] askedNs = {System.nanoTime() - ASK_AGAIN_NS};
-        await(what, () -> {
-            boolean isDone = isAnswered.getAsBoolean();
-            if (!isDone && System.nanoTime() - askedNs[0] >= ASK_AGAIN_NS && message.getAsLong() > 0) {
-                askedNs[0] = System.nanoTime();
-            }
-            return isDone;
-        });
     }
 
     /** Attaches a session to a market that another client has opened. */
@@ -264,6 +241,11 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
     @Override
     public void onNewLeader(int memberId) {
         newLeaderNs = newLeaderNs == 0 ? System.nanoTime() : newLeaderNs;
+    }
+
+    @Override
+    public void onReconnected(long connectionId) {
+        hasReconnected = true;
     }
 
     @Override

@@ -128,15 +128,9 @@ final class LaterFlowTest {
     @Test
     void shouldBeTheFirstWhereNothingButItsGenesisHasArrived() throws IOException {
         fixture.rows(SELL_AND_BUY);
-        try (EmbeddedAccess access = new EmbeddedAccess(exchange)) {
-            int[] sent = {0};
-            try (MarketClient client = new MarketClient(access, "FLOW")) {
-                client.ask(
-                        "the second message is answered",
-                        () -> ++sent[0] == 1 ? 1 : client.sendOnce(FlowGenesis.parameters(1000)),
-                        client::hasGenesisAnswer);
-            }
-            assertEquals(2, sent[0], "the first is lost");
+        try (EmbeddedAccess access = new EmbeddedAccess(exchange);
+                MarketClient client = new MarketClient(access, "FLOW")) {
+            client.begin(FlowGenesis.parameters(1000));
         }
 
         assertNull(run("flow").log().earlier());

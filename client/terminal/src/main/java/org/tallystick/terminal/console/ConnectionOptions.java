@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
@@ -27,8 +26,6 @@ import picocli.CommandLine.Option;
 public final class ConnectionOptions extends SharedOptions {
     /** Operator of an exchange whose genesis the terminal sends. */
     public static final String OPERATOR = "OPERATOR";
-
-    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
 
     @Option(
             names = {"--cluster", "--dir"},
@@ -157,16 +154,13 @@ public final class ConnectionOptions extends SharedOptions {
                 return false;
             }
             long beganNs = System.nanoTime();
-            long askedNs = beganNs - ASK_AGAIN_NS;
+            boolean isSent = false;
             while (answer.reason == null) {
-                long nowNs = System.nanoTime();
-                if (nowNs - beganNs >= timeout().toNanos()) {
+                if (System.nanoTime() - beganNs >= timeout().toNanos()) {
                     throw new IllegalStateException(
                             "no answer to the genesis within " + timeout + " s; the command is safe to repeat");
                 }
-                if (nowNs - askedNs >= ASK_AGAIN_NS && connection.sendGenesis(genesis) > 0) {
-                    askedNs = nowNs;
-                }
+                isSent = isSent || connection.sendGenesis(genesis) > 0;
                 idle.idle(connection.poll());
             }
         }
