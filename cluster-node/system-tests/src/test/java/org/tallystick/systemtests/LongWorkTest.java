@@ -34,6 +34,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.node.Durability;
+import org.tallystick.node.NodeConfig;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.Threading;
 import org.tallystick.node.counters.CounterValues;
@@ -61,6 +62,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
     private static final int ABC = 1;
     private static final long PRICE = 10_000;
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
+    private static final Duration USUAL_HEARTBEAT_TIMEOUT = NodeConfig.defaultHeartbeatTimeout(Durability.MEMORY);
 
     @RegisterExtension
     final TestClusters clusters = new TestClusters();
@@ -85,7 +87,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
             matches = "true",
             disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldRunACascadeOfStops() {
-        openMarket(Integer.getInteger("tallystick.system.step", STOPS / 10));
+        openMarket(Integer.getInteger("tallystick.system.step", STOPS / 10), USUAL_HEARTBEAT_TIMEOUT);
         send(session.order(ABC).sell(1).limit(PRICE)::send);
         for (int i = 0; i < STOPS; i++) {
             send(session.order(ABC).sell(1).limit(PRICE + i + 1)::send);
@@ -102,7 +104,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
     @Test
     void shouldLoseNothingWhenTheLeaderIsKilledWhileItWritesASnapshot() {
         int orders = 300_000;
-        openMarket(orders);
+        openMarket(orders, TestCluster.HEARTBEAT_TIMEOUT);
         for (int i = 0; i < orders; i++) {
             send(session.order(ABC).buy(1).limit(PRICE - i % 1000)::send);
         }
@@ -138,7 +140,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
             matches = "true",
             disabledReason = "long: runs with -Dtallystick.system.long=true")
     void shouldCloseWithDatedAndDayOrders() {
-        openMarket(Integer.getInteger("tallystick.system.step", ORDERS / 100));
+        openMarket(Integer.getInteger("tallystick.system.step", ORDERS / 100), USUAL_HEARTBEAT_TIMEOUT);
         long beganMs = System.currentTimeMillis();
         for (int i = 0; i < ORDERS / 2; i++) {
             send(session.order(ABC).buy(1).limit(PRICE - i % 1000)::send);
@@ -208,12 +210,13 @@ class LongWorkTest implements ConnectionListener, SessionListener {
     }
 
     /** The full sizes have the usual step; smaller ones get smaller steps, so that their work still has a middle. */
-    private void openMarket(long step) {
+    private void openMarket(long step, Duration heartbeatTimeout) {
         cluster =
                 LocalCluster.start(LocalClusterConfig.builder(clusters.folder().resolve("c3"))
                         .nodes(3)
                         .durability(Durability.MEMORY)
                         .threading(Threading.QUIET)
+                        .setting("heartbeatTimeout", heartbeatTimeout.toMillis() + "ms")
                         .build());
         leader = cluster.awaitLeader(Polling.TIMEOUT);
         access = ClusterAccess.quiet(cluster);
