@@ -127,10 +127,16 @@ public final class ExchangeNode implements Agent {
         this.log = log;
         this.gate = new Gate(config.access(), config.self(), log::warn);
         this.failStop = new FailStop((part, e) -> log.warn(part + ": " + e));
-        this.dutyCycle = new DutyCycle(failStop, LONGEST_WAIT);
+        this.dutyCycle = new DutyCycle(failStop, longestWait(config));
         this.aeronFolder = config.aeronFolder() == null
                 ? SharedMemory.newFolder()
                 : config.aeronFolder().toAbsolutePath().toString();
+    }
+
+    /** The outer part sends the media driver no keep-alive meanwhile, and is given up after the stall timeout. */
+    private static Duration longestWait(NodeConfig config) {
+        Duration half = config.stallTimeout().dividedBy(2);
+        return half.compareTo(LONGEST_WAIT) < 0 ? half : LONGEST_WAIT;
     }
 
     /** Launches all parts. Throws an {@link IllegalStateException} where it must not start: a port is taken, say. */
