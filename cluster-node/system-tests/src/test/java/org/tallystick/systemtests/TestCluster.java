@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.tallystick.flow.run.ClusterAccess;
@@ -113,17 +114,27 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits until there is a leader; answers its number. */
     int awaitLeader() {
-        Polling.await("there is a leader" + ends(), () -> leader() >= 0);
-        return leader();
+        return awaitNode("there is a leader", TestNode::isLeader);
     }
 
     /** A node that follows. */
     int follower() {
-        int leader = awaitLeader();
-        return IntStream.range(0, size())
-                .filter(id -> id != leader && node(id).isReady())
-                .findFirst()
-                .orElseThrow();
+        return awaitNode("there is a follower", node -> node.isReady() && !node.isLeader());
+    }
+
+    private int awaitNode(String what, Predicate<TestNode> is) {
+        int[] found = {-1};
+        Polling.await(
+                () -> what + ends(),
+                () -> {
+                    found[0] = IntStream.range(0, size())
+                            .filter(id -> is.test(node(id)))
+                            .findFirst()
+                            .orElse(-1);
+                    return found[0] >= 0;
+                },
+                TestCluster::pause);
+        return found[0];
     }
 
     /** Kills the process of the leader; answers which it was. */
@@ -299,13 +310,6 @@ final class TestCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private int leader() {
-        return IntStream.range(0, size())
-                .filter(id -> node(id).isLeader())
-                .findFirst()
-                .orElse(-1);
     }
 
     private boolean hasEnded(int id) {

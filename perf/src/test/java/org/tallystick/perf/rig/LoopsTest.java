@@ -81,7 +81,7 @@ final class LoopsTest {
     @Test
     void shouldKeepNoMoreUnderWayThanTheWindow() {
         peer.delayed = 16;
-        Round round = new Round(0, Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofMillis(200), 1);
+        Round round = new Round(0, Duration.ofMillis(50), Duration.ofSeconds(2), Duration.ofSeconds(2), 1);
 
         RoundResult result = ClosedLoop.run(peer, YieldingIdleStrategy.INSTANCE, round, 16);
 

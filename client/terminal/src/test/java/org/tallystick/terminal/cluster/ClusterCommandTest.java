@@ -99,7 +99,9 @@ final class ClusterCommandTest {
 
     /** Both find all three nodes running, of which each was started once. */
     private void startTwiceAtOnce() throws Exception {
-        String[] start = {"start", "--nodes", "3", "--durability", "memory", "--threading", "quiet"};
+        String[] start = {
+            "start", "--nodes", "3", "--durability", "memory", "--threading", "quiet", "--set=heartbeatTimeout=2s"
+        };
         CompletableFuture<Said> other = CompletableFuture.supplyAsync(() -> tally(start));
         done(start);
         assertEquals(
