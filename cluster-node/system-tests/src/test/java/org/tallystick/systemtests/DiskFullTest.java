@@ -99,7 +99,9 @@ class DiskFullTest {
 
         assertEquals(code.number(), cluster.process(NODE).awaitExitCode());
         String end = cluster.node(NODE).end();
-        assertTrue(end.toLowerCase(Locale.ROOT).contains("no space left"), end);
+        // After an election the archive refuses to record the new term, before any write fails.
+        boolean isRefusedByArchive = code == ExitCode.FAILED && end.contains("low storage threshold");
+        assertTrue(isRefusedByArchive || end.toLowerCase(Locale.ROOT).contains("no space left"), end);
         client.bids(session, next, ORDERS);
 
         Files.delete(filling);
