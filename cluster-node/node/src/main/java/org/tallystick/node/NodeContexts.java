@@ -82,6 +82,7 @@ public final class NodeContexts {
     private final IngressAuthenticator ingress;
     private final ArchiveAuthenticator readers;
     private final PinnedThreads threads;
+    private Archive.Context archive;
 
     /** {@code idle} is for whatever waits on the node's one thread; unused where the parts have their own. */
     NodeContexts(NodeConfig config, String aeronFolder, DataFolder folder, IdleStrategy idle, Gate gate) {
@@ -196,6 +197,7 @@ public final class NodeContexts {
                 .catalogFileSyncLevel(syncLevel)
                 .recordChecksum(Checksums.crc32c())
                 .replayChecksum(Checksums.crc32c());
+        archive = context;
         if (self == null) {
             context.controlChannelEnabled(false);
         } else {
@@ -286,7 +288,7 @@ public final class NodeContexts {
             context.ingressChannel(UDP_CHANNEL)
                     .egressChannel(UDP_CHANNEL + "?mtu=" + config.buffers().mtuLength());
         }
-        TermGuard guard = config.members().size() > 1 ? new TermGuard(context, correctTerms) : null;
+        TermGuard guard = config.members().size() > 1 ? new TermGuard(context, archive, correctTerms) : null;
         if (threads == null) {
             return context.useAgentInvoker(true);
         }

@@ -1,14 +1,22 @@
 package org.tallystick.node.consensus;
 
+import static org.tallystick.node.consensus.GuardRule.COMMIT_IN_OWN_TERM;
+import static org.tallystick.node.consensus.GuardRule.LATER_TERM_ENDS_ELECTION;
+import static org.tallystick.node.consensus.GuardRule.NO_CUT_IN_OWN_TERM;
+import static org.tallystick.node.consensus.GuardRule.NO_EARLIER_LEADER;
+import static org.tallystick.node.consensus.GuardRule.NO_REPLAY_DURING_CUT;
+import static org.tallystick.node.consensus.GuardRule.TIME_FOR_ANOTHER_CANDIDATE;
+
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
-import io.aeron.FragmentAssembler;
+import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
-import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
@@ -16,13 +24,13 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
-import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.DutyCycleTracker;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import java.lang.reflect.Field;
 import java.nio.ByteOrder;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
@@ -30,29 +38,12 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.node.storage.TermBases;
 
 /**
- * Holds the members of a cluster to rules of Raft that Aeron Cluster 1.51.0 breaks, so that two leaders, each with a majority,
- * can commit different logs. It stands between the members' messages and the consensus module:
- *
- * <ol>
- *   <li>A member never follows a leader of a term below the greatest that it knows: in which it stood, voted or followed. It
- *       tells that leader of the later term, upon which the leader steps down. Aeron forgets its vote when it canvasses again.
- *   <li>A leader whose election is not complete steps down when it hears of a later term. Aeron lets it wait for ever.
- *   <li>What another member has from earlier terms counts as a copy of the leader's log only as far as both logs are the same.
- *       Aeron compares positions alone.
- *   <li>A member that could not get the log of its leader leaves time for another candidate before it tries again, and gives
- *       no vote while it tries. Else a leader that cannot be followed would keep every other from being elected.
- *   <li>A leader never cuts off log of its own term. Aeron's announces that the term ends where it begins, and a member that
- *       reads this late drops what it has acknowledged since.
- *   <li>A member's last term has no end until the next begins. Aeron notes one when it cuts or copies log, and lets the next
- *       term begin there although the log has grown. As leader, that member would cut committed log off the others.
- *   <li>A term without entries begins where the log ends; see {@link TermBases}. The harm would be the same.
- * </ol>
+ * Holds the members of a cluster to the {@linkplain GuardRule rules} of Raft that Aeron Cluster 1.51.0 breaks. It stands between
+ * the members' messages and the consensus module, and it runs before each round of the module.
  */
 public final class TermGuard extends DutyCycleTracker implements FragmentHandler {
-    static final String AERON_VERSION = "1.51.0";
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
     /** Term and position of a log that every other is ahead of: whoever is asked for its vote refuses, and notes the term. */
@@ -60,17 +51,22 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     private static final int NO_TEMPLATE = -1;
 
+    /** The archive closes a stopped replay within a few of its rounds, and each attempt gives it two. */
+    private static final int CUT_ATTEMPTS = 50;
+
     private final ConsensusModule.Context context;
+    private final Archive.Context archive;
     private final BooleanSupplier correctTerms;
-    private FragmentHandler consensusModule;
-    private ClusterMember[] members;
+    private final Set<GuardRule> rules;
+    private AeronInternals aeron;
+    private TermAdoption adoption;
     private long[] toldNs;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newLeadershipTerm = new NewLeadershipTermDecoder();
     private final CommitPositionDecoder commitPosition = new CommitPositionDecoder();
     private final RequestVoteDecoder requestVote = new RequestVoteDecoder();
     private final CanvassPositionDecoder canvassPosition = new CanvassPositionDecoder();
-    private final VoteDecoder vote = new VoteDecoder();
+    private final AppendPositionDecoder appendPosition = new AppendPositionDecoder();
     private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[BODY + RequestVoteEncoder.BLOCK_LENGTH]);
 
@@ -79,45 +75,41 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     private int end;
     private Header frame;
 
-    /** Of the leader that was heard last. */
-    private long leaderTerm;
+    /** Time since the consensus module started, by its clock, as of this round. */
+    private long nowNs;
 
-    /** Of the election when the last round began. */
-    private long lastState;
+    private ElectionPhase lastPhase = ElectionPhase.BEGINNING;
 
     /** Leader that could not be followed, by its term, and until when it is not heard. */
     private long avoidedTerm = Aeron.NULL_VALUE;
 
     private long avoidedUntilNs;
 
-    /** {@code correctTerms} changes the file that lists the terms, and answers whether it did. */
-    public TermGuard(ConsensusModule.Context context, BooleanSupplier correctTerms) {
+    /**
+     * @param archive settings of the archive that records this member's log
+     * @param correctTerms changes the file that lists the terms, and answers whether it did
+     */
+    public TermGuard(ConsensusModule.Context context, Archive.Context archive, BooleanSupplier correctTerms) {
+        this(context, archive, correctTerms, EnumSet.allOf(GuardRule.class));
+    }
+
+    TermGuard(
+            ConsensusModule.Context context,
+            Archive.Context archive,
+            BooleanSupplier correctTerms,
+            Set<GuardRule> rules) {
         this.context = context.dutyCycleTracker(this);
+        this.archive = archive;
         this.correctTerms = correctTerms;
+        this.rules = rules;
     }
 
     /** Guards a consensus module that its caller drives, before its first round. Throws for another Aeron. */
     public void install(Agent agent) {
-        // Unknown where the classes were packed into another jar.
-        String version = ConsensusModule.class.getPackage().getImplementationVersion();
-        if (version != null && !version.equals(AERON_VERSION)) {
-            throw new IllegalStateException(
-                    "elections are guarded for Aeron " + AERON_VERSION + ", but Aeron " + version
-                            + " is on the class path: without the guard a cluster can lose committed orders. Put Aeron "
-                            + AERON_VERSION + " there");
-        }
-        try {
-            consensusModule = (FragmentHandler)
-                    accessible(agent.getClass(), "consensusAdapter").get(agent);
-            members = (ClusterMember[])
-                    accessible(agent.getClass(), "activeMembers").get(agent);
-            toldNs = new long[members.length];
-            // The adapter polls its subscription with this assembler, which hands the messages to the adapter itself.
-            accessible(consensusModule.getClass(), "fragmentAssembler")
-                    .set(consensusModule, new FragmentAssembler(this));
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new IllegalStateException("elections cannot be guarded: " + e, e);
-        }
+        aeron = new AeronInternals(agent);
+        adoption = new TermAdoption(context, aeron, correctTerms, rules);
+        toldNs = new long[aeron.members.length];
+        aeron.divertMessages(this);
     }
 
     /** Puts the guard before a consensus module that has a thread of its own. */
@@ -128,35 +120,21 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         };
     }
 
-    /** Before every round: an election that failed begins again, in a state that it has for this one round. */
+    /** The consensus module calls this before every round. */
     @Override
     public void reportMeasurement(long durationNs) {
-        long state = electionState();
-        if (isJoining(lastState) && state == ElectionState.INIT.code()) {
-            avoidedTerm = leaderTerm;
-            avoidedUntilNs = System.nanoTime() + context.leaderHeartbeatTimeoutNs();
-        }
-        // Whenever its log was cut or copied, a member looks for a leader again.
-        if (isSeeking(state) && !isSeeking(lastState) && correctTerms.getAsBoolean()) {
-            context.recordingLog().reload();
-        }
-        lastState = state;
-        if (state != ElectionState.CLOSED.code()) {
-            keepLastTermOpen();
-        }
+        nowNs += durationNs;
+        update();
     }
 
-    private void keepLastTermOpen() {
-        RecordingLog.Entry last = context.recordingLog().findLastTerm();
-        if (last != null && last.logPosition != AeronArchive.NULL_POSITION) {
-            context.recordingLog().commitLogPosition(last.leadershipTermId, AeronArchive.NULL_POSITION);
+    private void update() {
+        adoption.update(state(), nowNs);
+        ElectionPhase phase = phase();
+        if (lastPhase.isFollowing() && phase == ElectionPhase.BEGINNING && rules.contains(TIME_FOR_ANOTHER_CANDIDATE)) {
+            avoidedTerm = adoption.leaderTerm();
+            avoidedUntilNs = nowNs + context.leaderHeartbeatTimeoutNs();
         }
-    }
-
-    private static Field accessible(Class<?> type, String name) throws NoSuchFieldException {
-        Field field = type.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
+        lastPhase = phase;
     }
 
     @Override
@@ -169,16 +147,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         int body = offset + BODY;
         int block = header.blockLength();
         int version = header.version();
+        // An election may have begun since the round did.
+        update();
         switch (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID ? header.templateId() : NO_TEMPLATE) {
-            case NewLeadershipTermDecoder.TEMPLATE_ID -> {
-                newLeadershipTerm.wrap(buffer, body, block, version);
-                if (newLeadershipTerm.logLeadershipTermId() == newLeadershipTerm.leadershipTermId()) {
-                    change(
-                            NewLeadershipTermDecoder.nextTermBaseLogPositionEncodingOffset(),
-                            AeronArchive.NULL_POSITION);
-                }
-                onLeader(newLeadershipTerm.leadershipTermId(), newLeadershipTerm.leaderMemberId());
-            }
+            case NewLeadershipTermDecoder.TEMPLATE_ID ->
+                onAnnouncement(newLeadershipTerm.wrap(buffer, body, block, version));
             case CommitPositionDecoder.TEMPLATE_ID -> {
                 commitPosition.wrap(buffer, body, block, version);
                 onLeader(commitPosition.leadershipTermId(), commitPosition.leaderMemberId());
@@ -187,122 +160,147 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
                 requestVote.wrap(buffer, body, block, version);
                 onCandidate(requestVote.candidateTermId(), requestVote.candidateMemberId());
             }
-            case CanvassPositionDecoder.TEMPLATE_ID -> {
-                canvassPosition.wrap(buffer, body, block, version);
-                if (context.clusterNodeRoleCounter().getPlain() == Cluster.Role.LEADER.code()) {
-                    limitPosition(
-                            canvassPosition.logLeadershipTermId(),
-                            canvassPosition.logPosition(),
-                            CanvassPositionDecoder.logPositionEncodingOffset());
-                }
-                deliver();
-            }
-            case VoteDecoder.TEMPLATE_ID -> {
-                vote.wrap(buffer, body, block, version);
-                limitPosition(vote.logLeadershipTermId(), vote.logPosition(), VoteDecoder.logPositionEncodingOffset());
-                deliver();
-            }
+            case CanvassPositionDecoder.TEMPLATE_ID -> onCanvass(canvassPosition.wrap(buffer, body, block, version));
+            case AppendPositionDecoder.TEMPLATE_ID ->
+                onAcknowledgement(appendPosition.wrap(buffer, body, block, version));
             default -> deliver();
+        }
+        update();
+    }
+
+    private void onAnnouncement(NewLeadershipTermDecoder announcement) {
+        long term = announcement.leadershipTermId();
+        if (announcement.logLeadershipTermId() == term && rules.contains(NO_CUT_IN_OWN_TERM)) {
+            removePosition(NewLeadershipTermDecoder.nextTermBaseLogPositionEncodingOffset());
+        }
+        try {
+            onLeader(term, announcement.leaderMemberId());
+        } catch (ArchiveException e) {
+            if (!isReplayed(e) || !rules.contains(NO_REPLAY_DURING_CUT)) {
+                throw e;
+            }
+            cutWithoutReplays();
         }
     }
 
+    /** Delivers the announcement again. Each time, Aeron stops the log's replays and tries the cut before it changes anything. */
+    private void cutWithoutReplays() {
+        int replays = archive.maxConcurrentReplays();
+        archive.maxConcurrentReplays(0);
+        try {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    deliver();
+                    return;
+                } catch (ArchiveException e) {
+                    if (!isReplayed(e) || attempt == CUT_ATTEMPTS) {
+                        throw e;
+                    }
+                }
+            }
+        } finally {
+            archive.maxConcurrentReplays(replays);
+        }
+    }
+
+    private static boolean isReplayed(ArchiveException refusal) {
+        return refusal.errorCode() == ArchiveException.ACTIVE_RECORDING;
+    }
+
     private void onLeader(long term, int leaderId) {
-        if (term < knownTerm()) {
+        if (term < adoption.knownTerm() && rules.contains(NO_EARLIER_LEADER)) {
             if (tellTerm(leaderId)) {
                 context.countedErrorHandler()
                         .onError(new ClusterEvent("member " + leaderId + " leads in term " + term
-                                + ", but this member knows term " + knownTerm()
+                                + ", but this member knows term " + adoption.knownTerm()
                                 + ": it does not follow, and asks that leader to step down"));
             }
-        } else if (term != avoidedTerm || System.nanoTime() - avoidedUntilNs > 0) {
-            leaderTerm = term;
+        } else if (term != avoidedTerm || nowNs - avoidedUntilNs > 0) {
             deliver(term);
         }
     }
 
     private void onCandidate(long term, int candidateId) {
-        if (term < knownTerm()) {
+        if (term < adoption.knownTerm() && rules.contains(NO_EARLIER_LEADER)) {
             tellTerm(candidateId);
         }
-        if (!isJoining(electionState())) {
+        if (!phase().isFollowing() || !rules.contains(TIME_FOR_ANOTHER_CANDIDATE)) {
             deliver(term);
         }
     }
 
-    /** Hands on the message, which names a term. A later one ends an election that has a leader: this member, or another. */
-    private void deliver(long term) {
-        long state = electionState();
-        boolean hasLeader = state >= ElectionState.LEADER_LOG_REPLICATION.code() && state < ElectionState.CLOSED.code();
-        boolean isLater = term > knownTerm();
-        if (isLater) {
-            context.nodeStateFile()
-                    .proposeMaxCandidateTermId(
-                            term,
-                            context.commitPositionCounter().getPlain(),
-                            context.epochClock().time());
+    /** The leader answers every canvass, but counts only the position of one that names its term. */
+    private void onCanvass(CanvassPositionDecoder canvass) {
+        if (isLeader() && !counts(canvass.leadershipTermId())) {
+            removePosition(CanvassPositionDecoder.logPositionEncodingOffset());
         }
         deliver();
-        if (isLater && hasLeader) {
+    }
+
+    private void onAcknowledgement(AppendPositionDecoder acknowledgement) {
+        if (!counts(acknowledgement.leadershipTermId())) {
+            return;
+        }
+        deliver();
+        ClusterMember follower = ClusterMember.findMember(aeron.members, acknowledgement.followerMemberId());
+        if (acknowledgement.flags() == TermAdoption.ADOPTED_FLAG && follower != null) {
+            // Aeron begins the live log once a majority names its term. This follower would miss the first entry.
+            follower.leadershipTermId(Aeron.NULL_VALUE);
+        }
+    }
+
+    private boolean counts(long namedTerm) {
+        return !rules.contains(COMMIT_IN_OWN_TERM) || isLeader() && namedTerm == adoption.leaderTerm();
+    }
+
+    /** Hands on the message, which names a term. A later one ends an election that has a leader: this member, or another. */
+    private void deliver(long term) {
+        ElectionPhase phase = phase();
+        boolean hasLeader = phase == ElectionPhase.LEADING || phase.isFollowing();
+        adoption.noteTerm(term);
+        if (hasLeader && term > adoption.leaderTerm() && rules.contains(LATER_TERM_ENDS_ELECTION)) {
             // For such an event the consensus module ends its election, and begins another.
             throw new ClusterEvent("term " + term + " has begun during the election of an earlier one, which ends");
         }
+        deliver();
     }
 
     private void deliver() {
-        consensusModule.onFragment(message, begin, end - begin, frame);
+        aeron.adapter.onFragment(message, begin, end - begin, frame);
     }
 
-    /** Changes the message where it tells of a position up to which the sender's log is not the same as this one. */
-    private void limitPosition(long logTerm, long logPosition, int at) {
-        RecordingLog.Entry next = context.recordingLog().findTermEntry(logTerm + 1);
-        if (next != null
-                && next.termBaseLogPosition != AeronArchive.NULL_POSITION
-                && next.termBaseLogPosition < logPosition) {
-            change(at, next.termBaseLogPosition);
-        }
-    }
-
-    /** Sets a position in a copy of the message, which is delivered in its place. */
-    private void change(int at, long position) {
+    /** Removes a position from a copy of the message, which is delivered in its place. */
+    private void removePosition(int at) {
         copy.putBytes(0, message, begin, end - begin);
-        copy.putLong(BODY + at, position, ByteOrder.LITTLE_ENDIAN);
+        copy.putLong(BODY + at, AeronArchive.NULL_POSITION, ByteOrder.LITTLE_ENDIAN);
         message = copy;
         end -= begin;
         begin = 0;
     }
 
-    /** Kept on the disk, where Aeron keeps the greatest term in which the member stood or voted. */
-    private long knownTerm() {
-        return context.nodeStateFile().candidateTerm().candidateTermId();
+    private boolean isLeader() {
+        return context.clusterNodeRoleCounter().getPlain() == Cluster.Role.LEADER.code();
     }
 
-    private long electionState() {
-        return context.electionStateCounter().getPlain();
+    private ElectionState state() {
+        return ElectionState.get(context.electionStateCounter().getPlain());
     }
 
-    /** Whether the member canvasses, stands or votes. */
-    private static boolean isSeeking(long electionState) {
-        return electionState >= ElectionState.CANVASS.code() && electionState <= ElectionState.FOLLOWER_BALLOT.code();
-    }
-
-    /** Whether the member gets the log of a leader that it has found. */
-    private static boolean isJoining(long electionState) {
-        return electionState >= ElectionState.FOLLOWER_LOG_REPLICATION.code()
-                && electionState <= ElectionState.FOLLOWER_READY.code();
+    private ElectionPhase phase() {
+        return ElectionPhase.of(state());
     }
 
     /** Raft's answer to a message of an earlier term. Aeron has none, but a request for a vote has the same effect. */
     private boolean tellTerm(int memberId) {
-        long nowNs = System.nanoTime();
-        for (int i = 0; i < members.length; i++) {
-            if (members[i].id() == memberId
+        for (int i = 0; i < aeron.members.length; i++) {
+            if (aeron.members[i].id() == memberId
                     && (toldNs[i] == 0 || nowNs - toldNs[i] >= context.leaderHeartbeatIntervalNs())) {
-                ExclusivePublication publication = members[i].publication();
+                ExclusivePublication publication = aeron.members[i].publication();
                 new RequestVoteEncoder()
                         .wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
                         .logLeadershipTermId(NO_LOG_TERM)
                         .logPosition(0)
-                        .candidateTermId(knownTerm())
+                        .candidateTermId(adoption.knownTerm())
                         .candidateMemberId(context.clusterMemberId())
                         .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
                 if (publication != null && publication.offer(request, 0, request.capacity()) > 0) {

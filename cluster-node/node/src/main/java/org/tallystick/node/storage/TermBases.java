@@ -6,6 +6,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 
 /**
  * Corrects where the last terms of a log are listed to begin. A member lists a term when it joins it, before the term has an
@@ -17,17 +18,25 @@ public final class TermBases {
 
     /** Answers whether the list has changed. Does nothing while the log is recorded. */
     public static boolean correct(LogEntries list, Recording log) {
-        if (log == null || !log.isStopped()) {
-            return false;
-        }
+        return log != null
+                && log.isStopped()
+                && correct(
+                        list,
+                        log.startPosition(),
+                        log.stopPosition(),
+                        from -> new RecordingFrames(log, from, log.stopPosition()));
+    }
+
+    /** The same for a log between two positions, whose frames {@code framesFrom} reads from a position on. */
+    public static boolean correct(LogEntries list, long start, long stop, LongFunction<Frames> framesFrom) {
         Map<Long, Long> moved = new HashMap<>();
         List<LogEntries.Entry> terms = list.terms();
         for (int i = terms.size() - 1; i >= 0; i--) {
             LogEntries.Entry term = terms.get(i);
-            long base = baseOf(term, log);
+            long base = term.termBase() < start ? term.termBase() : baseOf(term, stop, framesFrom);
             if (base != term.termBase()) {
                 moved.put(term.termId(), base);
-            } else if (base < log.stopPosition()) {
+            } else if (base < stop) {
                 break;
             }
         }
@@ -38,17 +47,14 @@ public final class TermBases {
     }
 
     /** At its own event or that of a later term, else at the end of the log; as listed where the log cannot be read. */
-    private static long baseOf(LogEntries.Entry term, Recording log) {
-        if (term.termBase() < log.startPosition()) {
-            return term.termBase();
-        }
-        try (Frames frames = new RecordingFrames(log, term.termBase(), log.stopPosition())) {
+    private static long baseOf(LogEntries.Entry term, long stop, LongFunction<Frames> framesFrom) {
+        try (Frames frames = framesFrom.apply(term.termBase())) {
             for (long base = frames.end(); frames.next(); base = frames.end()) {
                 if (termOfEvent(frames) >= term.termId()) {
                     return base;
                 }
             }
-            return frames.end() < log.stopPosition() ? term.termBase() : log.stopPosition();
+            return frames.end() < stop ? term.termBase() : stop;
         }
     }
 

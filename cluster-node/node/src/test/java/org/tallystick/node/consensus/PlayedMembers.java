@@ -3,12 +3,14 @@ package org.tallystick.node.consensus;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
+import io.aeron.ChannelUriStringBuilder;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
@@ -35,12 +37,15 @@ import java.io.File;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.Member;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.local.TestPorts;
@@ -60,7 +65,9 @@ final class PlayedMembers implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int LOG_SESSION_ID = 77;
+    private static final int READER_STREAM_ID = 7000;
 
+    private final String catchUpOfReal;
     private final Path archiveFolder;
     private final LogEntries list;
     private final ClusteredMediaDriver node;
@@ -99,6 +106,9 @@ final class PlayedMembers implements AutoCloseable {
     /** Where the real member, as leader, told member 1 that the term of that member's log ends. */
     long toldEndOfTerm = AeronArchive.NULL_POSITION;
 
+    /** What the real member's consensus module has reported. */
+    final Queue<String> errors = new ConcurrentLinkedQueue<>();
+
     /** Term of member 1's log, as it told last. */
     private long logTermOf1;
 
@@ -122,6 +132,7 @@ final class PlayedMembers implements AutoCloseable {
             }
             members.append('|');
         }
+        catchUpOfReal = ClusterMember.parse(members.toString())[REAL].catchupEndpoint();
         String aeronFolder = SharedMemory.newFolder();
         ConsensusModule.Context context = new ConsensusModule.Context()
                 .aeronDirectoryName(aeronFolder)
@@ -137,9 +148,18 @@ final class PlayedMembers implements AutoCloseable {
                 .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(300))
                 .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(10))
                 .terminationHook(() -> {})
-                .errorHandler(e -> {});
+                .errorHandler(e -> errors.add(e.toString()));
+        Archive.Context archiveSettings = new Archive.Context()
+                .aeronDirectoryName(aeronFolder)
+                .archiveDir(file(folder, "archive"))
+                .threadingMode(ArchiveThreadingMode.SHARED)
+                .controlChannel("aeron:udp?endpoint=" + archive)
+                .replicationChannel("aeron:udp?endpoint=localhost:0")
+                .recordChecksum(Checksums.crc32c())
+                .replayChecksum(Checksums.crc32c())
+                .recordingEventsEnabled(false);
         if (isGuarded) {
-            context.threadFactory(new TermGuard(context, this::correctTerms).installing(Thread::new));
+            context.threadFactory(new TermGuard(context, archiveSettings, this::correctTerms).installing(Thread::new));
         }
         node = ClusteredMediaDriver.launch(
                 new MediaDriver.Context()
@@ -148,15 +168,7 @@ final class PlayedMembers implements AutoCloseable {
                         .termBufferSparseFile(true)
                         .dirDeleteOnStart(true)
                         .dirDeleteOnShutdown(true),
-                new Archive.Context()
-                        .aeronDirectoryName(aeronFolder)
-                        .archiveDir(file(folder, "archive"))
-                        .threadingMode(ArchiveThreadingMode.SHARED)
-                        .controlChannel("aeron:udp?endpoint=" + archive)
-                        .replicationChannel("aeron:udp?endpoint=localhost:0")
-                        .recordChecksum(Checksums.crc32c())
-                        .replayChecksum(Checksums.crc32c())
-                        .recordingEventsEnabled(false),
+                archiveSettings,
                 context);
         container = ClusteredServiceContainer.launch(new ClusteredServiceContainer.Context()
                 .aeronDirectoryName(aeronFolder)
@@ -195,10 +207,14 @@ final class PlayedMembers implements AutoCloseable {
     }
 
     void requestVote(int candidate, long term) {
+        requestVote(candidate, term, Aeron.NULL_VALUE, 0);
+    }
+
+    void requestVote(int candidate, long term, long logTerm, long logPosition) {
         send(new RequestVoteEncoder()
                 .wrapAndApplyHeader(message, 0, header)
-                .logLeadershipTermId(Aeron.NULL_VALUE)
-                .logPosition(0)
+                .logLeadershipTermId(logTerm)
+                .logPosition(logPosition)
                 .candidateTermId(term)
                 .candidateMemberId(candidate)
                 .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION)
@@ -246,16 +262,21 @@ final class PlayedMembers implements AutoCloseable {
 
     /** The same, for a member whose log is of the term {@code logTerm}. */
     void newLeadershipTerm(int leader, long term, long logTerm) {
+        newLeadershipTerm(leader, term, logTerm, 0, 0, 0);
+    }
+
+    /** The same, for a term that begins at {@code base} of a log that ends at {@code end}. */
+    void newLeadershipTerm(int leader, long term, long logTerm, long base, long end, long committed) {
         send(new NewLeadershipTermEncoder()
                 .wrapAndApplyHeader(message, 0, header)
                 .logLeadershipTermId(logTerm)
                 .nextLeadershipTermId(term)
-                .nextTermBaseLogPosition(0)
+                .nextTermBaseLogPosition(base)
                 .nextLogPosition(AeronArchive.NULL_POSITION)
                 .leadershipTermId(term)
-                .termBaseLogPosition(0)
-                .logPosition(0)
-                .commitPosition(0)
+                .termBaseLogPosition(base)
+                .logPosition(end)
+                .commitPosition(committed)
                 .leaderRecordingId(0)
                 .timestamp(System.currentTimeMillis())
                 .leaderMemberId(leader)
@@ -271,19 +292,54 @@ final class PlayedMembers implements AutoCloseable {
      */
     long replicate(long term, long eventTerm) {
         logSessionId = LOG_SESSION_ID;
-        ExpandableArrayBuffer event = new ExpandableArrayBuffer();
-        int length = MessageHeaderEncoder.ENCODED_LENGTH
-                + new NewLeadershipTermEventEncoder()
-                        .wrapAndApplyHeader(event, 0, header)
-                        .leadershipTermId(eventTerm)
-                        .timeUnit(ClusterTimeUnit.MILLIS)
-                        .appVersion(context().appVersion())
-                        .encodedLength();
-        await(
-                () -> state() == ElectionState.CLOSED && logToReal.offer(event, 0, length) > 0,
-                () -> newLeadershipTerm(0, term));
+        DirectBuffer event = eventOfTerm(eventTerm, 0);
+        await(() -> state() == ElectionState.CLOSED && logToReal.offer(event) > 0, () -> newLeadershipTerm(0, term));
         await(() -> toldPosition == logToReal.position());
         return toldPosition;
+    }
+
+    /**
+     * Member 0 leads in the term after {@code logTerm}, from {@code base} on. The real member catches up, and acknowledges the
+     * event that begins the term. It never hears that the event is committed. Answers the position behind it.
+     */
+    long catchUp(long logTerm, long base) {
+        logSessionId = LOG_SESSION_ID + 2;
+        ExclusivePublication replay = aeron.addExclusivePublication(
+                new ChannelUriStringBuilder()
+                        .media("udp")
+                        .endpoint(catchUpOfReal)
+                        .sessionId(logSessionId)
+                        .initialPosition(base, logToReal.initialTermId(), logToReal.termBufferLength())
+                        .build(),
+                ConsensusModule.Configuration.logStreamId());
+        DirectBuffer event = eventOfTerm(logTerm + 1, base);
+        await(
+                () -> state() == ElectionState.FOLLOWER_CATCHUP && replay.offer(event) > 0,
+                () -> newLeadershipTerm(0, logTerm + 1, logTerm, base, 2 * base, base));
+        await(() -> toldPosition == replay.position());
+        return toldPosition;
+    }
+
+    private DirectBuffer eventOfTerm(long term, long base) {
+        UnsafeBuffer event = new UnsafeBuffer(
+                new byte[MessageHeaderEncoder.ENCODED_LENGTH + NewLeadershipTermEventEncoder.BLOCK_LENGTH]);
+        new NewLeadershipTermEventEncoder()
+                .wrapAndApplyHeader(event, 0, header)
+                .leadershipTermId(term)
+                .termBaseLogPosition(base)
+                .timeUnit(ClusterTimeUnit.MILLIS)
+                .appVersion(context().appVersion());
+        return event;
+    }
+
+    /** A client of the real member's archive, as a reader has. */
+    AeronArchive connectToArchive() {
+        return AeronArchive.connect(new AeronArchive.Context()
+                .aeronDirectoryName(aeron.context().aeronDirectoryName())
+                .controlRequestChannel(AeronArchive.Configuration.localControlChannel())
+                .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
+                .controlResponseChannel("aeron:ipc?term-length=64k")
+                .controlResponseStreamId(READER_STREAM_ID));
     }
 
     /** Takes what the real member sends until something is so. */

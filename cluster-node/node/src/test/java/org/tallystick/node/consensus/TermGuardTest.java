@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ElectionState;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class TermGuardTest {
     private static final long WHILE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final String REPLAY_CHANNEL = "aeron:ipc?sparse=true";
+    private static final int REPLAY_STREAM_ID = 7001;
 
     @TempDir
     Path folder;
@@ -151,6 +156,102 @@ class TermGuardTest {
     void shouldLetATermWithoutEntriesBeginWhereTheLogEnds() {
         try (PlayedMembers members = new PlayedMembers(folder, true)) {
             assertEquals(leadWithTerm4ListedAs5(members), members.toldEndOfTerm);
+        }
+    }
+
+    @Test
+    void shouldCutOffWhatItAcknowledgedInACatchUpWithoutIt() {
+        try (PlayedMembers members = new PlayedMembers(folder, false)) {
+            long base = acknowledgeAndLoseTheLeader(members);
+            long end = breakOffCatchUp(members, base);
+            members.newLeadershipTerm(0, 6, 5, base, end, end);
+            members.await(() -> members.toldPosition == base && members.state() == ElectionState.CANVASS);
+            members.requestVote(1, 7, 5, base);
+            members.await(() -> members.votedTerm[1] == 7);
+        }
+    }
+
+    @Test
+    void shouldKeepWhatItAcknowledgedInACatchUp() {
+        try (PlayedMembers members = new PlayedMembers(folder, true)) {
+            long base = acknowledgeAndLoseTheLeader(members);
+            long end = breakOffCatchUp(members, base);
+            members.newLeadershipTerm(1, 7, 5, base, end, end);
+            members.requestVote(1, 8, 6, base);
+            members.await(() -> members.answeredTerm[1] == 8);
+
+            assertEquals(Aeron.NULL_VALUE, members.votedTerm[1]);
+            assertEquals(6, members.lastTerm().termId());
+            members.toldPosition = -1;
+            members.await(() -> members.toldPosition >= 0);
+            assertEquals(end, members.toldPosition);
+        }
+    }
+
+    @Test
+    void shouldCommitAnEarlierTermByItsCopiesAloneWithoutIt() {
+        try (PlayedMembers members = new PlayedMembers(folder, false)) {
+            long end = acknowledgeAndLoseTheLeader(members);
+            members.await(() -> members.committed() == end, () -> voteWithACopy(members, end));
+        }
+    }
+
+    @Test
+    void shouldCommitAnEarlierTermOnceAMajorityHasAdoptedItsOwn() {
+        try (PlayedMembers members = new PlayedMembers(folder, true)) {
+            long end = acknowledgeAndLoseTheLeader(members);
+            members.await(
+                    () -> members.state() == ElectionState.LEADER_LOG_REPLICATION, () -> voteWithACopy(members, end));
+            long endNs = System.nanoTime() + WHILE_NS;
+            members.await(() -> System.nanoTime() - endNs > 0, () -> voteWithACopy(members, end));
+            assertEquals(0, members.committed());
+
+            members.await(() -> members.committed() == end, () -> members.appendPosition(1, members.askedTerm[1], end));
+        }
+    }
+
+    @Test
+    void shouldCutItsLogWhileAReaderReplaysIt() {
+        try (PlayedMembers members = new PlayedMembers(folder, true);
+                AeronArchive reader = members.connectToArchive()) {
+            acknowledgeAndLoseTheLeader(members);
+            long recordingId = members.lastTerm().recordingId();
+            reader.startReplay(recordingId, 0, Long.MAX_VALUE, REPLAY_CHANNEL, REPLAY_STREAM_ID);
+            members.newLeadershipTerm(1, 6, 5);
+            members.await(() -> members.toldPosition == 0, () -> replayWithoutPause(reader, recordingId));
+
+            assertEquals(
+                    List.of(),
+                    members.errors.stream()
+                            .filter(error -> error.contains("replay"))
+                            .toList());
+        }
+    }
+
+    /** Nobody subscribes, so each replay lasts until it is stopped. */
+    private static void replayWithoutPause(AeronArchive reader, long recordingId) {
+        for (int i = 0; i < 100; i++) {
+            try {
+                reader.startReplay(recordingId, 0, Long.MAX_VALUE, REPLAY_CHANNEL, REPLAY_STREAM_ID);
+            } catch (ArchiveException refused) {
+                assertTrue(refused.getMessage().contains("replay"), refused.getMessage());
+            }
+        }
+    }
+
+    /** The real member acknowledges the first entry of term 6 in a catch-up, and canvasses; answers how far it got. */
+    private static long breakOffCatchUp(PlayedMembers members, long base) {
+        long end = members.catchUp(5, base);
+        assertTrue(end > base);
+        members.await(() -> members.state() == ElectionState.CANVASS);
+        return end;
+    }
+
+    /** Member 1 has the same log of term 5 as the real member, and elects it. It adopts no later term. */
+    private static void voteWithACopy(PlayedMembers members, long end) {
+        members.canvassPosition(1, 5, end);
+        if (members.askedTerm[1] >= 0) {
+            members.vote(1, members.askedTerm[1]);
         }
     }
 
