@@ -17,5 +17,6 @@
   <modules>
     <module>engine</module>
     <module>node</module>
+    <module>simulator</module>
   </modules>
 </project>

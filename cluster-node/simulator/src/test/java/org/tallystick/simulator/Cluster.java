@@ -1,0 +1,198 @@
+package org.tallystick.simulator;
+
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.aeron.cluster.ElectionState;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.tallystick.node.consensus.GuardRule;
+
+/** One run of a scenario: the faults one after the other, then a quiet time in which the cluster must recover. */
+final class Cluster {
+    /** How long a fault waits for its state, at most, and while no member changes its state. */
+    private static final int PATIENCE_TICKS = 4 * Member.HEARTBEAT_TICKS;
+
+    private static final int CALM_TICKS = Member.HEARTBEAT_TICKS + 4;
+
+    private static final int RECOVERY_LOAD = 20;
+    private static final int RECOVERY_TICKS = 100 * Member.HEARTBEAT_TICKS;
+
+    final List<Member> members = new ArrayList<>();
+    final RaftProperties properties = new RaftProperties(members);
+    final Map<Integer, LogPublication> publications = new HashMap<>();
+    final Network network;
+    final Coverage coverage;
+    final String endpoints;
+    final boolean hasBusyReaders;
+
+    private final SplittableRandom random;
+    private final Queue<Fault> faults;
+
+    /** Without a rule, a run goes on until the harm is done. */
+    private final boolean hasAllRules;
+
+    /** Null where nobody reads it. */
+    private final List<String> trace;
+
+    private int load;
+    private long lastId;
+
+    /** Whom the next fault hits, once its state has come. */
+    private Member target;
+
+    /** When the next fault comes, or stops waiting for its state. */
+    private long faultTick;
+
+    /** Of the last fault or change of state. */
+    private long changeTick;
+
+    Cluster(
+            Scenario scenario,
+            List<MemberFiles> files,
+            IntFunction<Set<GuardRule>> rulesOfMember,
+            Coverage coverage,
+            List<String> trace) {
+        this.coverage = coverage;
+        this.trace = trace;
+        random = new SplittableRandom(~scenario.seed());
+        network = new Network(scenario.members(), random.split(), coverage);
+        endpoints = IntStream.range(0, scenario.members())
+                .mapToObj(Member::endpoints)
+                .collect(Collectors.joining("|"));
+        hasBusyReaders = scenario.hasBusyReaders();
+        hasAllRules = IntStream.range(0, scenario.members())
+                .allMatch(id -> rulesOfMember.apply(id).size() == GuardRule.values().length);
+        load = scenario.load();
+        faults = new ArrayDeque<>(scenario.faults());
+        for (int id = 0; id < scenario.members(); id++) {
+            members.add(new Member(id, this, files.get(id), rulesOfMember.apply(id), random.split()));
+        }
+    }
+
+    /** Throws a {@link Violation} at the first broken property. */
+    void run() {
+        awaitNextFault();
+        while (!faults.isEmpty()) {
+            boolean isCalm = target == null && network.now - changeTick > CALM_TICKS;
+            if (network.now >= faultTick || isCalm) {
+                inflict();
+            }
+            tick();
+        }
+        while (network.now < faultTick && network.now - changeTick <= CALM_TICKS) {
+            tick();
+        }
+        heal();
+        load = RECOVERY_LOAD;
+        long healed = network.now;
+        long before =
+                members.stream().mapToLong(member -> member.log.end()).max().orElseThrow();
+        while (!hasRecovered(before)) {
+            if (network.now - healed > RECOVERY_TICKS) {
+                throw new Violation(Violation.Kind.NO_RECOVERY, RECOVERY_TICKS + " ticks after the last fault");
+            }
+            tick();
+        }
+        members.forEach(properties::checkTerms);
+        coverage.countRun(properties.committed.end() / Log.ENTRY_LENGTH, network.now - healed);
+    }
+
+    private void tick() {
+        network.tick();
+        if (random.nextInt(100) < load) {
+            members.forEach(Member::offerEntry);
+        }
+        int first = random.nextInt(members.size());
+        for (int i = 0; i < members.size(); i++) {
+            members.get((first + i) % members.size()).tick();
+        }
+    }
+
+    /** Whether all take part, and have applied an entry behind a position. */
+    private boolean hasRecovered(long position) {
+        return members.stream().filter(Member::isLeader).count() == 1
+                && members.stream()
+                        .allMatch(member -> member.state() == ElectionState.CLOSED && member.applied > position);
+    }
+
+    void heal() {
+        network.heal();
+        for (Member member : members) {
+            member.downUntil = 0;
+            member.pausedUntil = 0;
+            member.diskHeldUntil = 0;
+        }
+    }
+
+    void afterRound(Member member, boolean hasNewState) {
+        if (hasNewState) {
+            changeTick = network.now;
+            coverage.count(member.state());
+            trace(member, member::toString);
+        }
+        properties.afterRound(member);
+        if (hasNewState && hasAllRules) {
+            properties.checkPossibleWinners();
+        }
+        Fault next = faults.peek();
+        if (hasNewState && target == null && next != null && next.state() == member.state()) {
+            target = member;
+            faultTick = network.now + next.delay();
+            if (next.delay() == 0) {
+                inflict();
+            }
+        }
+    }
+
+    void onCut(Member member, long position) {
+        coverage.count(Coverage.Event.LOG_CUT);
+        properties.onCut(member, position);
+    }
+
+    private void inflict() {
+        Fault fault = faults.remove();
+        Member member = target != null ? target : members.get(fault.other() / 3 % members.size());
+        if (fault.hitsLeader() || target == null && fault.other() % 3 > 0) {
+            member = members.stream()
+                    .filter(Member::isLeader)
+                    .max(Comparator.comparingLong(Member::leaderTerm))
+                    .orElse(member);
+        }
+        fault.inflict(this, member);
+        awaitNextFault();
+    }
+
+    private void awaitNextFault() {
+        Fault next = faults.peek();
+        target = null;
+        changeTick = network.now;
+        faultTick = network.now + (next == null || next.state() != null ? PATIENCE_TICKS : next.delay());
+    }
+
+    /** The member that an address in a channel belongs to. */
+    Member memberAt(ChannelUri channel) {
+        String endpoint = channel.get(CommonContext.ENDPOINT_PARAM_NAME);
+        return members.get(Integer.parseInt(endpoint.substring(endpoint.indexOf(':') + 1)) - Member.FIRST_PORT);
+    }
+
+    long nextId() {
+        return ++lastId;
+    }
+
+    void trace(Member member, Supplier<String> text) {
+        if (trace != null) {
+            trace.add("  tick " + network.now + " " + "    ".repeat(member.id) + member.id + ": " + text.get());
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package org.tallystick.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.node.consensus.GuardRule;
+import org.tallystick.simulator.Simulator.Finding;
+
+class ElectionsTest {
+    private static final long FIRST_SEED = Long.getLong("tallystick.elections.seed", 1);
+    private static final long SEEDS = Long.getLong("tallystick.elections.seeds", 500);
+
+    /** Enough to reach every state and fault. */
+    private static final long COVERING_SEEDS = 500;
+
+    private static final long LONGEST_SEARCH = 20_000;
+    private static final Set<GuardRule> ALL_RULES = EnumSet.allOf(GuardRule.class);
+
+    @Test
+    void shouldKeepRaftsPropertiesAndRecover() {
+        int threads = Runtime.getRuntime().availableProcessors();
+        Coverage coverage = new Coverage();
+        List<Finding> findings = IntStream.range(0, threads)
+                .parallel()
+                .mapToObj(thread -> search(SEEDS * thread / threads, SEEDS * (thread + 1) / threads, coverage))
+                .flatMap(Optional::stream)
+                .toList();
+
+        System.out.print(coverage);
+        assertTrue(findings.isEmpty(), () -> findings.get(0).withTrace());
+        if (SEEDS >= COVERING_SEEDS) {
+            assertEquals(List.of(), coverage.neverReached());
+        }
+    }
+
+    private static Optional<Finding> search(long from, long to, Coverage total) {
+        try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
+            Optional<Finding> finding = simulator.search(FIRST_SEED + from, to - from, kind -> true);
+            synchronized (total) {
+                total.add(simulator.coverage);
+            }
+            return finding;
+        }
+    }
+
+    /** Each search begins at the first seed that is known to find the hole, which only saves time. */
+    @ParameterizedTest(name = "without {0}: {1}")
+    @CsvSource({
+        "NO_EARLIER_LEADER,          COMMITTED_LOGS_DIFFER,       710",
+        "ADOPT_BEFORE_ACKNOWLEDGING, ACKNOWLEDGED_IS_CUT,         3179",
+        "COMMIT_IN_OWN_TERM,         LEADER_LACKS_COMMITTED_TAIL, 11",
+        "LOG_TERM_NEVER_FALLS,       APPLIED_IS_CUT,              233",
+        "NO_CUT_IN_OWN_TERM,         APPLIED_IS_CUT,              59",
+        "LATER_TERM_ENDS_ELECTION,   NO_RECOVERY,                 1",
+        "TIME_FOR_ANOTHER_CANDIDATE, NO_RECOVERY,                 226",
+        "NO_REPLAY_DURING_CUT,       NO_RECOVERY,                 1",
+    })
+    void shouldFindTheHoleThatARuleCloses(GuardRule rule, Violation.Kind harm, long firstSeed) {
+        Set<GuardRule> others = EnumSet.complementOf(EnumSet.of(rule));
+        try (Simulator simulator = new Simulator(member -> others)) {
+            Optional<Finding> finding = simulator.search(firstSeed, LONGEST_SEARCH, kind -> kind == harm);
+
+            assertTrue(finding.isPresent(), "no seed shows it");
+            System.out.println("Without " + rule + ": " + finding.get());
+        }
+    }
+
+    /** During an upgrade, some members lack the rules of adoption. They may lose log as before, but nobody may wait for ever. */
+    @Test
+    void shouldRecoverWithMembersThatDoNotAdoptTerms() {
+        Set<GuardRule> older = EnumSet.complementOf(EnumSet.of(
+                GuardRule.ADOPT_BEFORE_ACKNOWLEDGING, GuardRule.LOG_TERM_NEVER_FALLS, GuardRule.COMMIT_IN_OWN_TERM));
+        try (Simulator simulator = new Simulator(member -> member % 2 == 0 ? older : ALL_RULES)) {
+            Optional<Finding> finding = simulator.search(1, 200, kind -> kind == Violation.Kind.NO_RECOVERY);
+
+            assertTrue(finding.isEmpty(), () -> finding.get().withTrace());
+        }
+    }
+
+    @Test
+    void shouldRunASeedAlikeAfterAnyOther() {
+        List<String> first = new ArrayList<>();
+        List<String> second = new ArrayList<>();
+        try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
+            simulator.run(Scenario.of(7), new Coverage(), first);
+            simulator.search(100, 20, kind -> false);
+            simulator.run(Scenario.of(7), new Coverage(), second);
+        }
+
+        assertFalse(first.isEmpty());
+        assertEquals(first, second);
+    }
+}

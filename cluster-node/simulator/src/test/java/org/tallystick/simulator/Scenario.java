@@ -1,0 +1,103 @@
+package org.tallystick.simulator;
+
+import io.aeron.cluster.ElectionState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/**
+ * All that a seed decides before a run. Each seed uses only a few states and kinds of fault, so that it repeats them often enough
+ * to line up the three or four that a hole needs.
+ *
+ * @param load entries that a leader is offered in a hundred ticks
+ * @param hasBusyReaders whether a reader replays each member's log all the time
+ */
+record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<Fault> faults) {
+    private static final int[] LOADS = {3, 10, 30, 60, 100};
+
+    /** States in which a member's log, term or commit position changes. Every seed has one of them. */
+    private static final List<ElectionState> TURNING_POINTS = List.of(
+            ElectionState.LEADER_LOG_REPLICATION,
+            ElectionState.LEADER_INIT,
+            ElectionState.LEADER_READY,
+            ElectionState.FOLLOWER_LOG_REPLICATION,
+            ElectionState.FOLLOWER_REPLAY,
+            ElectionState.FOLLOWER_CATCHUP,
+            ElectionState.CLOSED);
+
+    /** Faults that cause elections. Every seed has one of them. */
+    private static final List<Fault.Kind> PARTING = List.of(
+            Fault.Kind.ISOLATE,
+            Fault.Kind.SPLIT,
+            Fault.Kind.DEAFEN,
+            Fault.Kind.DELAY,
+            Fault.Kind.NO_MESSAGES,
+            Fault.Kind.RESTART);
+
+    static Scenario of(long seed) {
+        // Neighbouring seeds would give similar first numbers.
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        List<ElectionState> states = some(List.of(ElectionState.values()), random.nextInt(3), random);
+        states.addAll(some(TURNING_POINTS, 1 + random.nextInt(2), random));
+        List<Fault.Kind> kinds = some(List.of(Fault.Kind.values()), random.nextInt(4), random);
+        kinds.addAll(some(PARTING, 1 + random.nextInt(2), random));
+        if (states.contains(ElectionState.FOLLOWER_CATCHUP)
+                || states.contains(ElectionState.FOLLOWER_LOG_REPLICATION)) {
+            kinds.add(Fault.Kind.BREAK_STREAM);
+        }
+        int healing = random.nextInt(120);
+        int onLeader = random.nextInt(3) * 25;
+        int shortest = random.nextInt(2) * 4 * Member.HEARTBEAT_TICKS;
+        List<Fault> faults = new ArrayList<>();
+        for (int count = 6 + random.nextInt(20); count > 0; count--) {
+            boolean isTimed = faults.isEmpty() || random.nextInt(8) == 0;
+            faults.add(new Fault(
+                    isTimed ? null : pick(states, random),
+                    isTimed ? random.nextInt(2 * Member.HEARTBEAT_TICKS) : Math.max(0, random.nextInt(8) - 4),
+                    random.nextInt(100) < onLeader,
+                    pick(kinds, random),
+                    random.nextInt(60),
+                    1 + shortest + random.nextInt(Member.HEARTBEAT_TICKS << random.nextInt(5)),
+                    random.nextInt(100) < healing));
+        }
+        return new Scenario(
+                seed,
+                random.nextInt(3) == 0 ? 5 : 3,
+                LOADS[random.nextInt(LOADS.length)],
+                random.nextInt(4) == 0,
+                faults);
+    }
+
+    private static <T> List<T> some(List<T> all, int count, Random random) {
+        List<T> shuffled = new ArrayList<>(all);
+        Collections.shuffle(shuffled, random);
+        return new ArrayList<>(shuffled.subList(0, count));
+    }
+
+    private static <T> T pick(List<T> choices, Random random) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** The same without the faults from one index up to another. */
+    Scenario without(int from, int to) {
+        List<Fault> rest = new ArrayList<>(faults);
+        rest.subList(from, to).clear();
+        return new Scenario(seed, members, load, hasBusyReaders, rest);
+    }
+
+    @Override
+    public String toString() {
+        StringBuilder text = new StringBuilder("seed " + seed + ", " + members + " members, " + load
+                + " entries in 100 ticks" + (hasBusyReaders ? ", busy readers" : ""));
+        for (int i = 0; i < faults.size(); i++) {
+            text.append(System.lineSeparator())
+                    .append("  ")
+                    .append(i + 1)
+                    .append(". ")
+                    .append(faults.get(i));
+        }
+        return text.toString();
+    }
+}
