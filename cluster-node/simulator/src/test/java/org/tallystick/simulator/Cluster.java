@@ -57,6 +57,9 @@ final class Cluster {
     /** Of the last fault or change of state. */
     private long changeTick;
 
+    /** The end of the leader's log when the last member joined it, after the faults. */
+    private long settledAt = Long.MAX_VALUE;
+
     Cluster(
             Scenario scenario,
             List<MemberFiles> files,
@@ -96,9 +99,7 @@ final class Cluster {
         heal();
         load = RECOVERY_LOAD;
         long healed = network.now;
-        long before =
-                members.stream().mapToLong(member -> member.log.end()).max().orElseThrow();
-        while (!hasRecovered(before)) {
+        while (!hasRecovered()) {
             if (network.now - healed > RECOVERY_TICKS) {
                 throw new Violation(Violation.Kind.NO_RECOVERY, RECOVERY_TICKS + " ticks after the last fault");
             }
@@ -119,11 +120,15 @@ final class Cluster {
         }
     }
 
-    /** Whether all take part, and have applied an entry behind a position. */
-    private boolean hasRecovered(long position) {
-        return members.stream().filter(Member::isLeader).count() == 1
-                && members.stream()
-                        .allMatch(member -> member.state() == ElectionState.CLOSED && member.applied > position);
+    /** Whether all follow one leader, and have applied an entry that it has appended since they do. */
+    private boolean hasRecovered() {
+        List<Member> leaders = members.stream().filter(Member::isLeader).toList();
+        if (leaders.size() != 1 || members.stream().anyMatch(member -> member.state() != ElectionState.CLOSED)) {
+            settledAt = Long.MAX_VALUE;
+        } else if (settledAt == Long.MAX_VALUE) {
+            settledAt = leaders.get(0).driver.publication.position();
+        }
+        return members.stream().allMatch(member -> member.applied > settledAt);
     }
 
     void heal() {

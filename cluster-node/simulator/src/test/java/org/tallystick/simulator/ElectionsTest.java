@@ -53,7 +53,7 @@ class ElectionsTest {
         }
     }
 
-    /** Each search begins at the first seed that is known to find the hole, which only saves time. */
+    /** Each search begins at a seed that is known to find the hole, which only saves time. */
     @ParameterizedTest(name = "without {0}: {1}")
     @CsvSource({
         "NO_EARLIER_LEADER,          COMMITTED_LOGS_DIFFER,       710",
@@ -61,9 +61,11 @@ class ElectionsTest {
         "COMMIT_IN_OWN_TERM,         LEADER_LACKS_COMMITTED_TAIL, 11",
         "LOG_TERM_NEVER_FALLS,       APPLIED_IS_CUT,              233",
         "NO_CUT_IN_OWN_TERM,         APPLIED_IS_CUT,              59",
-        "LATER_TERM_ENDS_ELECTION,   NO_RECOVERY,                 1",
+        "LATER_TERM_ENDS_ELECTION,   NO_RECOVERY,                 24",
         "TIME_FOR_ANOTHER_CANDIDATE, NO_RECOVERY,                 226",
-        "NO_REPLAY_DURING_CUT,       NO_RECOVERY,                 1",
+        "NO_REPLAY_DURING_CUT,       NO_RECOVERY,                 25",
+        "COPIED_LOG_CONTINUES,       MEMBER_STOPS,                100989",
+        "REPLAY_IN_LOGGED_TERM,      WOULD_SKIP_A_SNAPSHOT,       186",
     })
     void shouldFindTheHoleThatARuleCloses(GuardRule rule, Violation.Kind harm, long firstSeed) {
         Set<GuardRule> others = EnumSet.complementOf(EnumSet.of(rule));

@@ -5,6 +5,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
+import java.util.function.LongConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Receives one session of the log: the leader's live stream, its catch-up replay, or a replay of the member's own disk. */
@@ -19,12 +20,15 @@ final class LogSubscription extends Subscription {
     /** What has arrived; null before the stream was joined. */
     Log received;
 
+    private final LongConsumer onRead;
     private final Image image = new ReceivedImage();
     private long position;
     private long endOfStream = Long.MAX_VALUE;
 
-    LogSubscription(String channel, int sessionId) {
+    /** {@code onRead} hears the term of each entry that the consensus module has read. */
+    LogSubscription(String channel, int sessionId, LongConsumer onRead) {
         super(channel);
+        this.onRead = onRead;
         this.sessionId = sessionId;
     }
 
@@ -77,6 +81,7 @@ final class LogSubscription extends Subscription {
                 count++;
                 int offset = DataHeaderFlyweight.HEADER_LENGTH;
                 handler.onFragment(entry, offset, entry.capacity() - offset, header.buffer(entry));
+                onRead.accept(Log.termOf(entry));
             }
             return count;
         }

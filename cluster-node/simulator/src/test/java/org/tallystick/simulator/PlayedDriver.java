@@ -147,7 +147,11 @@ final class PlayedDriver extends Aeron implements Agent {
         if (streamId == context.ingressStreamId()) {
             return new Subscription(channel);
         }
-        LogSubscription log = new LogSubscription(channel, sessionId(ChannelUri.parse(channel)));
+        LogSubscription log = new LogSubscription(
+                channel,
+                sessionId(ChannelUri.parse(channel)),
+                term -> cluster.properties.onModuleReads(
+                        member, term, context.leadershipTermIdCounter().get()));
         if (streamId == context.logStreamId()) {
             fromLeader = log;
         } else {

@@ -131,6 +131,15 @@ final class RaftProperties {
         }
     }
 
+    /** The module skips a request for a snapshot of another term than its own. Its service does not, and they part. */
+    void onModuleReads(Member member, long entryTerm, long moduleTerm) {
+        if (entryTerm != moduleTerm) {
+            throw new Violation(
+                    Kind.WOULD_SKIP_A_SNAPSHOT,
+                    "member " + member.id + " reads an entry of term " + entryTerm + " in term " + moduleTerm);
+        }
+    }
+
     /** What {@code tally log verify} asks of a folder: every term in the log is listed where it begins. */
     void checkTerms(Member member) {
         Long2LongHashMap bases = new Long2LongHashMap(NOBODY);

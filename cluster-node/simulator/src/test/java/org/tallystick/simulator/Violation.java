@@ -21,6 +21,7 @@ final class Violation extends Error {
         ACKNOWLEDGED_IS_CUT,
         /** A member's list of terms says that a term begins elsewhere than its log does. */
         TERMS_DIFFER_FROM_LOG,
+        WOULD_SKIP_A_SNAPSHOT,
         /** A real node would end, or hang. */
         MEMBER_STOPS,
         /** After the faults, the members do not all follow one leader and commit. */

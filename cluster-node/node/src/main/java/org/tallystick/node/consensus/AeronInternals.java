@@ -40,6 +40,8 @@ final class AeronInternals {
     private final Field election;
     private final Field leader;
     private final Field recordingId;
+    private final Field archive;
+    private final Field recoveryPlan;
     private final Method setModuleTerm;
     private final Method listTerm;
     private final Method handleError;
@@ -60,6 +62,8 @@ final class AeronInternals {
             adapter = (FragmentHandler) field(module, "consensusAdapter").get(agent);
             assembler = field(adapter.getClass(), "fragmentAssembler");
             recordingId = field(module, "logRecordingId");
+            archive = field(module, "archive");
+            recoveryPlan = field(module, "recoveryPlan");
             setModuleTerm = method(module, "leadershipTermId", long.class);
             election = field(module, "election");
             Class<?> type = election.getType();
@@ -89,7 +93,17 @@ final class AeronInternals {
         return (long) get(recordingId, agent) >= 0;
     }
 
-    /** Sets the term that the module names when it acknowledges log of a catch-up. */
+    /** Lets the module read anew what its archive says of the log. A leader begins its live log by that. */
+    void renewRecoveryPlan(ConsensusModule.Context context) {
+        set(
+                recoveryPlan,
+                agent,
+                context.recordingLog()
+                        .createRecoveryPlan((AeronArchive) get(archive, agent), context.serviceCount(), (long)
+                                get(recordingId, agent)));
+    }
+
+    /** Sets the term in which the module replays the log, and acknowledges that of a catch-up. */
     void setModuleTerm(long value) {
         call(setModuleTerm, agent, value);
     }

@@ -58,6 +58,18 @@ public enum GuardRule {
     EMPTY_TERM_AT_END,
 
     /**
+     * A leader continues the log that it has copied. Aeron remembers that a member started without a log. Elected right after the
+     * copy, that member would begin its live log at 0, and hang.
+     */
+    COPIED_LOG_CONTINUES,
+
+    /**
+     * A member replays an entry in the term in which it was appended. Aeron stays in a term that it has joined, even if that gets
+     * no entry and the term before it grows. The consensus module then skips a snapshot that its service takes.
+     */
+    REPLAY_IN_LOGGED_TERM,
+
+    /**
      * The archive starts no replay while a member cuts its log. It refuses to cut a recording that is replayed, so a busy reader
      * could keep the member out of the cluster.
      */

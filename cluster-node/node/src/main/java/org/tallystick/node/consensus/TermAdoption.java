@@ -2,9 +2,11 @@ package org.tallystick.node.consensus;
 
 import static org.tallystick.node.consensus.GuardRule.ADOPT_BEFORE_ACKNOWLEDGING;
 import static org.tallystick.node.consensus.GuardRule.COMMIT_IN_OWN_TERM;
+import static org.tallystick.node.consensus.GuardRule.COPIED_LOG_CONTINUES;
 import static org.tallystick.node.consensus.GuardRule.EMPTY_TERM_AT_END;
 import static org.tallystick.node.consensus.GuardRule.LAST_TERM_OPEN;
 import static org.tallystick.node.consensus.GuardRule.LOG_TERM_NEVER_FALLS;
+import static org.tallystick.node.consensus.GuardRule.REPLAY_IN_LOGGED_TERM;
 import static org.tallystick.node.consensus.GuardRule.TIME_FOR_ANOTHER_CANDIDATE;
 
 import io.aeron.Aeron;
@@ -121,16 +123,35 @@ final class TermAdoption {
             if (rules.contains(EMPTY_TERM_AT_END) && correctTerms.getAsBoolean()) {
                 context.recordingLog().reload();
             }
+            if (before == ElectionPhase.COPYING && rules.contains(COPIED_LOG_CONTINUES)) {
+                aeron.renewRecoveryPlan(context);
+            }
             noteTerm(listedTerm());
         } else if (phase != ElectionPhase.BEGINNING && !before.isFollowing()) {
             leaderTerm = aeron.term.get();
             progressNs = nowNs;
             nextAcknowledgementNs = nowNs;
         }
+        if ((phase == ElectionPhase.LEADING || phase == ElectionPhase.REPLAYING)
+                && rules.contains(REPLAY_IN_LOGGED_TERM)) {
+            returnToAppliedTerm();
+        }
         if (phase == ElectionPhase.LEADING && rules.contains(COMMIT_IN_OWN_TERM)) {
             for (ClusterMember member : aeron.members) {
                 member.logPosition(AeronArchive.NULL_POSITION);
             }
+        }
+    }
+
+    /** The module leaves a term that begins behind what it has applied. The term's first entry brings it back. */
+    private void returnToAppliedTerm() {
+        long applied = context.commitPositionCounter().getPlain();
+        RecordingLog terms = context.recordingLog();
+        RecordingLog.Entry term =
+                terms.findTermEntry(context.leadershipTermIdCounter().getPlain());
+        while (term != null && term.termBaseLogPosition > applied) {
+            aeron.setModuleTerm(term.leadershipTermId - 1);
+            term = terms.findTermEntry(term.leadershipTermId - 1);
         }
     }
 
