@@ -25,7 +25,9 @@ import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.node.access.ArchiveGuard;
 import org.tallystick.node.access.Gate;
+import org.tallystick.node.access.IngressGuard;
 import org.tallystick.node.consensus.BlockReporter;
 import org.tallystick.node.consensus.LogGuard;
 import org.tallystick.node.consensus.OwnConnection;
@@ -350,7 +352,8 @@ public final class ExchangeNode implements Agent {
         }
 
         Aeron archiveAeron = contexts.archiveAeron(driverInvoker, failStop.tolerant(ARCHIVE));
-        archive = Archive.launch(contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE)));
+        archive = ArchiveGuard.launch(
+                contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE)), gate, NodeContexts.ownStreams()::contains);
         AgentInvoker archiveInvoker = archive.invoker();
         if (archiveInvoker != null) {
             dutyCycle.addServing(ARCHIVE, 1, step(archiveInvoker, archiveInvoker::invoke));
@@ -397,7 +400,7 @@ public final class ExchangeNode implements Agent {
         if (storage.isCatchingUp()) {
             holdBack(consensus);
         }
-        consensusModule = ConsensusModule.launch(consensus);
+        consensusModule = IngressGuard.launch(consensus, gate);
         failStop.check();
         AgentInvoker consensusInvoker = consensusModule.conductorAgentInvoker();
         if (consensusInvoker != null) {

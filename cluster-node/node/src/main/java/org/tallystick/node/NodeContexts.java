@@ -17,6 +17,8 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -26,6 +28,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
+import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.access.ArchiveAuthenticator;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.access.IngressAuthenticator;
@@ -95,6 +98,25 @@ public final class NodeContexts {
         boolean isOneThread = config.threading().isOneThread();
         this.idle = isOneThread ? () -> idle : config.threading()::newIdleStrategy;
         this.threads = isOneThread ? null : PinnedThreads.on(config.cpus());
+    }
+
+    /** The streams on which the parts of a node talk to each other, or that its archive records. */
+    static Set<Integer> ownStreams() {
+        return Set.copyOf(List.of(
+                AeronArchive.Configuration.localControlStreamId(),
+                AeronCluster.Configuration.ingressStreamId(),
+                ConsensusModule.Configuration.logStreamId(),
+                ConsensusModule.Configuration.consensusStreamId(),
+                ConsensusModule.Configuration.snapshotStreamId(),
+                ClusteredServiceContainer.Configuration.replayStreamId(),
+                ClusteredServiceContainer.Configuration.serviceStreamId(),
+                ClusteredServiceContainer.Configuration.consensusModuleStreamId(),
+                ClusteredServiceContainer.Configuration.snapshotStreamId(),
+                EventStreamFormat.STREAM_ID,
+                CONSENSUS_ARCHIVE_STREAM_ID,
+                CONTAINER_ARCHIVE_STREAM_ID,
+                EVENTS_ARCHIVE_STREAM_ID,
+                OWN_EGRESS_STREAM_ID));
     }
 
     public MediaDriver.Context driver(ErrorHandler errorHandler) {

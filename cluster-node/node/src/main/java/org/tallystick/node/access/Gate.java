@@ -1,13 +1,16 @@
 package org.tallystick.node.access;
 
+import io.aeron.Image;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -33,9 +36,12 @@ public final class Gate {
     private final Map<String, RegisteredKey> keys = new ConcurrentHashMap<>();
     private final Set<String> owners = ConcurrentHashMap.newKeySet();
     private final AtomicLongArray refusals = new AtomicLongArray(RejectReason.values().length);
+    private final AtomicLong foreignMessages = new AtomicLong();
     private final Consumer<String> warnings;
     private volatile Genesis genesis = Genesis.NOT_YET;
+    private volatile Map<Long, byte[]> nodePrincipals = Map.of();
     private volatile long quietUntilMs;
+    private volatile long foreignQuietUntilNs = System.nanoTime();
     private boolean isSweepDue;
 
     public Gate(AccessConfig config, Member self, Consumer<String> warnings) {
@@ -125,6 +131,21 @@ public final class Gate {
         return refusals.get(reason.ordinal());
     }
 
+    /** Counts every message that was dropped because of its sender, and logs one a second. */
+    void onForeignMessage(Image from, String why, long number) {
+        foreignMessages.incrementAndGet();
+        long nowNs = System.nanoTime();
+        if (nowNs - foreignQuietUntilNs >= 0) {
+            foreignQuietUntilNs = nowNs + TimeUnit.SECONDS.toNanos(1);
+            warnings.accept("dropped a message from " + from.sourceIdentity() + ": " + why + " " + number);
+        }
+    }
+
+    /** Messages that were dropped because they came in another's name. */
+    public long foreignMessages() {
+        return foreignMessages.get();
+    }
+
     /** Connections, their keys or the leader have changed. On the service's thread. */
     public void sweepSoon() {
         isSweepDue = true;
@@ -137,12 +158,22 @@ public final class Gate {
     public void sweep(Cluster cluster) {
         if (isSweepDue && cluster.role() == Cluster.Role.LEADER) {
             isSweepDue = false;
+            Map<Long, byte[]> ofNodes = new HashMap<>();
             for (ClientSession session : List.copyOf(cluster.clientSessions())) {
+                if (NodePrincipal.isReserved(new String(session.encodedPrincipal(), StandardCharsets.US_ASCII))) {
+                    ofNodes.put(session.id(), session.encodedPrincipal());
+                }
                 if (!mayStay(session.encodedPrincipal()) && !cluster.closeClientSession(session.id())) {
                     isSweepDue = true;
                 }
             }
+            nodePrincipals = ofNodes;
         }
+    }
+
+    /** The principal of a node's own connection, as of this leader's last sweep; null for any other connection. */
+    byte[] nodePrincipal(long connectionId) {
+        return nodePrincipals.get(connectionId);
     }
 
     boolean mayStay(byte[] principal) {

@@ -24,6 +24,7 @@ public enum NodeCounter {
     RING_BYTES_BOUND(10, "ring_bytes_bound", "Room that they can take at most."),
     CONNECTIONS(11, "connections", "Connections that are open, those of the nodes themselves included."),
     ACCESS_REFUSED(50, "access_refused_total", "Connections and requests to the archive that this node refused."),
+    FOREIGN_MESSAGES(55, "foreign_messages_total", "Messages in another's name that this node dropped."),
     SESSIONS(12, "sessions", "Sessions that exist."),
     SESSIONS_ATTACHED(13, "sessions_attached", "Sessions that a connection has."),
     SESSIONS_BLOCKED(14, "sessions_blocked", "Sessions that cannot take their reports now."),

@@ -131,6 +131,7 @@ public final class ExchangeService implements ClusteredService {
             watch.onSnapshotCopy(snapshots.prepare());
             afterTimer.accept(engine);
             int connections = cluster.clientSessions().size();
+            watch.onForeignMessages(gate.foreignMessages());
             watch.onTimer(beganNs, logPosition, connections, engine, egress, recordingLag);
             timer.schedule(timestamp);
         } catch (Throwable e) {

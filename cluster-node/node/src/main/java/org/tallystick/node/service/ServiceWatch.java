@@ -66,6 +66,10 @@ final class ServiceWatch {
         counters.set(NodeCounter.TIMER_FIRED, nowNs);
     }
 
+    void onForeignMessages(long total) {
+        counters.set(NodeCounter.FOREIGN_MESSAGES, total);
+    }
+
     void onStall() {
         counters.set(NodeCounter.STALLS, ++stalls);
     }

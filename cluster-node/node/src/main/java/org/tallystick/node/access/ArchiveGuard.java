@@ -1,0 +1,170 @@
+package org.tallystick.node.access;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.aeron.Aeron;
+import io.aeron.CommonContext;
+import io.aeron.FragmentAssembler;
+import io.aeron.Image;
+import io.aeron.archive.Archive;
+import io.aeron.archive.codecs.AuthConnectRequestDecoder;
+import io.aeron.archive.codecs.BoundedReplayRequestDecoder;
+import io.aeron.archive.codecs.ConnectRequestDecoder;
+import io.aeron.archive.codecs.MessageHeaderDecoder;
+import io.aeron.archive.codecs.ReplayRequestDecoder;
+import io.aeron.archive.codecs.StopReplayRequestDecoder;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import java.lang.reflect.Field;
+import java.util.function.IntPredicate;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Keeps a client of the archive from acting as another, or as the node. Aeron numbers control sessions and replays in
+ * sequence, and believes the number in a request. The guard runs on the archive's thread, and has three rules:
+ *
+ * <ol>
+ *   <li>A request counts only from the transport, an Aeron image, that opened its control session.
+ *   <li>While a control session lasts, no other stops its replays.
+ *   <li>A client on the network cannot have answers or replays written to the streams in shared memory on which the node's
+ *       parts talk to each other. They believe whatever arrives there.
+ * </ol>
+ */
+public final class ArchiveGuard implements FragmentHandler {
+    private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
+
+    /** The same in all requests but those that connect. */
+    private static final int SESSION = BODY + ReplayRequestDecoder.controlSessionIdEncodingOffset();
+
+    private static final int REPLAY = BODY + StopReplayRequestDecoder.replaySessionIdEncodingOffset();
+
+    private final Field imageOfSession = AeronFields.of("archive.ControlSessionAdapter$SessionInfo", "image");
+    private final Field ownerOfReplay = AeronFields.of("archive.ReplaySession", "controlSession");
+    private final Field idOfSession = AeronFields.of("archive.ControlSession", "controlSessionId");
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
+    private final UnsafeBuffer request = new UnsafeBuffer(0, 0);
+    private final Gate gate;
+    private final IntPredicate isOwnStream;
+    private final FragmentHandler next;
+    private final Long2ObjectHashMap<?> sessions;
+    private final Long2ObjectHashMap<?> replays;
+
+    private ArchiveGuard(Agent conductor, Gate gate, IntPredicate isOwnStream) {
+        this.gate = gate;
+        this.isOwnStream = isOwnStream;
+        next = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "controlSessionAdapter"), conductor);
+        replays = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "replaySessionByIdMap"), conductor);
+        sessions = AeronFields.get(AeronFields.of("archive.ControlSessionAdapter", "controlSessionByIdMap"), next);
+        AeronFields.set(
+                AeronFields.of("archive.ControlSessionAdapter", "fragmentAssembler"),
+                next,
+                new FragmentAssembler(this));
+    }
+
+    /** Launches an archive with one thread or none that is guarded from its first round on. */
+    public static Archive launch(Archive.Context context, Gate gate, IntPredicate isOwnStream) {
+        context.threadFactory(
+                AeronFields.beforeStart(context.threadFactory(), agent -> new ArchiveGuard(agent, gate, isOwnStream)));
+        Archive archive = Archive.launch(context);
+        try {
+            if (archive.invoker() != null) {
+                new ArchiveGuard(archive.invoker().agent(), gate, isOwnStream);
+            }
+            return archive;
+        } catch (RuntimeException e) {
+            CloseHelper.quietClose(archive);
+            throw e;
+        }
+    }
+
+    /** A request that is too short throws, which the archive reports as any other that it cannot read. */
+    @Override
+    public void onFragment(DirectBuffer buffer, int offset, int length, Header frame) {
+        // Aeron gets the copy that was checked: a sender can still write to the original.
+        copy.putBytes(0, buffer, offset, length);
+        request.wrap(copy, 0, length);
+        if (header.wrap(request, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID || mayPass((Image) frame.context())) {
+            next.onFragment(request, 0, length, frame);
+        }
+    }
+
+    private boolean mayPass(Image image) {
+        return switch (header.templateId()) {
+            case ConnectRequestDecoder.TEMPLATE_ID ->
+                mayWriteTo(ConnectRequestDecoder.responseStreamIdEncodingOffset(), image);
+            case AuthConnectRequestDecoder.TEMPLATE_ID ->
+                mayWriteTo(AuthConnectRequestDecoder.responseStreamIdEncodingOffset(), image);
+            case ReplayRequestDecoder.TEMPLATE_ID ->
+                mayWriteTo(ReplayRequestDecoder.replayStreamIdEncodingOffset(), image)
+                        && mayReplay(ReplayRequestDecoder.replayTokenEncodingOffset(), image);
+            case BoundedReplayRequestDecoder.TEMPLATE_ID ->
+                mayWriteTo(BoundedReplayRequestDecoder.replayStreamIdEncodingOffset(), image)
+                        && mayReplay(BoundedReplayRequestDecoder.replayTokenEncodingOffset(), image);
+            case StopReplayRequestDecoder.TEMPLATE_ID -> isSender(image) && mayStop(image);
+            default -> isSender(image);
+        };
+    }
+
+    /** Aeron refuses a session that it does not know. */
+    private boolean isSender(Image image) {
+        if (isOfAnother(image)) {
+            gate.onForeignMessage(image, "it is not the sender of the archive's session", sessionId());
+            return false;
+        }
+        return true;
+    }
+
+    private boolean isOfAnother(Image image) {
+        Object session = sessions.get(sessionId());
+        return session != null && AeronFields.<Image>get(imageOfSession, session) != image;
+    }
+
+    /** A replay over a response channel is requested on an image of its own, with a random token that Aeron checks. */
+    private boolean mayReplay(int tokenOffset, Image image) {
+        boolean hasToken = header.blockLength() >= tokenOffset + Long.BYTES
+                && request.getLong(BODY + tokenOffset, LITTLE_ENDIAN) != Aeron.NULL_VALUE;
+        if (hasToken && isOfAnother(image)) {
+            // Where Aeron ignores the token, it must find no session.
+            request.putLong(SESSION, Aeron.NULL_VALUE, LITTLE_ENDIAN);
+        }
+        return isSender(image);
+    }
+
+    private boolean mayStop(Image image) {
+        long replayId = request.getLong(REPLAY, LITTLE_ENDIAN);
+        Object replay = replays.get(replayId);
+        if (replay != null) {
+            long ownerId = AeronFields.getLong(idOfSession, AeronFields.get(ownerOfReplay, replay));
+            if (ownerId != sessionId() && sessions.containsKey(ownerId)) {
+                gate.onForeignMessage(image, "it did not start the replay", replayId);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** In each of these requests the channel is the first field after the block. */
+    private boolean mayWriteTo(int streamOffset, Image image) {
+        int streamId = request.getInt(BODY + streamOffset, LITTLE_ENDIAN);
+        if (!isOwnStream.test(streamId) || image.subscription().channel().startsWith(CommonContext.IPC_CHANNEL)) {
+            return true;
+        }
+        int channel = BODY + header.blockLength() + ReplayRequestDecoder.replayChannelHeaderLength();
+        String udp = CommonContext.UDP_CHANNEL;
+        if (request.getStringWithoutLengthAscii(channel, udp.length()).equals(udp)) {
+            return true;
+        }
+        gate.onForeignMessage(image, "the archive writes for no client to the node's own stream", streamId);
+        return false;
+    }
+
+    private long sessionId() {
+        return request.getLong(SESSION, LITTLE_ENDIAN);
+    }
+}

@@ -1,0 +1,161 @@
+package org.tallystick.node.access;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.aeron.Aeron;
+import io.aeron.ControlledFragmentAssembler;
+import io.aeron.Image;
+import io.aeron.cluster.ClusterClientSession;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ConsensusModuleControl;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.AdminRequestDecoder;
+import io.aeron.cluster.codecs.ChallengeResponseDecoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.SessionCloseRequestDecoder;
+import io.aeron.cluster.codecs.SessionKeepAliveDecoder;
+import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
+import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.Header;
+import java.lang.reflect.Field;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Lets a message for a connection reach the consensus module only from the transport, an Aeron image, that the connection
+ * was opened on. Aeron itself believes the connection id in the message. After an election a client sends on a new image,
+ * which it proves with a {@link LeaderTickets ticket}.
+ *
+ * <p>The image of a connection is kept where Aeron notes it for its own use, so it goes with the connection and at each
+ * election. The guard runs on the consensus module's thread and changes nothing that enters the log.
+ */
+public final class IngressGuard implements ControlledFragmentHandler {
+    private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
+
+    /** The same in all messages that state a term. */
+    private static final int TERM = BODY + SessionMessageHeaderDecoder.leadershipTermIdEncodingOffset();
+
+    /** The same in all messages that name a connection. */
+    private static final int CONNECTION = BODY + SessionMessageHeaderDecoder.clusterSessionIdEncodingOffset();
+
+    private final Field imageOfConnection = AeronFields.of("cluster.ClusterSession", "ingressImageCorrelationId");
+    private final Field principalOfConnection = AeronFields.of("cluster.ClusterSession", "encodedPrincipal");
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
+    private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
+    private final Gate gate;
+    private final ConsensusModuleControl consensusModule;
+    private final ControlledFragmentHandler next;
+    private final List<ClusterClientSession> connecting;
+    private final LeaderTickets tickets;
+
+    private IngressGuard(Agent agent, ConsensusModule.Context context, Gate gate) {
+        this.gate = gate;
+        consensusModule = (ConsensusModuleControl) agent;
+        Object sessions = AeronFields.get(AeronFields.of("cluster.ConsensusModuleAgent", "sessionManager"), agent);
+        connecting = AeronFields.get(AeronFields.of("cluster.SessionManager", "pendingUserSessions"), sessions);
+        tickets = LeaderTickets.install(
+                agent, context, AeronFields.get(AeronFields.of("cluster.SessionManager", "sessions"), sessions));
+
+        Object adapter = AeronFields.get(AeronFields.of("cluster.ConsensusModuleAgent", "ingressAdapter"), agent);
+        Field first = AeronFields.of("cluster.IngressAdapter", "udpFragmentAssembler");
+        Field second = AeronFields.of("cluster.IngressAdapter", "ipcFragmentAssembler");
+        next = AeronFields.<ControlledFragmentAssembler>get(first, adapter).delegate();
+        AeronFields.set(first, adapter, new ControlledFragmentAssembler(this));
+        AeronFields.set(second, adapter, new ControlledFragmentAssembler(this));
+    }
+
+    /** Launches a consensus module that is guarded from its first round on, whoever drives it. */
+    public static ConsensusModule launch(ConsensusModule.Context context, Gate gate) {
+        context.threadFactory(
+                AeronFields.beforeStart(context.threadFactory(), agent -> new IngressGuard(agent, context, gate)));
+        ConsensusModule module = ConsensusModule.launch(context);
+        try {
+            if (module.conductorAgentInvoker() != null) {
+                new IngressGuard(module.conductorAgentInvoker().agent(), context, gate);
+            }
+            return module;
+        } catch (RuntimeException e) {
+            CloseHelper.quietClose(module);
+            throw e;
+        }
+    }
+
+    @Override
+    public Action onFragment(DirectBuffer buffer, int offset, int length, Header frame) {
+        // Aeron gets the copy that was checked: a sender can still write to the original.
+        copy.putBytes(0, buffer, offset, length);
+        message.wrap(copy, 0, length);
+        return length >= BODY && mayPass((Image) frame.context())
+                ? next.onFragment(message, 0, length, frame)
+                : Action.CONTINUE;
+    }
+
+    private boolean mayPass(Image image) {
+        if (header.wrap(message, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
+            return true;
+        }
+        boolean namesConnection = message.capacity() >= CONNECTION + Long.BYTES;
+        return switch (header.templateId()) {
+            case SessionMessageHeaderDecoder.TEMPLATE_ID ->
+                message.capacity() >= AeronCluster.SESSION_HEADER_LENGTH && isFromOpenConnection(image);
+            case SessionKeepAliveDecoder.TEMPLATE_ID, SessionCloseRequestDecoder.TEMPLATE_ID ->
+                namesConnection && isFromOpenConnection(image);
+            case AdminRequestDecoder.TEMPLATE_ID -> namesConnection && mayAdminister(image);
+            case ChallengeResponseDecoder.TEMPLATE_ID -> namesConnection && isFromConnecting(image);
+            default -> true;
+        };
+    }
+
+    private boolean isFromOpenConnection(Image image) {
+        long stated = message.getLong(TERM, LITTLE_ENDIAN);
+        ClusterClientSession connection = consensusModule.getClientSession(message.getLong(CONNECTION, LITTLE_ENDIAN));
+        if (connection == null || !connection.isOpen() || !tickets.isOfPresentTerm(stated)) {
+            // Honest clients send such messages around a close or an election, so they are not counted.
+            return false;
+        }
+        if (AeronFields.getLong(imageOfConnection, connection) == Aeron.NULL_VALUE
+                && tickets.redeem(connection.id(), stated)) {
+            AeronFields.set(imageOfConnection, connection, image.correlationId());
+        }
+        message.putLong(TERM, tickets.term(), LITTLE_ENDIAN);
+        return isSender(connection, image);
+    }
+
+    /** Aeron has no principal for a connection from an earlier leader, and would refuse a node its snapshot. */
+    private boolean mayAdminister(Image image) {
+        if (!isFromOpenConnection(image)) {
+            return false;
+        }
+        long id = message.getLong(CONNECTION, LITTLE_ENDIAN);
+        byte[] principal = gate.nodePrincipal(id);
+        ClusterClientSession connection = consensusModule.getClientSession(id);
+        if (principal != null && connection.encodedPrincipal().length == 0) {
+            AeronFields.set(principalOfConnection, connection, principal);
+        }
+        return true;
+    }
+
+    private boolean isFromConnecting(Image image) {
+        long id = message.getLong(CONNECTION, LITTLE_ENDIAN);
+        ClusterClientSession connection = consensusModule.getClientSession(id);
+        for (int i = 0; connection == null && i < connecting.size(); i++) {
+            if (connecting.get(i).id() == id) {
+                connection = connecting.get(i);
+            }
+        }
+        return connection != null && isSender(connection, image);
+    }
+
+    private boolean isSender(ClusterClientSession connection, Image image) {
+        if (AeronFields.getLong(imageOfConnection, connection) == image.correlationId()) {
+            return true;
+        }
+        gate.onForeignMessage(image, "it is not the sender of connection", connection.id());
+        return false;
+    }
+}
