@@ -24,6 +24,7 @@ import org.tallystick.codecs.entry.ListRequestEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
 import org.tallystick.codecs.entry.NewAlertEncoder;
+import org.tallystick.codecs.entry.NewOrderExtendedEncoder;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
@@ -44,12 +45,15 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.QuantityMeaning;
+import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.engine.block.Blocks;
 
 /**
@@ -379,6 +383,35 @@ final class EngineFixture {
                 .side(side)
                 .ordType(price == ABSENT ? OrdType.MARKET : OrdType.LIMIT)
                 .timeInForce(timeInForce)
+                .flags()
+                .clear();
+        return send(message.encodedLength());
+    }
+
+    /** A bid of one lot that expires in a distant year. */
+    EngineFixture goodTillDate(int instrument, long clOrdId, long price, String text) {
+        NewOrderExtendedEncoder message = new NewOrderExtendedEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        message.accountId(ACCOUNT)
+                .order()
+                .clOrdId(clOrdId)
+                .price(price)
+                .orderQty(1)
+                .stopPx(ABSENT)
+                .displayQty(ABSENT)
+                .expireTime(2 * START_NS)
+                .minQty(ABSENT)
+                .trailOffset(ABSENT)
+                .pegOffset(ABSENT)
+                .selfTradeGroup(Integer.MIN_VALUE)
+                .instrumentId(instrument)
+                .side(Side.BUY)
+                .ordType(OrdType.LIMIT)
+                .timeInForce(TimeInForce.GTD)
+                .trailUnit(TrailUnit.NULL_VAL)
+                .pegType(PegType.NULL_VAL)
+                .selfTradePrevention(SelfTradePrevention.NULL_VAL)
+                .clOrdText(text)
                 .flags()
                 .clear();
         return send(message.encodedLength());

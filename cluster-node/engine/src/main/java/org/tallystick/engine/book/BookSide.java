@@ -108,6 +108,11 @@ public final class BookSide {
         }
     }
 
+    /** Takes out a level that was {@link #closed}. */
+    void removeIdle(int level) {
+        trie.remove(levels.rank(level));
+    }
+
     /** Takes out any of the levels near a rank, of which none has orders; {@link Levels#NONE} where there are no more. */
     int takeIdle(long rank) {
         int level = trie.takeIdle(rank);

@@ -5,6 +5,16 @@ import java.util.Arrays;
 /** Storage of all price levels, by handle. A level's quantity has 96 bits: the sum of its orders' does not fit 64. */
 public final class Levels {
     public static final int NONE = -1;
+
+    /** A level without orders is kept for its next use only while there are at most so many levels. */
+    public static final int MOST_WITH_IDLE = 1 << 19;
+
+    /** Most entries in one book's table of recent levels. */
+    public static final int MOST_RECENT = 1 << 15;
+
+    /** Most entries that the tables of all books grow by. Beyond that, books find more of their levels in the trie. */
+    public static final int MOST_RECENT_IN_ALL = 1 << 23;
+
     private static final int RECORD_LONGS = 4;
     /** What orders the levels of a side, see {@link BookSide}. */
     private static final int RANK = 0;
@@ -25,8 +35,11 @@ public final class Levels {
 
     private int firstUnused;
     private int freeHead = NONE;
+    private int allocated;
+    private int recentEntries;
 
     public int allocate(long rank) {
+        allocated++;
         int level = freeHead;
         if (level != NONE) {
             freeHead = (int) levels[at(level) + RANK];
@@ -48,6 +61,18 @@ public final class Levels {
     public void free(int level) {
         levels[at(level) + RANK] = freeHead;
         freeHead = level;
+        allocated--;
+    }
+
+    boolean mayKeepIdle() {
+        return allocated <= MOST_WITH_IDLE;
+    }
+
+    /** Takes room to double a table of recent levels of this length; false if there is none. */
+    boolean claimRecent(int length) {
+        boolean hasRoom = length < MOST_RECENT && recentEntries + length <= MOST_RECENT_IN_ALL;
+        recentEntries += hasRoom ? length : 0;
+        return hasRoom;
     }
 
     private static int at(int level) {
@@ -185,6 +210,6 @@ public final class Levels {
     }
 
     public long memoryBytes() {
-        return (long) levels.length * Long.BYTES + (long) leaves.length * Integer.BYTES;
+        return (long) levels.length * Long.BYTES + ((long) leaves.length + recentEntries) * Integer.BYTES;
     }
 }

@@ -10,7 +10,6 @@ public final class OrderBook {
     }
 
     private static final int LEAST_RECENT = 1 << 7;
-    private static final int MOST_RECENT = 1 << 15;
 
     private final Orders orders;
     private final Levels levels;
@@ -99,7 +98,7 @@ public final class OrderBook {
         int level = sides[side].find(rank);
         if (level == Levels.NONE) {
             level = sides[side].open(rank);
-            if (++levelCount > recent.length / 2 && recent.length < MOST_RECENT) {
+            if (++levelCount > recent.length / 2 && levels.claimRecent(recent.length)) {
                 forgetLevels(recent.length * 2);
             }
         }
@@ -125,7 +124,15 @@ public final class OrderBook {
         if (nodes.idle(levels.leaf(level), rank) == 0) {
             forgetIdleNear(rank, side);
         } else {
-            sides[side].closed(level);
+            closeAmongOthers(level, side);
+        }
+    }
+
+    private void closeAmongOthers(int level, int side) {
+        sides[side].closed(level);
+        if (!levels.mayKeepIdle()) {
+            sides[side].removeIdle(level);
+            forget(level, side);
         }
     }
 
@@ -133,13 +140,17 @@ public final class OrderBook {
     private void forgetIdleNear(long rank, int side) {
         int level;
         while ((level = sides[side].takeIdle(rank)) != Levels.NONE) {
-            int slot = slot(levels.rank(level), side);
-            if (recent[slot] == level) {
-                recent[slot] = Levels.NONE;
-            }
-            levels.free(level);
-            levelCount--;
+            forget(level, side);
         }
+    }
+
+    private void forget(int level, int side) {
+        int slot = slot(levels.rank(level), side);
+        if (recent[slot] == level) {
+            recent[slot] = Levels.NONE;
+        }
+        levels.free(level);
+        levelCount--;
     }
 
     public void reduce(int order, long quantity) {

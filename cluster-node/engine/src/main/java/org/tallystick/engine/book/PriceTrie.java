@@ -2,24 +2,18 @@ package org.tallystick.engine.book;
 
 /**
  * Ordered map from rank, an unsigned number, to level handle: a trie of nodes with 64 children, whose use stands in one
- * word of bits. Idle levels are found by key only. The root covers only the range of keys in use.
+ * word of bits. Idle levels are found by key only. Every node but a leaf has at least two children, so a key takes at
+ * most two nodes, however far it is from the others.
  */
 final class PriceTrie {
     private static final int NONE = Levels.NONE;
     private static final int BITS = TrieNodes.FANOUT_BITS;
     private static final int MASK = TrieNodes.FANOUT - 1;
-    /** A root never covers less: collapsing further would only thrash. */
-    private static final int LEAST_SHIFT = BITS;
-
     private static final int MAX_DEPTH = 11;
 
     private final TrieNodes nodes;
     private final int[] path = new int[MAX_DEPTH];
     private int root = NONE;
-    /** Bits of the key below the root's own six. */
-    private int shift;
-    /** Bits of the key above the root's own six, equal for all keys held. */
-    private long prefix;
 
     PriceTrie(TrieNodes nodes) {
         this.nodes = nodes;
@@ -31,109 +25,87 @@ final class PriceTrie {
 
     /** Level at this key, in use or idle, or {@link Levels#NONE}. */
     int find(long key) {
-        if (root == NONE || !covers(key)) {
-            return NONE;
-        }
         int node = root;
-        for (int s = shift; s >= 0; s -= BITS) {
-            node = nodes.child(node, slot(key, s));
-            if (node == NONE) {
-                return NONE;
-            }
+        while (node != NONE && !isLeaf(node)) {
+            node = nodes.child(node, slot(node, key));
         }
-        return node;
+        return node != NONE && covers(node, key) ? nodes.child(node, slot(node, key)) : NONE;
     }
 
     /** Adds a key that is not held, and answers the leaf that holds it until it is removed. */
     int insert(long key, int level) {
-        if (root == NONE) {
-            root = nodes.allocate();
-            shift = LEAST_SHIFT;
-            prefix = key >>> shift >>> BITS;
-        }
-        while (!covers(key)) {
-            int above = nodes.allocate();
-            nodes.set(above, (int) prefix & MASK, root);
-            root = above;
-            shift += BITS;
-            prefix >>>= BITS;
-        }
+        int parent = NONE;
         int node = root;
-        for (int s = shift; s > 0; s -= BITS) {
-            int slot = slot(key, s);
-            int child = nodes.child(node, slot);
-            if (child == NONE) {
-                child = nodes.allocate();
-                nodes.set(node, slot, child);
-            }
-            node = child;
+        while (node != NONE && covers(node, key) && !isLeaf(node)) {
+            parent = node;
+            node = nodes.child(node, slot(node, key));
         }
-        nodes.set(node, slot(key, 0), level);
+        if (node == NONE || !covers(node, key)) {
+            int leaf = nodes.allocate(key, 0);
+            link(parent, key, node == NONE ? leaf : branch(node, leaf));
+            node = leaf;
+        }
+        nodes.set(node, slot(node, key), level);
         return node;
+    }
+
+    /** A new node above two others, at the highest six bits in which their keys differ. */
+    private int branch(int one, int other) {
+        int highestBit = 63 - Long.numberOfLeadingZeros(nodes.key(one) ^ nodes.key(other));
+        int node = nodes.allocate(nodes.key(one), highestBit / BITS * BITS);
+        link(node, nodes.key(one), one);
+        link(node, nodes.key(other), other);
+        return node;
+    }
+
+    /** Makes a node the child of a parent for a key, or the root if there is no parent. */
+    private void link(int parent, long key, int node) {
+        if (parent == NONE) {
+            root = node;
+        } else {
+            nodes.set(parent, slot(parent, key), node);
+        }
     }
 
     /** Takes out any of the idle levels near a key, of which none is in use; {@link Levels#NONE} where there are no more. */
     int takeIdle(long key) {
-        return nodes.takeIdle(leaf(key));
-    }
-
-    private int leaf(long key) {
-        int node = root;
-        for (int s = shift; s > 0; s -= BITS) {
-            node = nodes.child(node, slot(key, s));
-        }
-        return node;
+        return nodes.takeIdle(path[descend(key)]);
     }
 
     /** Removes a key that is held, in use or idle, or has just been taken. */
     void remove(long key) {
         int depth = descend(key);
-        int node = path[depth];
-        int s = 0;
-        while (nodes.clear(node, slot(key, s)) == 0) {
-            nodes.free(node);
-            if (depth == 0) {
-                root = NONE;
-                return;
-            }
-            node = path[--depth];
-            s += BITS;
+        int leaf = path[depth];
+        if (nodes.clear(leaf, slot(leaf, key)) != 0) {
+            return;
         }
+        nodes.free(leaf);
         if (depth == 0) {
-            collapse();
+            root = NONE;
+            return;
         }
-    }
-
-    private void collapse() {
-        while (shift > LEAST_SHIFT) {
-            long bits = nodes.bits(root);
-            if ((bits & bits - 1) != 0) {
-                return;
-            }
+        int parent = path[depth - 1];
+        long bits = nodes.clear(parent, slot(parent, key));
+        if ((bits & bits - 1) == 0) {
             int slot = Long.numberOfTrailingZeros(bits);
-            int child = nodes.child(root, slot);
-            nodes.clear(root, slot);
-            nodes.free(root);
-            root = child;
-            shift -= BITS;
-            prefix = prefix << BITS | slot;
+            link(depth == 1 ? NONE : path[depth - 2], key, nodes.child(parent, slot));
+            nodes.clear(parent, slot);
+            nodes.free(parent);
         }
     }
 
     /** Level with the greatest key, or {@link Levels#NONE}. */
     int last() {
-        return root == NONE ? NONE : lastBelow(root, shift);
+        return root == NONE ? NONE : lastAmong(root, nodes.bits(root));
     }
 
     /** Level with the least key above this held key, or {@link Levels#NONE}. */
     int higher(long key) {
-        int depth = descend(key);
-        for (int s = 0; depth >= 0; depth--, s += BITS) {
-            int slot = slot(key, s);
-            long above = slot == MASK ? 0 : nodes.bits(path[depth]) & -1L << slot + 1;
+        for (int depth = descend(key); depth >= 0; depth--) {
+            int node = path[depth];
+            long above = nodes.bits(node) & -2L << slot(node, key);
             if (above != 0) {
-                int child = nodes.child(path[depth], Long.numberOfTrailingZeros(above));
-                return s == 0 ? child : firstBelow(child, s - BITS);
+                return firstAmong(node, above);
             }
         }
         return NONE;
@@ -141,12 +113,11 @@ final class PriceTrie {
 
     /** Level with the greatest key below this held key, or {@link Levels#NONE}. */
     int lower(long key) {
-        int depth = descend(key);
-        for (int s = 0; depth >= 0; depth--, s += BITS) {
-            long below = nodes.bits(path[depth]) & (1L << slot(key, s)) - 1;
+        for (int depth = descend(key); depth >= 0; depth--) {
+            int node = path[depth];
+            long below = nodes.bits(node) & (1L << slot(node, key)) - 1;
             if (below != 0) {
-                int child = nodes.child(path[depth], 63 - Long.numberOfLeadingZeros(below));
-                return s == 0 ? child : lastBelow(child, s - BITS);
+                return lastAmong(node, below);
             }
         }
         return NONE;
@@ -155,35 +126,45 @@ final class PriceTrie {
     /** Fills the path to the leaf of this held key and answers the leaf's depth. */
     private int descend(long key) {
         int depth = 0;
-        path[0] = root;
-        for (int s = shift; s > 0; s -= BITS) {
-            path[depth + 1] = nodes.child(path[depth], slot(key, s));
-            depth++;
+        int node = root;
+        while (!isLeaf(node)) {
+            path[depth++] = node;
+            node = nodes.child(node, slot(node, key));
         }
+        path[depth] = node;
         return depth;
     }
 
-    private int firstBelow(int node, int fromShift) {
-        int at = node;
-        for (int s = fromShift; s >= 0; s -= BITS) {
-            at = nodes.child(at, Long.numberOfTrailingZeros(nodes.bits(at)));
+    /** Level with the least key under those children of a node whose bits are given. */
+    private int firstAmong(int from, long children) {
+        int node = from;
+        long bits = children;
+        while (!isLeaf(node)) {
+            node = nodes.child(node, Long.numberOfTrailingZeros(bits));
+            bits = nodes.bits(node);
         }
-        return at;
+        return nodes.child(node, Long.numberOfTrailingZeros(bits));
     }
 
-    private int lastBelow(int node, int fromShift) {
-        int at = node;
-        for (int s = fromShift; s >= 0; s -= BITS) {
-            at = nodes.child(at, 63 - Long.numberOfLeadingZeros(nodes.bits(at)));
+    private int lastAmong(int from, long children) {
+        int node = from;
+        long bits = children;
+        while (!isLeaf(node)) {
+            node = nodes.child(node, 63 - Long.numberOfLeadingZeros(bits));
+            bits = nodes.bits(node);
         }
-        return at;
+        return nodes.child(node, 63 - Long.numberOfLeadingZeros(bits));
     }
 
-    private boolean covers(long key) {
-        return key >>> shift >>> BITS == prefix;
+    private boolean isLeaf(int node) {
+        return nodes.shift(node) == 0;
     }
 
-    private static int slot(long key, int shift) {
-        return (int) (key >>> shift) & MASK;
+    private boolean covers(int node, long key) {
+        return (key ^ nodes.key(node)) >>> nodes.shift(node) >>> BITS == 0;
+    }
+
+    private int slot(int node, long key) {
+        return (int) (key >>> nodes.shift(node)) & MASK;
     }
 }

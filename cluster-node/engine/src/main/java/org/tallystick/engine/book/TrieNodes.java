@@ -16,6 +16,8 @@ public final class TrieNodes {
     private long[] bits = new long[LEAST_NODES];
     /** Children held, in use or idle, one bit each. */
     private long[] held = new long[LEAST_NODES];
+    /** A key that each node covers, with the node's shift in place of the low six bits. */
+    private long[] keys = new long[LEAST_NODES];
 
     /** Children of the first nodes, an array that grows up to a chunk: most exchanges never have more. */
     private int[] first = empty(LEAST_NODES);
@@ -25,6 +27,23 @@ public final class TrieNodes {
     private int capacity = LEAST_NODES;
     private int firstUnused;
     private int freeHead = Levels.NONE;
+
+    /** A node for the keys that agree with this one above the six bits that begin at {@code shift}. */
+    int allocate(long key, int shift) {
+        int node = allocate();
+        keys[node] = key & -FANOUT | shift;
+        return node;
+    }
+
+    /** Any key that a node covers. */
+    long key(int node) {
+        return keys[node];
+    }
+
+    /** Bits of a key below the six that choose the node's child; 0 for a leaf. */
+    int shift(int node) {
+        return (int) keys[node] & FANOUT - 1;
+    }
 
     public int allocate() {
         int node = freeHead;
@@ -54,6 +73,7 @@ public final class TrieNodes {
             int words = Math.max(capacity, bits.length / 2 * 3);
             bits = Arrays.copyOf(bits, words);
             held = Arrays.copyOf(held, words);
+            keys = Arrays.copyOf(keys, words);
         }
     }
 
@@ -124,6 +144,6 @@ public final class TrieNodes {
     }
 
     public long memoryBytes() {
-        return (long) bits.length * 2 * Long.BYTES + (long) capacity * FANOUT * Integer.BYTES;
+        return (long) bits.length * 3 * Long.BYTES + (long) capacity * FANOUT * Integer.BYTES;
     }
 }

@@ -4,9 +4,17 @@ import java.util.Arrays;
 
 /** Handles by time, then by order id, the earliest first: a binary heap from which any handle can be taken. */
 public final class DueHeap {
+    /** A heap with room for more than so many times its entries shrinks, unless all heaps together are small. */
+    public static final int MOST_ROOM_FOR_AN_ENTRY = 3;
+
     /** Where each handle stands in its heap; heaps whose handles differ share one. */
     public static final class Places {
+        /** Heaps that share their places keep room for so many entries in all without shrinking. */
+        public static final int KEPT_ENTRIES = 1 << 17;
+
         private int[] byHandle = {};
+        /** Entries by which these heaps have grown. */
+        private long room;
 
         private void set(int handle, int place) {
             if (handle >= byHandle.length) {
@@ -47,7 +55,7 @@ public final class DueHeap {
 
     public void add(int handle, long timeNs, long orderId) {
         if (size * ENTRY_LONGS == entries.length) {
-            entries = Arrays.copyOf(entries, entries.length * 2);
+            resize(size * 2);
         }
         sift(size++, handle, timeNs, orderId);
     }
@@ -58,6 +66,18 @@ public final class DueHeap {
         if (place < size && get(place, HANDLE) == handle && place != --size) {
             sift(place, (int) get(size, HANDLE), get(size, TIME), get(size, ORDER_ID));
         }
+        if (places.room > Places.KEPT_ENTRIES && capacity() > size * MOST_ROOM_FOR_AN_ENTRY + 1) {
+            resize(size + size / 2 + 1);
+        }
+    }
+
+    int capacity() {
+        return entries.length / ENTRY_LONGS;
+    }
+
+    private void resize(int capacity) {
+        places.room += capacity - capacity();
+        entries = Arrays.copyOf(entries, capacity * ENTRY_LONGS);
     }
 
     /** Puts an entry where it belongs, above or below a place that is free. */

@@ -139,6 +139,17 @@ class PriceTrieTest {
     }
 
     @Test
+    void shouldTakeAtMostTwoNodesForAKeyFarFromAllOthers() {
+        int count = 512;
+        for (long i = 0; i < count; i++) {
+            insert(i << 54);
+        }
+        check();
+        long nodeBytes = new TrieNodes().memoryBytes() / TrieNodes.LEAST_NODES;
+        assertTrue(nodes.memoryBytes() <= 2 * count * nodeBytes, nodes.memoryBytes() + " bytes");
+    }
+
+    @Test
     void shouldFindIdleLevelsButNotInOrder() {
         insert(70);
         int leaf = trie.insert(71, 5);

@@ -1,6 +1,7 @@
 package org.tallystick.engine.index;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Comparator;
 import java.util.TreeSet;
@@ -10,6 +11,27 @@ import org.tallystick.engine.market.Seeded;
 /** The first of a heap is the earliest, and of equal times the oldest order. */
 class DueHeapTest {
     private record Entry(int handle, long timeNs, long orderId) {}
+
+    /** One session can fill and empty the heap of one instrument after another. */
+    @Test
+    void shouldGiveUpRoomWhenAllHeapsTogetherAreLarge() {
+        DueHeap.Places places = new DueHeap.Places();
+        int count = DueHeap.Places.KEPT_ENTRIES / 4;
+        long room = 0;
+        for (int instrument = 0; instrument < 10; instrument++) {
+            DueHeap heap = new DueHeap(places);
+            for (int handle = 0; handle < count; handle++) {
+                heap.add(handle, handle, handle);
+            }
+            for (int handle = 0; handle < count; handle++) {
+                assertEquals(handle, heap.first());
+                heap.remove(handle);
+            }
+            assertTrue(instrument > 0 || heap.capacity() == count, "a small market allocates nothing again");
+            room += heap.capacity() - 1;
+        }
+        assertTrue(room <= DueHeap.Places.KEPT_ENTRIES, "room for " + room);
+    }
 
     @Test
     void shouldAgreeWithASortedSetOnRandomRequests() {

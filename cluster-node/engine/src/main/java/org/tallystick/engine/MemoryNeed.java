@@ -1,0 +1,138 @@
+package org.tallystick.engine;
+
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.engine.book.Levels;
+import org.tallystick.engine.index.DueHeap;
+
+/**
+ * The most heap that an engine can take under a genesis: with every bound reached at once, in the most costly way, and
+ * while it grows an array or writes or loads a snapshot. Most storage never shrinks, so the costs of all kinds of order
+ * add up. Objects are counted with references of eight bytes. No result of the engine depends on this.
+ */
+public final class MemoryNeed {
+    /** Storage that an empty engine has, its buffers, and the first chunk of each table. */
+    private static final long EMPTY_BYTES = 4 << 20;
+
+    // For each order, with the bound rounded up to a power of two: arrays that grow by doubling or by half.
+    private static final long RECORD_BYTES = 64;
+    /** Links in the level, in the lists of account and session, to the terms and to the place among the expiries. */
+    private static final long LINK_BYTES = 12 + 24 + 8 + 8;
+    /** One entry of a hash table. */
+    private static final long INDEX_BYTES = 20;
+    /** By order id, client order id, old client order id and text id. */
+    private static final long INDEXES = 4;
+
+    private static final long OLD_NAME_BYTES = 30 + 16;
+    /** Lists of the orders that one auction, one forecast or one move of pegs visits. */
+    private static final long WORK_LIST_BYTES = 30;
+    /** The list of levels and the old names of one order, which a snapshot holds while it is written. */
+    private static final long SNAPSHOT_BYTES = 24 + 64;
+    /** The largest array that lives beside its larger copy, or the arrays that sort the orders of a snapshot. */
+    private static final long GROWTH_BYTES = 48;
+
+    // For each order: rows in chunks.
+    private static final long TERMS_BYTES = 152;
+    private static final long TEXT_ID_BYTES = 64;
+    private static final long DUE_ENTRY_BYTES = 24;
+    private static final long TRIE_NODE_BYTES = 292;
+    private static final long TRIE_CHUNK_NODES = 1 << 16;
+
+    private static final long LEVEL_BYTES = 36;
+    private static final long LEVELS_OF_A_LEAF = 64;
+    /** The ring of recent order ids. */
+    private static final long ID_RING_BYTES = 5 << 20;
+
+    // For each of these, with its names and its entries in maps.
+    private static final long INSTRUMENT_BYTES = 5 << 10;
+    /** With the list of its alerts, which does not shrink. */
+    private static final long PARTICIPANT_BYTES = 12 << 10;
+    /** With a pending mass cancel. */
+    private static final long ACCOUNT_BYTES = 512;
+    /** With the room behind its ring, and what the node keeps to deliver its reports. */
+    private static final long SESSION_BYTES = 6 << 10;
+
+    private static final long CONNECTION_BYTES = 1 << 10;
+    private static final long KEY_BYTES = 448;
+    private static final long ALERT_BYTES = 256;
+    private static final long REQUEST_KEY_BYTES = 80 + INDEX_BYTES;
+
+    private MemoryNeed() {}
+
+    /** Bytes of live objects. A collector needs room beside them. */
+    public static long of(Genesis genesis) {
+        return EMPTY_BYTES
+                + ofOrders(genesis.maxOpenOrders())
+                + ofInstruments(genesis.maxInstruments())
+                + ofOwners(genesis.maxParticipants(), genesis.maxAccounts())
+                + ofSessions(genesis.maxSessions(), genesis.ringBytesPerSession(), genesis.ringBytesTotal())
+                + ofConnections(genesis.maxConnections(), genesis.maxSessions())
+                + ofKeys(MessageLimits.MAX_KEYS)
+                + ofAlerts(Math.min(
+                        MessageLimits.MAX_ALERTS,
+                        (long) genesis.maxParticipants() * MessageLimits.MAX_ALERTS_PER_PARTICIPANT))
+                + ofRequestKeys(Math.min(
+                        MessageLimits.MAX_REQUEST_KEYS,
+                        (long) genesis.maxParticipants() * MessageLimits.MAX_REQUEST_KEYS_PER_PARTICIPANT));
+    }
+
+    static long ofOrders(long count) {
+        long arrays = RECORD_BYTES
+                + LINK_BYTES
+                + INDEXES * INDEX_BYTES
+                + OLD_NAME_BYTES
+                + WORK_LIST_BYTES
+                + SNAPSHOT_BYTES
+                + GROWTH_BYTES;
+        long rows = TERMS_BYTES + TEXT_ID_BYTES;
+        long levels = count + Math.min(Levels.MOST_WITH_IDLE, count * (LEVELS_OF_A_LEAF - 1));
+        long trieNodes = 2 * count + Math.min(4 * count, TRIE_CHUNK_NODES);
+        return powerOfTwo(count) * arrays
+                + count * rows
+                + powerOfTwo(levels) * LEVEL_BYTES * 3 / 2
+                + trieNodes * TRIE_NODE_BYTES
+                + ofDueHeaps(count)
+                + ID_RING_BYTES;
+    }
+
+    private static long ofDueHeaps(long entries) {
+        return (entries * DueHeap.MOST_ROOM_FOR_AN_ENTRY + DueHeap.Places.KEPT_ENTRIES) * DUE_ENTRY_BYTES;
+    }
+
+    /** An instrument has two books that can have many levels: its orders and its stops. */
+    static long ofInstruments(long count) {
+        long recentLevels = Math.min(2 * count * Levels.MOST_RECENT, Levels.MOST_RECENT_IN_ALL);
+        return count * INSTRUMENT_BYTES + recentLevels * Integer.BYTES;
+    }
+
+    static long ofOwners(long participants, long accounts) {
+        return participants * PARTICIPANT_BYTES + accounts * ACCOUNT_BYTES;
+    }
+
+    /** The positions of the shortest reports take up to a third of a ring. One ring may be growing. */
+    static long ofSessions(long count, long ringBytesPerSession, long ringBytesTotal) {
+        long rings = Math.min(ringBytesTotal, count * ringBytesPerSession);
+        return count * SESSION_BYTES + rings * 4 / 3 + ringBytesPerSession;
+    }
+
+    /** A connection keeps room for the most sessions that it ever had. */
+    private static long ofConnections(long count, long sessions) {
+        long sessionsOfOne = powerOfTwo(Math.min(sessions, MessageLimits.MAX_SESSIONS_PER_CONNECTION));
+        return count * (CONNECTION_BYTES + sessionsOfOne * Integer.BYTES);
+    }
+
+    static long ofKeys(long count) {
+        return count * KEY_BYTES;
+    }
+
+    static long ofAlerts(long count) {
+        return count * ALERT_BYTES + ofDueHeaps(count);
+    }
+
+    static long ofRequestKeys(long count) {
+        return count * REQUEST_KEY_BYTES + powerOfTwo(count) * Long.BYTES;
+    }
+
+    private static long powerOfTwo(long atLeast) {
+        return Long.highestOneBit(2 * atLeast - 1);
+    }
+}
