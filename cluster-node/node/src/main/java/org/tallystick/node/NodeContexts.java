@@ -310,6 +310,12 @@ public final class NodeContexts {
             context.ingressChannel(UDP_CHANNEL)
                     .egressChannel(UDP_CHANNEL + "?mtu=" + config.buffers().mtuLength());
         }
+        if (config.members().size() <= 1) {
+            // Aeron's leader leaves itself out of the quorum after a round that took longer than this timeout, and
+            // warns that the "quorum position went backwards". A node that is alone has no other use for the timeout.
+            long stallNs = config.stallTimeout().toNanos();
+            context.leaderHeartbeatTimeoutNs(stallNs).startupCanvassTimeoutNs(2 * stallNs);
+        }
         TermGuard guard = config.members().size() > 1 ? new TermGuard(context, archive, correctTerms) : null;
         if (threads == null) {
             return context.useAgentInvoker(true);
