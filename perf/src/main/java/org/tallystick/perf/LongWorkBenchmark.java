@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.TradingPhase;
@@ -55,7 +56,7 @@ public record LongWorkBenchmark(int stops, int orders, int rounds) implements Be
             this.name = name;
             this.notes = notes;
             this.doubts = doubts;
-            session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH"));
+            session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH").maxOpenOrders(MessageLimits.MAX_OPEN_ORDERS));
             session.defineAccount(1, 1, "");
             session.defineInstrument(ABC, "ABC", "", InstrumentKind.SPOT, 2, 1, 0, 1, 1, 1);
             session.tradingPhase(ABC, TradingPhase.CONTINUOUS);

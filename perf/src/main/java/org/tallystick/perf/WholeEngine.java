@@ -54,7 +54,7 @@ final class WholeEngine implements BenchedBook {
                 reader.onFrame(buffer, offset, length);
             }
         });
-        session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH"));
+        session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH").maxOpenOrders(MessageLimits.MAX_OPEN_ORDERS));
         engine = session.engine();
         apply(0, tape.definitions);
     }

@@ -47,7 +47,8 @@ public record GenesisParameters(
         int maxConnections) {
 
     /**
-     * An exchange of one shard with generous bounds: ten million live orders, a thousand instruments.
+     * An exchange of one shard whose bounds fit the default heap of a node: a million live orders, a thousand
+     * instruments.
      *
      * @param clusterId random id of the cluster, not 0
      * @param clockMode where engine time comes from
@@ -62,7 +63,7 @@ public record GenesisParameters(
                 clockMode,
                 clockMode == ClockMode.FLOW ? 0 : ExchangeCommands.ABSENT,
                 operator,
-                10_000_000,
+                1_000_000,
                 100_000,
                 100_000,
                 10_000,
@@ -82,7 +83,7 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters rulesVersion(int version) {
-        return with(version, maxWorkPerStep);
+        return with(version, maxOpenOrders, maxWorkPerStep);
     }
 
     /**
@@ -92,10 +93,20 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters maxWorkPerStep(long orders) {
-        return with(rulesVersion, orders);
+        return with(rulesVersion, maxOpenOrders, orders);
     }
 
-    private GenesisParameters with(int version, long workPerStep) {
+    /**
+     * Changes the bound of live orders. Nodes need a larger heap for more than the default; each says how much.
+     *
+     * @param orders that may be live at once, 1 to 2^27
+     * @return the changed parameters
+     */
+    public GenesisParameters maxOpenOrders(long orders) {
+        return with(rulesVersion, orders, maxWorkPerStep);
+    }
+
+    private GenesisParameters with(int version, long openOrders, long workPerStep) {
         return new GenesisParameters(
                 clusterId,
                 shard,
@@ -103,7 +114,7 @@ public record GenesisParameters(
                 clockMode,
                 transactTimeNs,
                 operator,
-                maxOpenOrders,
+                openOrders,
                 maxFillsPerCommand,
                 maxAuctionOrders,
                 workPerStep,

@@ -36,6 +36,7 @@ import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.log.NodeLog;
+import org.tallystick.node.memory.MemoryWatch;
 import org.tallystick.node.metrics.Health;
 import org.tallystick.node.metrics.MetricsServer;
 import org.tallystick.node.service.ExchangeService;
@@ -75,6 +76,7 @@ public final class ExchangeNode implements Agent {
     /** Whether somebody starts it again after a {@link StartAnewException}. */
     private final boolean isStartedAnew;
 
+    private final MemoryWatch memory;
     private final FailStop failStop;
     private final DutyCycle dutyCycle;
     private final Gate gate;
@@ -128,7 +130,8 @@ public final class ExchangeNode implements Agent {
         this.otherService = otherService;
         this.log = log;
         this.gate = new Gate(config.access(), config.self(), log::warn);
-        this.failStop = new FailStop((part, e) -> log.warn(part + ": " + e));
+        this.memory = isStartedAnew ? MemoryWatch.ofOwnProcess(log::warn) : MemoryWatch.ofSharedProcess(log::warn);
+        this.failStop = new FailStop((part, e) -> log.warn(part + ": " + e), memory::adviceOn);
         this.dutyCycle = new DutyCycle(failStop, longestWait(config));
         this.aeronFolder = config.aeronFolder() == null
                 ? SharedMemory.newFolder()
@@ -323,6 +326,10 @@ public final class ExchangeNode implements Agent {
         return dutyCycle.rounds();
     }
 
+    MemoryWatch memory() {
+        return memory;
+    }
+
     /** Port of the metrics page, 0 where there is none. */
     int metricsPort() {
         return metrics == null ? 0 : metrics.port();
@@ -447,7 +454,8 @@ public final class ExchangeNode implements Agent {
                 gate,
                 this::afterTimer,
                 config.memberId(),
-                !config.threading().isOneThread());
+                !config.threading().isOneThread(),
+                memory);
         StallWatch stalls = new StallWatch(
                 this::isReady,
                 exchange::firings,
@@ -487,6 +495,6 @@ public final class ExchangeNode implements Agent {
 
     private NodeFailedException failure(Throwable thrown) {
         NodeFailedException first = failStop.failure();
-        return first != null ? first : new NodeFailedException("its start or duty cycle", thrown);
+        return first != null ? first : failStop.describe("its start or duty cycle", thrown);
     }
 }

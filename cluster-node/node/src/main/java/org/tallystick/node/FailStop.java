@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
@@ -19,16 +20,29 @@ import org.agrona.concurrent.AgentTerminationException;
 public final class FailStop {
     private final AtomicReference<NodeFailedException> failure = new AtomicReference<>();
     private final BiConsumer<String, Throwable> warnings;
+    private final Function<Throwable, String> advice;
 
     /** {@code warnings} takes what does not stop the node, with the part that it came from. */
     FailStop(BiConsumer<String, Throwable> warnings) {
+        this(warnings, cause -> "");
+    }
+
+    /** {@code advice} gives the end of the message for a failure. */
+    FailStop(BiConsumer<String, Throwable> warnings, Function<Throwable, String> advice) {
         this.warnings = Objects.requireNonNull(warnings);
+        this.advice = advice;
     }
 
     /** Records a failure, unless there was one before; answers what ends the duty cycle when thrown. */
     public AgentTerminationException fail(String part, Throwable cause) {
-        failure.compareAndSet(null, new NodeFailedException(part, cause));
+        failure.compareAndSet(null, describe(part, cause));
         return new AgentTerminationException(failure.get().getMessage());
+    }
+
+    /** Asks for the advice before it allocates: that makes room in a heap that is full. */
+    NodeFailedException describe(String part, Throwable cause) {
+        String end = advice.apply(cause);
+        return new NodeFailedException(part, cause, end);
     }
 
     void warn(String part, Throwable error) {

@@ -5,7 +5,12 @@ public final class NodeFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public NodeFailedException(String part, Throwable cause) {
-        super("the node stopped, " + part + " failed: " + describe(cause), cause);
+        this(part, cause, "");
+    }
+
+    /** The advice ends the message. */
+    NodeFailedException(String part, Throwable cause, String advice) {
+        super("the node stopped, " + part + " failed: " + describe(cause) + advice, cause);
     }
 
     public NodeFailedException(NodeFailedException failure) {

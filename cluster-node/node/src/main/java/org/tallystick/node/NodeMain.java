@@ -125,8 +125,9 @@ public final class NodeMain {
             log.error("the node stopped: " + e.getMessage(), null);
             return ExitCode.REFUSED;
         } catch (RuntimeException | Error e) {
+            String advice = node.memory().adviceOn(e);
             close(node);
-            log.error("the node stopped: " + e, e);
+            log.error("the node stopped: " + e + advice, e);
             return ExitCode.FAILED;
         }
         close(node);
@@ -193,7 +194,7 @@ public final class NodeMain {
     private void close(ExchangeNode node) {
         try {
             node.onClose();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             log.warn("while closing: " + e);
         }
     }

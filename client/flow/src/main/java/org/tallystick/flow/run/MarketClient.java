@@ -36,6 +36,9 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
 
     private static final long MAX_QUANTITY = 1_000_000_000_000L;
 
+    /** A benchmark trades on top of a million resting orders or more, all of the cheapest kind. */
+    private static final long BENCHMARK_ORDERS = 10_000_000;
+
     private final Runnable afterClose;
     private final ExchangeConnection connection;
     private final IdleStrategy idle;
@@ -94,7 +97,7 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
         awaitAnswers();
     }
 
-    /** Gives the genesis of a market whose exchange keeps so many bytes of reports for each session. */
+    /** Gives the genesis of a benchmark, whose exchange keeps so many bytes of reports for each session. */
     public void sendGenesis(long ringBytes) throws IOException {
         GenesisParameters usual = GenesisParameters.of(1, ClockMode.LOG, PARTICIPANT);
         begin(new GenesisParameters(
@@ -104,7 +107,7 @@ public final class MarketClient implements AutoCloseable, ConnectionListener {
                 usual.clockMode(),
                 usual.transactTimeNs(),
                 usual.operator(),
-                usual.maxOpenOrders(),
+                BENCHMARK_ORDERS,
                 usual.maxFillsPerCommand(),
                 usual.maxAuctionOrders(),
                 usual.maxWorkPerStep(),

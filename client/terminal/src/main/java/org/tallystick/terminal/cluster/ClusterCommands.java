@@ -76,7 +76,7 @@ final class ClusterCommands {
                 description = "How each node uses the cores, local, quiet or dedicated; default: local.")
         private Threading threading;
 
-        @Option(names = "--heap", paramLabel = "BYTES", description = "Greatest heap of a node; default: 1g.")
+        @Option(names = "--heap", paramLabel = "BYTES", description = "Greatest heap of a node; default: 4g.")
         private String heap;
 
         @Option(

@@ -46,6 +46,10 @@ public enum NodeCounter {
     SNAPSHOT_LOAD_DURATION(
             28, "snapshot_load_duration_seconds", "Time in which the snapshot that the node started from was read.", 9),
     STALLS(30, "stalls_total", "Times that the node took part and applied nothing for five seconds."),
+    HEAP_MAX(70, "heap_max_bytes", "Greatest heap of the node's JVM."),
+    HEAP_USED(71, "heap_used_bytes", "Heap in use, garbage included."),
+    HEAP_NEEDED(72, "heap_needed_bytes", "Heap that holds all that the bounds of the genesis allow."),
+    MACHINE_MEMORY(73, "machine_memory_bytes", "Memory of the node's machine, or of its container."),
     LEADER(27, "leader", "Member that leads."),
     RULES_VERSION(40, "rules_version", "Version of the rules in force, 0 before the genesis."),
     RULES_VERSION_KNOWN(41, "rules_version_known", "Newest version of the rules that the node knows."),

@@ -71,7 +71,7 @@ record ClusterFile(
                 PortBlock.find(config.folder(), nodes),
                 orElse(config.durability(), LocalClusterConfig.DEFAULT_DURABILITY),
                 orElse(config.threading(), LocalClusterConfig.DEFAULT_THREADING),
-                orElse(config.heap(), LocalClusterConfig.DEFAULT_HEAP),
+                orElse(config.heap(), LocalClusterConfig.NEW_CLUSTER_HEAP),
                 orElse(config.jvmFlags(), List.of()),
                 merged(Map.of(), config.settings()),
                 hosts);

@@ -22,6 +22,7 @@ import org.tallystick.node.RunningFile;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.node.memory.MemoryAdvice;
 
 /** Sees what the nodes of a cluster do, waits for them, and says what is wrong with those that do not come. */
 record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
@@ -120,7 +121,7 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
         return text.toString();
     }
 
-    private NodeStatus statusOf(int id, long diskBytes, String warning) {
+    private NodeStatus statusOf(int id, long diskBytes, String diskShortage) {
         NodeProcess process = processes.get(id);
         Optional<ProcessHandle> handle = process.find();
         CounterValues counters = handle.flatMap(alive -> process.runningFile())
@@ -150,7 +151,11 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
                         counters.get(NodeCounter.RULES_VERSION_KNOWN)),
                 diskBytes,
                 process.uptime(),
-                warning);
+                join(diskShortage, MemoryAdvice.shortage(counters)));
+    }
+
+    private static String join(String one, String other) {
+        return one == null ? other : other == null ? one : one + "; " + other;
     }
 
     private static Optional<CounterValues> read(RunningFile node) {

@@ -49,7 +49,10 @@ public record LocalClusterConfig(
     /** Threading of such a cluster. */
     public static final Threading DEFAULT_THREADING = Threading.LOCAL;
 
-    /** Greatest heap of a node of such a cluster. */
+    /** Greatest heap of a node of such a cluster. It holds all that the default bounds of a genesis allow. */
+    public static final String NEW_CLUSTER_HEAP = "4g";
+
+    /** Greatest heap of a node whose existing {@code cluster.properties} names none. */
     public static final String DEFAULT_HEAP = "1g";
 
     /**

@@ -63,6 +63,10 @@ final class LineWriter implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        if (!thread.isAlive()) {
+            // A heap that was full may have ended the thread before the line that says so.
+            run();
+        }
     }
 
     private void run() {

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
+import org.tallystick.node.memory.MemoryAdvice;
 import org.tallystick.node.storage.DiskRoom;
 
 /** Answers {@code /metrics}, {@code /health} and {@code /ready} on a thread of its own, from counters alone. */
@@ -113,15 +114,19 @@ public final class MetricsServer implements AutoCloseable {
         answer(exchange, OK, text);
     }
 
-    /** A node whose disk gets full is ready as long as it runs; that it will not be for long is said behind it. */
+    /** A node that is short of disk or memory is ready as long as it runs; a further line warns of each shortage. */
     private void ready(HttpExchange exchange) throws IOException {
-        String obstacle = obstacle(health.problem(), values());
-        String shortage = obstacle == null ? room.shortage() : null;
-        if (shortage == null) {
-            answer(exchange, obstacle);
+        CounterValues values = values();
+        String obstacle = obstacle(health.problem(), values);
+        if (obstacle == null) {
+            answer(exchange, OK, "ok\n" + warning(room.shortage()) + warning(MemoryAdvice.shortage(values)));
         } else {
-            answer(exchange, OK, "ok\nwarning: " + shortage + "\n");
+            answer(exchange, obstacle);
         }
+    }
+
+    private static String warning(String shortage) {
+        return shortage == null ? "" : "warning: " + shortage + "\n";
     }
 
     private static String obstacle(String problem, CounterValues values) {

@@ -18,6 +18,7 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.FailStop;
 import org.tallystick.node.NodeStorage;
 import org.tallystick.node.access.Gate;
+import org.tallystick.node.memory.MemoryWatch;
 import org.tallystick.node.storage.EventStreamPoint;
 
 /**
@@ -36,6 +37,7 @@ public final class ExchangeService implements ClusteredService {
     private final Consumer<ExchangeEngine> afterTimer;
     private final int memberId;
     private final boolean isOnOwnThread;
+    private final MemoryWatch memory;
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer principal = new UnsafeBuffer(0, 0);
     private Cluster cluster;
@@ -60,6 +62,28 @@ public final class ExchangeService implements ClusteredService {
             Consumer<ExchangeEngine> afterTimer,
             int memberId,
             boolean isOnOwnThread) {
+        this(
+                archiveContext,
+                storage,
+                failStop,
+                gate,
+                afterTimer,
+                memberId,
+                isOnOwnThread,
+                MemoryWatch.ofSharedProcess(shortage -> {}));
+    }
+
+    /** The same with the node's watch over its memory. */
+    public ExchangeService(
+            AeronArchive.Context archiveContext,
+            NodeStorage storage,
+            FailStop failStop,
+            Gate gate,
+            Consumer<ExchangeEngine> afterTimer,
+            int memberId,
+            boolean isOnOwnThread,
+            MemoryWatch memory) {
+        this.memory = memory;
         this.archiveContext = archiveContext;
         this.storage = storage;
         this.failStop = failStop;
@@ -129,6 +153,7 @@ public final class ExchangeService implements ClusteredService {
             marks.onTimer(logPosition);
             retention.onTimer();
             watch.onSnapshotCopy(snapshots.prepare());
+            watchMemory();
             afterTimer.accept(engine);
             int connections = cluster.clientSessions().size();
             watch.onForeignMessages(gate.foreignMessages());
@@ -239,8 +264,7 @@ public final class ExchangeService implements ClusteredService {
         egress.engine(engine);
         if (snapshotImage != null) {
             long beganNs = System.nanoTime();
-            engine.expectOrders(storage.snapshotOrders());
-            snapshot.read(snapshotImage, engine, cluster.idleStrategy());
+            snapshot.read(snapshotImage, engine, storage.snapshotOrders(), cluster.idleStrategy(), this::watchMemory);
             watch.onSnapshotLoaded(beganNs, cluster.logPosition());
         }
         archiveContext.aeron(cluster.aeron()).ownsAeronClient(false);
@@ -257,11 +281,16 @@ public final class ExchangeService implements ClusteredService {
                 archiveContext,
                 events.archiveId(),
                 storage.logEntries(),
-                storage.snapshotCopyLength,
+                Math.min(storage.snapshotCopyLength, memory.limits().direct() / 2),
                 this::onSnapshotWhole);
         if (snapshotImage != null) {
             engine.resumeEgress();
         }
+    }
+
+    private void watchMemory() {
+        memory.poll(engine, System.nanoTime());
+        watch.onMemory(memory);
     }
 
     private void onSnapshotWhole(long logPosition, long bytes) {

@@ -11,6 +11,7 @@ import org.tallystick.node.NodeContexts;
 import org.tallystick.node.counters.ApplyTimes;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.counters.NodeCounters;
+import org.tallystick.node.memory.MemoryWatch;
 
 /** What the service notes about itself: plain numbers with every message, written to counters when the timer fires. */
 final class ServiceWatch {
@@ -68,6 +69,10 @@ final class ServiceWatch {
 
     void onForeignMessages(long total) {
         counters.set(NodeCounter.FOREIGN_MESSAGES, total);
+    }
+
+    void onMemory(MemoryWatch memory) {
+        memory.publish(counters);
     }
 
     void onStall() {

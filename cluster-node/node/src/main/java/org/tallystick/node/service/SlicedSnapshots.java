@@ -100,8 +100,7 @@ final class SlicedSnapshots implements AutoCloseable {
         this.archiveId = archiveId;
         this.engine = engine;
         this.entries = entries;
-        // By default a JVM allows as much outside its heap as inside.
-        this.maxCopyLength = Math.min(maxCopyLength, Runtime.getRuntime().maxMemory() / 2);
+        this.maxCopyLength = maxCopyLength;
         this.onWhole = onWhole;
     }
 

@@ -19,13 +19,21 @@ final class SnapshotLoader {
 
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private ExchangeEngine engine;
+    private Runnable afterGenesis;
     private boolean hasEventStreamState;
     private boolean isComplete;
     private long eventStreamPosition;
 
-    /** Reads all of it; throws an {@link IllegalStateException} where something is missing, surplus or wrong. */
-    void read(Image image, ExchangeEngine engine, IdleStrategy idle) {
+    /**
+     * Reads all of it; throws an {@link IllegalStateException} where something is missing, surplus or wrong. {@code
+     * watchMemory} runs often, and once between the genesis and the moment when room is taken for so many orders.
+     */
+    void read(Image image, ExchangeEngine engine, long orders, IdleStrategy idle, Runnable watchMemory) {
         this.engine = engine;
+        afterGenesis = () -> {
+            watchMemory.run();
+            engine.expectOrders(orders);
+        };
         FragmentHandler handler =
                 new ImageFragmentAssembler((buffer, offset, length, header) -> onMessage(buffer, offset, length));
         long progressNs = System.nanoTime();
@@ -33,6 +41,7 @@ final class SnapshotLoader {
             int fragments = image.poll(handler, 64);
             if (fragments > 0) {
                 progressNs = System.nanoTime();
+                watchMemory.run();
             } else if (image.isClosed() || image.isEndOfStream()) {
                 throw new IllegalStateException("the snapshot ends at " + image.position() + ", before its footer");
             } else if (System.nanoTime() - progressNs > TIMEOUT_NS) {
@@ -58,7 +67,11 @@ final class SnapshotLoader {
         }
         message.wrap(buffer, offset, length);
         if (hasEventStreamState) {
+            boolean hadGenesis = engine.hasGenesis();
             isComplete = engine.loadSnapshotMessage(message, 0, length);
+            if (!hadGenesis && engine.hasGenesis()) {
+                afterGenesis.run();
+            }
         } else {
             readEventStreamState(length);
         }
