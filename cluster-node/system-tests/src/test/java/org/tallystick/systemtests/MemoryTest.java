@@ -55,6 +55,7 @@ class MemoryTest implements ConnectionListener, SessionListener {
     private static final int ABC = 1;
     private static final int REFUSED = 1_000;
     private static final int MOST_UNANSWERED = 500;
+    private static final Duration LONGEST_START = Duration.ofMinutes(5);
     private static final String ADVICE = "set -Xmx4g (tally cluster start --heap 4g)";
 
     @RegisterExtension
@@ -177,7 +178,7 @@ class MemoryTest implements ConnectionListener, SessionListener {
 
         step("started from the log", bound, () -> restart(config));
         assertEquals(NodeCounter.UNKNOWN, counters(0).get(NodeCounter.SNAPSHOT_LOAD_DURATION));
-        step("took a snapshot", bound, () -> cluster.snapshot(Polling.TIMEOUT));
+        step("took a snapshot", bound, () -> cluster.snapshot(LONGEST_START));
         step("started from the snapshot", bound, () -> restart(config));
         assertTrue(counters(0).get(NodeCounter.SNAPSHOT_LOAD_DURATION) > 0);
     }
@@ -245,7 +246,9 @@ class MemoryTest implements ConnectionListener, SessionListener {
         connection = null;
         access = null;
         cluster.close();
-        cluster = LocalCluster.start(config);
+        cluster = LocalCluster.prepare(config);
+        cluster.startMissing();
+        cluster.awaitReady(LONGEST_START);
     }
 
     private NodeStatus status(int id) {
