@@ -60,7 +60,7 @@ class ModuleArrowsTest {
             allowed.add("io.aeron..");
         }
         if (module.equals("node")) {
-            allowed.add("com.sun.net.httpserver..");
+            allowed.addAll(List.of("com.sun.net.httpserver..", "com.sun.management.."));
         }
         if (List.of("flow", "connector", "archive", "gateway", "perf", "terminal")
                 .contains(module)) {
