@@ -6,6 +6,7 @@ import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.ChallengeResponseEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionCloseRequestEncoder;
+import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.security.CredentialsSupplier;
@@ -113,6 +114,17 @@ final class PlainConnection implements AutoCloseable {
                 .clusterSessionId(connectionId)
                 .putEncodedCredentials(new byte[1], 0, 1)
                 .encodedLength());
+    }
+
+    /** Asks for a connection with credentials that state a length, and have none. */
+    void sendConnectWithCredentialsOf(int statedLength) {
+        int length = new SessionConnectRequestEncoder()
+                .wrapAndApplyHeader(out, 0, header)
+                .responseChannel("aeron:ipc")
+                .putEncodedCredentials(new byte[0], 0, 0)
+                .encodedLength();
+        out.putInt(MessageHeaderEncoder.ENCODED_LENGTH + length - Integer.BYTES, statedLength);
+        offer(length);
     }
 
     /** Sends the last message again, cut to each shorter length. */

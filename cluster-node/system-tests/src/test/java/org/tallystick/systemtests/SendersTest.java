@@ -8,6 +8,7 @@ import io.aeron.Aeron;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.codecs.AuthConnectRequestEncoder;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
@@ -244,6 +245,33 @@ final class SendersTest {
                 return image.isEndOfStream() || image.isClosed();
             });
         }
+    }
+
+    /** No JVM makes an array of this length, so an unchecked request ends the node whatever its heap. */
+    @Test
+    void shouldOutliveRequestsThatStateAHugeLength() {
+        List<Member> members = startAlone(Alone.NETWORK);
+        PlainConnection client = connect(driver.folder(), members, NodeCredentials.of("operator", key));
+        client.sendConnectWithCredentialsOf(Integer.MAX_VALUE);
+        client.roundTrip();
+
+        try (AeronArchive reader = archive(members.get(0), NodeCredentials.of("", key))) {
+            UnsafeBuffer request = new UnsafeBuffer(new byte[128]);
+            int length = BODY
+                    + new AuthConnectRequestEncoder()
+                            .wrapAndApplyHeader(request, 0, new io.aeron.archive.codecs.MessageHeaderEncoder())
+                            .responseStreamId(REPLAY_STREAM_ID)
+                            .responseChannel(ANY_PORT)
+                            .putEncodedCredentials(new byte[0], 0, 0)
+                            .encodedLength();
+            request.putInt(length - Integer.BYTES, Integer.MAX_VALUE);
+            Polling.await(
+                    "the request is taken",
+                    () -> reader.archiveProxy().publication().offer(request, 0, length) > 0);
+
+            assertTrue(logOf(reader) >= 0);
+        }
+        client.roundTrip();
     }
 
     /** The count of the node that is alone, as a later firing of its timer has published it. */

@@ -23,6 +23,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.node.driver.AeronFields;
 
 /**
  * Keeps a client of the archive from acting as another, or as the node. Aeron numbers control sessions and replays in
@@ -95,6 +96,9 @@ public final class ArchiveGuard implements FragmentHandler {
     }
 
     private boolean mayPass(Image image) {
+        if (!StatedLengths.fit(request, BODY + header.blockLength())) {
+            return false;
+        }
         return switch (header.templateId()) {
             case ConnectRequestDecoder.TEMPLATE_ID ->
                 mayWriteTo(ConnectRequestDecoder.responseStreamIdEncodingOffset(), image);

@@ -13,6 +13,7 @@ import io.aeron.cluster.codecs.AdminRequestDecoder;
 import io.aeron.cluster.codecs.ChallengeResponseDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionCloseRequestDecoder;
+import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
 import io.aeron.cluster.codecs.SessionKeepAliveDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
@@ -24,6 +25,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.node.driver.AeronFields;
 
 /**
  * Lets a message for a connection reach the consensus module only from the transport, an Aeron image, that the connection
@@ -106,9 +108,14 @@ public final class IngressGuard implements ControlledFragmentHandler {
             case SessionKeepAliveDecoder.TEMPLATE_ID, SessionCloseRequestDecoder.TEMPLATE_ID ->
                 namesConnection && isFromOpenConnection(image);
             case AdminRequestDecoder.TEMPLATE_ID -> namesConnection && mayAdminister(image);
-            case ChallengeResponseDecoder.TEMPLATE_ID -> namesConnection && isFromConnecting(image);
+            case ChallengeResponseDecoder.TEMPLATE_ID -> namesConnection && isFromConnecting(image) && lengthsFit();
+            case SessionConnectRequestDecoder.TEMPLATE_ID -> lengthsFit();
             default -> true;
         };
+    }
+
+    private boolean lengthsFit() {
+        return StatedLengths.fit(message, BODY + header.blockLength());
     }
 
     private boolean isFromOpenConnection(Image image) {

@@ -17,6 +17,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.ArrayListUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
+import org.tallystick.node.driver.AeronFields;
 
 /**
  * Lets a new leader recognise the clients of the connections that it has taken over, by a secret that is recorded nowhere.

@@ -4,19 +4,22 @@ import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.logbuffer.FragmentHandler;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
+import org.tallystick.node.driver.AeronFields;
 
 /**
- * The private parts of Aeron's consensus module that {@link TermGuard} reads and sets. The constructor finds them all, so a node
- * with another Aeron fails at its start. What belongs to the election may be used only while one is under way.
+ * The private parts of Aeron's consensus module that {@link TermGuard} reads and sets. All are found at once, so a node with
+ * another Aeron fails at its start. What belongs to the election may be used only while one is under way.
  */
 final class AeronInternals {
     private static final String AERON_VERSION = "1.51.0";
+    private static final String MODULE = "cluster.ConsensusModuleAgent";
+    private static final String ELECTION = "cluster.Election";
 
     final ClusterMember[] members;
     final ClusterMember self;
@@ -25,28 +28,31 @@ final class AeronInternals {
     final FragmentHandler adapter;
 
     /** The term that the election names in acknowledgements: its leader's, once it has one. */
-    final ElectionField term;
+    final ElectionField term = new ElectionField("leadershipTermId");
 
     /** The term of the log, as the election states it in canvasses and votes. */
-    final ElectionField logTerm;
+    final ElectionField logTerm = new ElectionField("logLeadershipTermId");
 
-    final ElectionField logEnd;
+    final ElectionField logEnd = new ElectionField("appendPosition");
 
     /** The commit position that the leader has told. */
-    final ElectionField toldCommit;
+    final ElectionField toldCommit = new ElectionField("notifiedCommitPosition");
+
+    private final Field election = AeronFields.of(MODULE, "election");
+    private final Field recordingId = AeronFields.of(MODULE, "logRecordingId");
+    private final Field archive = AeronFields.of(MODULE, "archive");
+    private final Field recoveryPlan = AeronFields.of(MODULE, "recoveryPlan");
+    private final Field leader = AeronFields.of(ELECTION, "leaderMember");
+    private final Method setModuleTerm = AeronFields.method(MODULE, "leadershipTermId", long.class);
+    private final Method handleError = AeronFields.method(ELECTION, "handleError", long.class, Throwable.class);
+    private final Method listTerm = AeronFields.method(
+            ELECTION, "updateRecordingLogForReplication", long.class, long.class, long.class, long.class);
 
     private final Agent agent;
-    private final Field assembler;
-    private final Field election;
-    private final Field leader;
-    private final Field recordingId;
-    private final Field archive;
-    private final Field recoveryPlan;
-    private final Method setModuleTerm;
-    private final Method listTerm;
-    private final Method handleError;
+    private final ConsensusModule.Context context;
 
-    AeronInternals(Agent agent) {
+    /** From now on the members' messages go to {@code guard} instead of the adapter. */
+    AeronInternals(Agent agent, ConsensusModule.Context context, FragmentHandler guard) {
         // Unknown where the classes were packed into another jar.
         String version = ConsensusModule.class.getPackage().getImplementationVersion();
         if (version != null && !version.equals(AERON_VERSION)) {
@@ -55,125 +61,72 @@ final class AeronInternals {
                     + " Put Aeron " + AERON_VERSION + " there");
         }
         this.agent = agent;
-        try {
-            Class<?> module = agent.getClass();
-            members = (ClusterMember[]) field(module, "activeMembers").get(agent);
-            self = (ClusterMember) field(module, "thisMember").get(agent);
-            adapter = (FragmentHandler) field(module, "consensusAdapter").get(agent);
-            assembler = field(adapter.getClass(), "fragmentAssembler");
-            recordingId = field(module, "logRecordingId");
-            archive = field(module, "archive");
-            recoveryPlan = field(module, "recoveryPlan");
-            setModuleTerm = method(module, "leadershipTermId", long.class);
-            election = field(module, "election");
-            Class<?> type = election.getType();
-            term = new ElectionField(field(type, "leadershipTermId"));
-            logTerm = new ElectionField(field(type, "logLeadershipTermId"));
-            logEnd = new ElectionField(field(type, "appendPosition"));
-            toldCommit = new ElectionField(field(type, "notifiedCommitPosition"));
-            leader = field(type, "leaderMember");
-            listTerm = method(type, "updateRecordingLogForReplication", long.class, long.class, long.class, long.class);
-            handleError = method(type, "handleError", long.class, Throwable.class);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new IllegalStateException("elections cannot be guarded: " + e, e);
-        }
-    }
-
-    /** From now on the members' messages go to this handler instead of the adapter. */
-    void divertMessages(FragmentHandler handler) {
-        set(assembler, adapter, new FragmentAssembler(handler));
+        this.context = context;
+        members = AeronFields.get(AeronFields.of(MODULE, "activeMembers"), agent);
+        self = AeronFields.get(AeronFields.of(MODULE, "thisMember"), agent);
+        adapter = AeronFields.get(AeronFields.of(MODULE, "consensusAdapter"), agent);
+        AeronFields.set(
+                AeronFields.of("cluster.ConsensusAdapter", "fragmentAssembler"), adapter, new FragmentAssembler(guard));
     }
 
     ClusterMember leader() {
-        return (ClusterMember) get(leader, election());
+        return AeronFields.get(leader, election());
     }
 
     /** A member without any log may have no recording yet. It can list no term then. */
     boolean hasRecording() {
-        return (long) get(recordingId, agent) >= 0;
+        return AeronFields.getLong(recordingId, agent) >= 0;
     }
 
     /** Lets the module read anew what its archive says of the log. A leader begins its live log by that. */
-    void renewRecoveryPlan(ConsensusModule.Context context) {
-        set(
-                recoveryPlan,
-                agent,
-                context.recordingLog()
-                        .createRecoveryPlan((AeronArchive) get(archive, agent), context.serviceCount(), (long)
-                                get(recordingId, agent)));
+    void renewRecoveryPlan() {
+        RecordingLog.RecoveryPlan plan = context.recordingLog()
+                .createRecoveryPlan(
+                        AeronFields.get(archive, agent),
+                        context.serviceCount(),
+                        AeronFields.getLong(recordingId, agent));
+        AeronFields.set(recoveryPlan, agent, plan);
     }
 
     /** Sets the term in which the module replays the log, and acknowledges that of a catch-up. */
     void setModuleTerm(long value) {
-        call(setModuleTerm, agent, value);
+        AeronFields.call(setModuleTerm, agent, value);
     }
 
     /** Lists a term that begins at the end of the log, and forces the list to the disk if the durability asks for it. */
-    void listTerm(long value, long nowNs) {
-        call(listTerm, election(), value, logEnd.get(), AeronArchive.NULL_POSITION, nowNs);
+    void listTerm(long value) {
+        AeronFields.call(listTerm, election(), value, logEnd.get(), AeronArchive.NULL_POSITION, nowNs());
     }
 
     /** Reports the reason, and lets the election begin again. */
-    void restartElection(Exception reason, long nowNs) {
-        call(handleError, election(), nowNs, reason);
+    void restartElection(String reason) {
+        AeronFields.call(handleError, election(), nowNs(), new ClusterEvent(reason));
     }
 
     private Object election() {
-        return get(election, agent);
+        return AeronFields.get(election, agent);
     }
 
-    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
-        Field field = type.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
-    }
-
-    private static Method method(Class<?> type, String name, Class<?>... parameters) throws NoSuchMethodException {
-        Method method = type.getDeclaredMethod(name, parameters);
-        method.setAccessible(true);
-        return method;
-    }
-
-    private static Object get(Field field, Object owner) {
-        try {
-            return field.get(owner);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static void set(Field field, Object owner, Object value) {
-        try {
-            field.set(owner, value);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("elections cannot be guarded: " + e, e);
-        }
-    }
-
-    private static void call(Method method, Object owner, Object... arguments) {
-        try {
-            method.invoke(owner, arguments);
-        } catch (InvocationTargetException e) {
-            LangUtil.rethrowUnchecked(e.getCause());
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
+    private long nowNs() {
+        return context.clusterClock().timeNanos();
     }
 
     /** A number in the election that is under way. */
     final class ElectionField {
         private final Field field;
 
-        private ElectionField(Field field) {
-            this.field = field;
+        private ElectionField(String name) {
+            field = AeronFields.of(ELECTION, name);
         }
 
         long get() {
-            return (long) AeronInternals.get(field, election());
+            return AeronFields.getLong(field, election());
         }
 
         void set(long value) {
-            AeronInternals.set(field, election(), value);
+            if (get() != value) {
+                AeronFields.set(field, election(), value);
+            }
         }
     }
 }

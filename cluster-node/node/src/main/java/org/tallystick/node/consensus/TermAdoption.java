@@ -16,7 +16,6 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
-import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import java.util.Set;
@@ -107,7 +106,8 @@ final class TermAdoption {
         }
         if (rules.contains(COMMIT_IN_OWN_TERM)) {
             nameTerm(phase);
-            if (state == ElectionState.FOLLOWER_CATCHUP) {
+            if (state == ElectionState.FOLLOWER_CATCHUP
+                    && context.leadershipTermIdCounter().getPlain() != leaderTerm) {
                 aeron.setModuleTerm(leaderTerm);
             }
             awaitCommit(phase, nowNs);
@@ -124,7 +124,7 @@ final class TermAdoption {
                 context.recordingLog().reload();
             }
             if (before == ElectionPhase.COPYING && rules.contains(COPIED_LOG_CONTINUES)) {
-                aeron.renewRecoveryPlan(context);
+                aeron.renewRecoveryPlan();
             }
             noteTerm(listedTerm());
         } else if (phase != ElectionPhase.BEGINNING && !before.isFollowing()) {
@@ -166,7 +166,7 @@ final class TermAdoption {
         boolean hasBase =
                 phase == ElectionPhase.LEADING || phase == ElectionPhase.REPLAYING || phase == ElectionPhase.JOINING;
         if (hasBase && listedTerm() < leaderTerm && aeron.hasRecording()) {
-            aeron.listTerm(leaderTerm, context.clusterClock().timeNanos());
+            aeron.listTerm(leaderTerm);
         }
     }
 
@@ -192,7 +192,7 @@ final class TermAdoption {
             aeron.toldCommit.set(0);
         } else if (phase == ElectionPhase.REPLAYING && aeron.toldCommit.get() == 0 && aeron.logEnd.get() > 0) {
             if (nowNs - progressNs > context.leaderHeartbeatTimeoutNs()) {
-                giveUp("no majority has adopted term " + leaderTerm);
+                aeron.restartElection("no majority has adopted term " + leaderTerm);
             } else if (nowNs - nextAcknowledgementNs >= 0 && acknowledgeAdoption()) {
                 nextAcknowledgementNs = nowNs + context.leaderHeartbeatIntervalNs();
             }
@@ -205,12 +205,8 @@ final class TermAdoption {
             copiedPosition = aeron.logEnd.get();
             progressNs = nowNs;
         } else if (nowNs - progressNs > 2 * context.leaderHeartbeatTimeoutNs()) {
-            giveUp("the copy of the leader's log has ended at " + copiedPosition);
+            aeron.restartElection("the copy of the leader's log has ended at " + copiedPosition);
         }
-    }
-
-    private void giveUp(String reason) {
-        aeron.restartElection(new ClusterEvent(reason), context.clusterClock().timeNanos());
     }
 
     private boolean acknowledgeAdoption() {

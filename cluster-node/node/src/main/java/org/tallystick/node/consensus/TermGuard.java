@@ -36,8 +36,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.node.driver.AeronFields;
 
 /**
  * Holds the members of a cluster to the {@linkplain GuardRule rules} of Raft that Aeron Cluster 1.51.0 breaks. It stands between
@@ -106,18 +106,14 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     /** Guards a consensus module that its caller drives, before its first round. Throws for another Aeron. */
     public void install(Agent agent) {
-        aeron = new AeronInternals(agent);
+        aeron = new AeronInternals(agent, context, this);
         adoption = new TermAdoption(context, aeron, correctTerms, rules);
         toldNs = new long[aeron.members.length];
-        aeron.divertMessages(this);
     }
 
     /** Puts the guard before a consensus module that has a thread of its own. */
     public ThreadFactory installing(ThreadFactory threads) {
-        return runner -> {
-            install(((AgentRunner) runner).agent());
-            return threads.newThread(runner);
-        };
+        return AeronFields.beforeStart(threads, this::install);
     }
 
     /** The consensus module calls this before every round. */

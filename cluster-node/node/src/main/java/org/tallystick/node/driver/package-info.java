@@ -1,2 +1,2 @@
-/** The media driver of a node on its machine: shared memory, sockets, host names, threads. */
+/** The media driver of a node on its machine: shared memory, sockets, host names, threads. Access to private parts of Aeron. */
 package org.tallystick.node.driver;
