@@ -6,11 +6,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
-import org.tallystick.codecs.events.MassCancelRejectedDecoder;
-import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
-import org.tallystick.codecs.events.OrderRejectedDecoder;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.Topic;
 
 /**
@@ -60,16 +57,7 @@ final class RunTransaction {
 
     boolean isRejected() {
         EventFrame at = events();
-        if (!at.next()) {
-            return false;
-        }
-        return switch (at.templateId()) {
-            case OrderRejectedDecoder.TEMPLATE_ID,
-                    OrderChangeRejectedDecoder.TEMPLATE_ID,
-                    MassCancelRejectedDecoder.TEMPLATE_ID,
-                    CommandRejectedDecoder.TEMPLATE_ID -> true;
-            default -> false;
-        };
+        return at.next() && WireSchema.events().nameOf(at.templateId()).endsWith("Rejected");
     }
 
     /** Its events as lines of text, the first of them. */

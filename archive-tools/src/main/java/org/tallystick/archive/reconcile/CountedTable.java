@@ -5,34 +5,30 @@ import org.tallystick.archive.store.Dialect;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.schema.WireMessage;
 
-/** The tables as the recount knows them: which events are their rows, and what is added up of them. */
+/** The tables as the recount knows them: what is added up of their rows. */
 enum CountedTable {
-    ORDERS("", "instrument_id", "qty_units", null),
-    ORDER_EVENTS("", "instrument_id", "open_change_units", null),
-    REJECTIONS(".*(Rejected|Refused)", "0", "seq", null),
-    TRADES("Trade", "instrument_id", "qty_units", "quantity"),
-    MASS_CANCELS("MassCancelCompleted", "0", "affected_orders", "affectedOrders"),
-    ALERTS("Alert.*", "0", "seq", null),
-    AUCTIONS("Auction.*", "instrument_id", "volume_units", "volume"),
-    INSTRUMENTS("InstrumentDefined", "0", "seq", null),
-    PHASES("PhaseChanged", "0", "seq", null),
-    PARTICIPANTS("ParticipantDefined", "0", "seq", null),
-    ACCOUNTS("AccountDefined", "0", "seq", null),
-    SESSIONS("SessionCreated", "0", "seq", null),
-    SESSION_EVENTS("(Session|Sequence|CancelWindow).*", "0", "seq", null),
-    CONTROLS("GenesisApplied|HashReported|RulesUpgraded|SelfTradeDefaultSet", "0", "seq", null),
-    BLOCKS("(Block|Node).*", "0", "block", "block");
-
-    /** Names of the events; none where the order decides with which they begin. */
-    private final String events;
+    ORDERS("instrument_id", "qty_units", null),
+    ORDER_EVENTS("instrument_id", "open_change_units", null),
+    REJECTIONS("0", "seq", null),
+    TRADES("instrument_id", "qty_units", "quantity"),
+    MASS_CANCELS("0", "affected_orders", "affectedOrders"),
+    ALERTS("0", "seq", null),
+    AUCTIONS("instrument_id", "volume_units", "volume"),
+    INSTRUMENTS("0", "seq", null),
+    PHASES("0", "seq", null),
+    PARTICIPANTS("0", "seq", null),
+    ACCOUNTS("0", "seq", null),
+    SESSIONS("0", "seq", null),
+    SESSION_EVENTS("0", "seq", null),
+    CONTROLS("0", "seq", null),
+    BLOCKS("0", "block", "block");
 
     private final String instrument;
     private final String column;
     /** Field of an event that is added up; null for its number. */
     final String field;
 
-    CountedTable(String events, String instrument, String column, String field) {
-        this.events = events;
+    CountedTable(String instrument, String column, String field) {
         this.instrument = instrument;
         this.column = column;
         this.field = field;
@@ -40,12 +36,8 @@ enum CountedTable {
 
     /** The table that has an event's row; null where none does. */
     static CountedTable of(WireMessage event) {
-        for (CountedTable table : values()) {
-            if (event != null && event.name().matches(table.events)) {
-                return table;
-            }
-        }
-        return null;
+        ExportTable table = event == null ? null : ExportTable.of(event);
+        return table == null ? null : valueOf(table.name());
     }
 
     boolean isByInstrument() {

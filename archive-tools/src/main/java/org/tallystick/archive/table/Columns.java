@@ -4,7 +4,6 @@ import static org.tallystick.archive.table.TableRows.ABSENT;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,9 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.schema.FieldKind;
-import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -43,15 +40,10 @@ final class Columns {
         events.forEach(event -> cells.put(event, new ArrayList<>()));
     }
 
-    static Columns of(String... names) {
-        return new Columns(Arrays.stream(names).map(WireSchema.events()::message));
-    }
-
-    /** Columns of a table with all events that show the state of an order, except its acceptance. */
-    static Columns ofOrderChanges() {
-        return new Columns(WireSchema.events().messages().stream()
-                .filter(event -> OrderView.isIn(event.templateId()))
-                .filter(event -> event.templateId() != OrderAcceptedDecoder.TEMPLATE_ID));
+    /** Columns of the table of this name, which has the events that {@link EventTables} finds for it. */
+    static Columns of(String table) {
+        return new Columns(
+                WireSchema.events().messages().stream().filter(event -> table.equals(EventTables.tableOf(event))));
     }
 
     Columns column(String name, String meaning, String... fields) {
@@ -94,10 +86,9 @@ final class Columns {
         return this;
     }
 
-    /** A word for each event: those of its field {@code kind}, the next given one, or one made of the event's name. */
-    Columns kind(String meaning, String... kinds) {
+    /** A word for each event: those of its field {@code kind}, or one made of the event's name. */
+    Columns kind(String meaning) {
         List<String> words = new ArrayList<>();
-        Iterator<String> next = List.of(kinds).iterator();
         return add(new Column("kind", ColumnKind.WORD, false, words, meaning), event -> {
             WireField own = event.field("kind");
             int first = words.size();
@@ -105,8 +96,7 @@ final class Columns {
                 words.addAll(own.names());
                 return (row, of) -> row.number(first + of.number(own));
             }
-            String what = event.name().replaceFirst("^(Order|Session|Sequence|Block)", "");
-            words.add(next.hasNext() ? next.next() : WireSchema.snake(what).toUpperCase(Locale.ROOT));
+            words.add(EventTables.kindOf(event));
             return (row, of) -> row.number(first);
         });
     }

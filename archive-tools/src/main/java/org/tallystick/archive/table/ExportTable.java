@@ -16,7 +16,7 @@ import org.tallystick.codecs.schema.WireMessage;
 public enum ExportTable {
     ORDERS(
             "every order that was accepted, as it was entered",
-            Columns.of("OrderAccepted")
+            Columns.of("orders")
                     .column("order_id", "order id of the exchange (FIX 37)")
                     .column("cl_ord_id", "client order id (FIX 11)")
                     .column("instrument_id", "instrument (FIX 48)")
@@ -37,7 +37,7 @@ public enum ExportTable {
                     .searchedByTimeAnd("session_id", "instrument_id", "participant_id")),
     ORDER_EVENTS(
             "every change of an order that is no trade, its end included, and the order as it stands after it",
-            Columns.ofOrderChanges()
+            Columns.of("order_events")
                     .column("order_id", "order id of the exchange (FIX 37)")
                     .kind("what happened")
                     .optional("reason", "why it was cancelled; none for other kinds", "OrderCancelled.reason")
@@ -62,14 +62,8 @@ public enum ExportTable {
                     .searchedByTimeAnd("session_id", "instrument_id", "participant_id")),
     REJECTIONS(
             "everything that was refused",
-            Columns.of(
-                            "OrderRejected",
-                            "MassCancelRejected",
-                            "CommandRejected",
-                            "MessageRefused",
-                            "AttachRefused",
-                            "OrderChangeRejected")
-                    .kind("what was refused", "NEW_ORDER", "MASS_CANCEL", "COMMAND", "MESSAGE", "ATTACH")
+            Columns.of("rejections")
+                    .kind("what was refused")
                     .column("reason", "why (FIX 103, 102)")
                     .optional("session_id", "session that asked for it")
                     .owner("participant_id", "participant of that session", "sessionId")
@@ -101,7 +95,7 @@ public enum ExportTable {
                     .searchedByTimeAnd("session_id", "participant_id")),
     TRADES(
             "every trade, with both orders as they stand after it",
-            Columns.of("Trade")
+            Columns.of("trades")
                     .column("trade_id", "trade id (FIX 1003), without gaps")
                     .column("instrument_id", "instrument (FIX 48)")
                     .column("price", "price (FIX 31)")
@@ -123,7 +117,7 @@ public enum ExportTable {
                             "sell_participant_id")),
     MASS_CANCELS(
             "every mass cancel that has ended; the orders that it ended are in order_events",
-            Columns.of("MassCancelCompleted")
+            Columns.of("mass_cancels")
                     .optional("mass_cancel_id", "client order id of the request (FIX 11)")
                     .column("account_id", "account (FIX 1)")
                     .owner("participant_id", "participant whose account it is", "accountId")
@@ -133,9 +127,9 @@ public enum ExportTable {
                     .column("affected_orders", "orders that it ended (FIX 533)")),
     ALERTS(
             "price alerts that were set, cancelled or triggered",
-            Columns.of("AlertSet", "AlertCancelled", "AlertTriggered")
+            Columns.of("alerts")
                     .column("alert_id", "alert id of the exchange")
-                    .kind("what happened", "SET", "CANCELLED", "TRIGGERED")
+                    .kind("what happened")
                     .column("instrument_id", "instrument (FIX 48)")
                     .column("account_id", "account (FIX 1)")
                     .owner("participant_id", "participant whose account it is", "accountId")
@@ -148,8 +142,8 @@ public enum ExportTable {
 
     AUCTIONS(
             "indicative prices, and uncrosses that were carried out",
-            Columns.of("AuctionIndicativeChanged", "AuctionUncrossed")
-                    .kind("what happened", "INDICATIVE", "UNCROSSED")
+            Columns.of("auctions")
+                    .kind("what happened")
                     .column("instrument_id", "instrument (FIX 48)")
                     .optional("price", "price; none where nothing would trade, or the book was not crossed")
                     .column("volume", "quantity that would trade, or traded")
@@ -158,7 +152,7 @@ public enum ExportTable {
                     .searchedByTimeAnd("instrument_id")),
     INSTRUMENTS(
             "every instrument; what it says never changes",
-            Columns.of("InstrumentDefined")
+            Columns.of("instruments")
                     .column("instrument_id", "instrument (FIX 48)")
                     .column("symbol", "symbol (FIX 55)")
                     .column("description", "free text, may be empty")
@@ -172,13 +166,13 @@ public enum ExportTable {
                     .foundBy("instrument_id")),
     PHASES(
             "every change of an instrument's trading phase",
-            Columns.of("PhaseChanged")
+            Columns.of("phases")
                     .column("instrument_id", "instrument (FIX 48)")
                     .column("phase", "phase from now on (FIX 625)")
                     .column("previous_phase", "phase before")),
     PARTICIPANTS(
             "every participant",
-            Columns.of("ParticipantDefined")
+            Columns.of("participants")
                     .column("participant_id", "participant (FIX 453)")
                     .column("name", "its name")
                     .optional("roles", "what it may do, separated by blanks")
@@ -186,28 +180,21 @@ public enum ExportTable {
                     .foundBy("participant_id")),
     ACCOUNTS(
             "every account",
-            Columns.of("AccountDefined")
+            Columns.of("accounts")
                     .column("account_id", "account (FIX 1)")
                     .column("participant_id", "participant whose account it is")
                     .column("name", "its name; empty for the anonymous one")
                     .foundBy("account_id")),
     SESSIONS(
             "every session",
-            Columns.of("SessionCreated")
+            Columns.of("sessions")
                     .column("session_id", "session")
                     .column("participant_id", "participant whose session it is")
                     .column("name", "its name")
                     .foundBy("session_id")),
     SESSION_EVENTS(
             "attachments of sessions, gaps in their sequences, cancels on disconnect",
-            Columns.of(
-                            "SessionAttached",
-                            "SessionDetached",
-                            "SequenceGap",
-                            "SequenceFilled",
-                            "CancelWindowStarted",
-                            "CancelWindowEnded",
-                            "CancelWindowsRestarted")
+            Columns.of("session_events")
                     .kind("what happened")
                     .optional("session_id", "session; none where all were meant")
                     .owner("participant_id", "participant of that session", "sessionId")
@@ -224,14 +211,8 @@ public enum ExportTable {
                     .searchedByTimeAnd("session_id")),
     CONTROLS(
             "the genesis, upgrades, self-trade defaults, keys, and hashes of the state that were asked for",
-            Columns.of(
-                            "GenesisApplied",
-                            "HashReported",
-                            "RulesUpgraded",
-                            "SelfTradeDefaultSet",
-                            "KeyRegistered",
-                            "KeyRevoked")
-                    .kind("what happened", "GENESIS", "HASH_REPORTED")
+            Columns.of("controls")
+                    .kind("what happened")
                     .optional("cluster_id", "id of the cluster, hexadecimal")
                     .optional("shard", "number in the high bits of its ids")
                     .optional("rules_version", "version of the matching rules")
@@ -253,7 +234,7 @@ public enum ExportTable {
                     .optional("public_key", "the key, hexadecimal")),
     BLOCKS(
             "blocks of the stream, and what the comparison of their hashes between nodes found",
-            Columns.of("BlockEnded", "NodeDiverged", "NodeAgreed", "BlockDisputed")
+            Columns.of("blocks")
                     .kind("what happened")
                     .column("block", "number of the block, from 1")
                     .optional(
@@ -268,7 +249,7 @@ public enum ExportTable {
                     .optional("member_count", "members of the cluster")),
     BOOK_LEVELS(
             "levels of the books at intervals, only of books that changed; seq is the last event before the sample",
-            Columns.of()
+            Columns.of("book_levels")
                     .plain(
                             ColumnKind.TIME,
                             "sample_time_ns",
@@ -321,6 +302,12 @@ public enum ExportTable {
                                     .collect(Collectors.joining(", ")))));
         }
         return tables;
+    }
+
+    /** The table that has the rows of an event; null for a message that is no event. */
+    public static ExportTable of(WireMessage event) {
+        String name = EventTables.tableOf(event);
+        return name == null ? null : valueOf(name.toUpperCase(Locale.ROOT));
     }
 
     /** The version that brought the table. */

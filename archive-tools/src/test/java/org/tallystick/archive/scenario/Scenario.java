@@ -1,5 +1,7 @@
 package org.tallystick.archive.scenario;
 
+import io.aeron.archive.codecs.CatalogHeaderEncoder;
+import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEventEncoder;
@@ -7,7 +9,11 @@ import io.aeron.cluster.codecs.SessionCloseEventEncoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionOpenEventEncoder;
 import io.aeron.cluster.codecs.TimerEventEncoder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,6 +21,7 @@ import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.source.EngineTime;
+import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.EventStreamFormat;
@@ -25,6 +32,7 @@ import org.tallystick.codecs.snapshot.EventStreamStateEncoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
@@ -41,6 +49,7 @@ public final class Scenario implements NodeSource {
     public static final String OPERATOR = "OPS";
 
     private static final int LOG_TERM_LENGTH = 64 << 20;
+    private static final int CATALOG_ENTRY_LENGTH = 256;
     private static final long ENTRY_INTERVAL_NS = 1_000_000;
     private static final long TERM_ENTRY_LENGTH = 96;
     private static final long TIMER_INTERVAL_NS = 100_000_000;
@@ -249,6 +258,28 @@ public final class Scenario implements NodeSource {
         engine.writeSnapshot(recording::add);
         snapshots.add(0, new LogEntries.Snapshot(log.end(), -1, recording.recording.id()));
         return this;
+    }
+
+    /** Writes log and events as the folder of a stopped node, without snapshots and high-water mark. */
+    public Path writeTo(Path folder) throws IOException {
+        Path archive = Files.createDirectories(NodeFolder.archive(folder));
+        int entries = CatalogHeaderEncoder.BLOCK_LENGTH;
+        UnsafeBuffer catalog = new UnsafeBuffer(ByteBuffer.allocateDirect(entries + 2 * CATALOG_ENTRY_LENGTH));
+        new CatalogHeaderEncoder().wrap(catalog, 0).nextRecordingId(2).alignment(CATALOG_ENTRY_LENGTH);
+        log.describe(new UnsafeBuffer(catalog, entries, CATALOG_ENTRY_LENGTH), "log");
+        events.describe(
+                new UnsafeBuffer(catalog, entries + CATALOG_ENTRY_LENGTH, CATALOG_ENTRY_LENGTH),
+                EventStreamFormat.ALIAS);
+        byte[] bytes = new byte[catalog.capacity()];
+        catalog.getBytes(0, bytes);
+        Files.write(archive.resolve(ArchiveCatalog.FILE_NAME), bytes);
+        log.writeSegment(archive);
+        events.writeSegment(archive);
+        try (RecordingLog list = new RecordingLog(
+                Files.createDirectories(NodeFolder.cluster(folder)).toFile(), true)) {
+            list.appendTerm(0, 0, 0, START_NS);
+        }
+        return folder;
     }
 
     /** Position behind the last entry. */
