@@ -30,6 +30,8 @@ import org.tallystick.codecs.schema.Names;
 /** Writes a node's recording to files, a table each, through a temporary DuckDB file, so that memory is bounded. */
 public final class FileExport {
     private static final String DATABASE = ".export.duckdb";
+    private static final String LEFTOVERS =
+            "{" + DATABASE + "*,*.csv.unfinished,*.jsonl.unfinished,*.parquet.unfinished}";
     private static final String LOCK = ".export.lock";
 
     /**
@@ -82,11 +84,11 @@ public final class FileExport {
             try (FileChannel channel =
                     FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 lock(channel);
-                removeDatabase();
+                removeLeftovers();
                 try (RowStore store = RowStore.at("duckdb:" + folder.resolve(DATABASE))) {
                     return fill(store, node, isStopped) ? writeFiles(store) : List.of();
                 } finally {
-                    removeDatabase();
+                    removeLeftovers();
                     Files.deleteIfExists(folder.resolve(LOCK));
                 }
             }
@@ -106,8 +108,9 @@ public final class FileExport {
         throw new ExportException(folder + " is being written by another export");
     }
 
-    private void removeDatabase() throws IOException {
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, DATABASE + "*")) {
+    /** Removes the temporary files of this export, or of one that was killed. */
+    private void removeLeftovers() throws IOException {
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, LEFTOVERS)) {
             left.forEach(path -> IoUtil.delete(path.toFile(), true));
         }
     }

@@ -50,7 +50,7 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
 
     private ExportCheckpoint open() {
         progress.onProgress("opening " + store.name(), "", 0, 0);
-        return store.open(options);
+        return store.tell(progress::onNotice).open(options);
     }
 
     private ExportFeed feed(ExportCheckpoint from, long untilNs, RowSink sink) {

@@ -4,13 +4,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
+import org.agrona.IoUtil;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 import org.tallystick.archive.table.Column;
@@ -31,9 +35,17 @@ final class DuckDbStore extends RowStore {
 
     private static final Path MAPS = Path.of("/proc/self/maps");
 
+    /** The name of the file within the connection. */
+    private static final String CATALOG = "store";
+
+    /** A table of one row: how many rows the other tables had at which checkpoint. */
+    private static final String ROW_COUNT = "export_row_count";
+
     private final Path file;
     private final boolean isCache;
     private DuckDBConnection connection;
+    private Object fileKey;
+    private long rowCount;
     private Scales scales;
     private boolean areViewsDue;
     private boolean hasNewInstruments;
@@ -46,35 +58,122 @@ final class DuckDbStore extends RowStore {
 
     @Override
     void prepare(ExportOptions wanted) throws SQLException {
-        if (!Files.exists(file)) {
-            create(wanted);
+        if (file.toAbsolutePath().getParent().toString().contains("?")) {
+            throw new ExportException(
+                    file + ": DuckDB cannot write in a folder whose path has a '?'; name another one");
         }
-        connect(file, "automatic");
+        try {
+            if (!Files.exists(file)) {
+                create(wanted);
+            } else if (Files.exists(logOf(file)) && !isWhole()) {
+                dropForeignLog();
+            }
+        } catch (IOException e) {
+            throw new ExportException("cannot make " + file + ": " + e, e);
+        }
+        connect(file, false);
+        fileKey = keyOfFile();
         // A migration goes straight into the file, for the reason of create().
         run("SET checkpoint_threshold = '0KB'");
     }
 
     /** Creates the file under another name: DuckDB cannot always recover definitions of tables from its own log. */
-    private void create(ExportOptions wanted) throws SQLException {
-        Path unfinished = file.toAbsolutePath().resolveSibling(file.getFileName() + ".unfinished");
-        try {
-            Files.createDirectories(unfinished.getParent());
-            Files.deleteIfExists(unfinished);
-            Files.deleteIfExists(unfinished.resolveSibling(unfinished.getFileName() + ".wal"));
-            connect(unfinished, "automatic");
-            begin();
-            createTables(wanted);
-            run("COMMIT");
-            run("CHECKPOINT");
-            connection.close();
-            Files.move(unfinished, file);
-        } catch (IOException e) {
-            throw new ExportException("cannot make " + file + ": " + e, e);
+    private void create(ExportOptions wanted) throws SQLException, IOException {
+        Path unfinished = beside(file, ".unfinished");
+        Files.createDirectories(unfinished.getParent());
+        // DuckDB would replay the log of a deleted file into the new one.
+        for (Path left : List.of(logOf(file), unfinished, logOf(unfinished))) {
+            Files.deleteIfExists(left);
         }
+        IoUtil.delete(beside(file, ".tmp").toFile(), true);
+        connect(unfinished, false);
+        begin();
+        createTables(wanted);
+        createRowCount();
+        run("COMMIT");
+        run("CHECKPOINT");
+        connection.close();
+        Files.move(unfinished, file);
+    }
+
+    private void createRowCount() throws SQLException {
+        run("CREATE TABLE IF NOT EXISTS " + ROW_COUNT + " AS SELECT 0::BIGINT AS next_seq, 0::BIGINT AS row_count");
+    }
+
+    /** Whether the file and its log give a whole store. DuckDB replays the log in memory for this, and writes nothing. */
+    private boolean isWhole() throws SQLException {
+        try {
+            connect(file, true);
+            return missingRows(readCheckpoint()) == null;
+        } catch (SQLException e) {
+            if (String.valueOf(e.getMessage()).contains("WAL")) {
+                return false;
+            }
+            throw e;
+        } finally {
+            super.close();
+        }
+    }
+
+    /** DuckDB replays any log that has the file's name, also one that was written before the file was replaced. */
+    private void dropForeignLog() throws SQLException, IOException {
+        Path log = logOf(file);
+        Path aside = Files.move(log, beside(log, ".aside"), StandardCopyOption.REPLACE_EXISTING);
+        boolean isForeign = false;
+        try {
+            isForeign = isWhole();
+        } finally {
+            if (!isForeign) {
+                Files.move(aside, log);
+            }
+        }
+        if (isForeign) {
+            Files.delete(aside);
+            notice("removed " + log.getFileName() + ", which does not belong to this file");
+        }
+    }
+
+    /** DuckDB's write-ahead log, whose ending stands before the first question mark of the name. */
+    private static Path logOf(Path database) {
+        return database.resolveSibling(database.getFileName().toString().replaceFirst("\\?|\\z", ".wal$0"));
+    }
+
+    private static Path beside(Path path, String ending) {
+        return path.toAbsolutePath().resolveSibling(path.getFileName() + ending);
+    }
+
+    /** What tells the file from another one of its name; null if it is gone. */
+    private Object keyOfFile() {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** An older release moves the checkpoint without the count of rows, which then says nothing. */
+    @Override
+    String missingRows(ExportCheckpoint at) throws SQLException {
+        rowCount = 0;
+        for (ExportTable table : filledTables()) {
+            rowCount += number("SELECT count(*) FROM " + table.tableName());
+        }
+        long written = existing(List.of(ROW_COUNT)) == null
+                ? -1
+                : number("SELECT coalesce(max(row_count), -1) FROM " + ROW_COUNT + " WHERE next_seq = "
+                        + at.place().nextSeq());
+        if (written < 0) {
+            return missingEvents(0, at);
+        }
+        return written == rowCount
+                ? null
+                : written + " rows were written up to event " + at.lastSeq() + ", but its tables have " + rowCount;
     }
 
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
+        createRowCount();
+        noteRowCount(at);
         run("SET checkpoint_threshold = '" + (isCache ? "16MB" : CHECKPOINT_THRESHOLD) + "'");
         areViewsDue = true;
         if (at.lastSeq() > 0) {
@@ -91,7 +190,9 @@ final class DuckDbStore extends RowStore {
         Scales needed = Scales.read(connection);
         if (!needed.equals(scales)) {
             begin();
-            createViews(needed::fill);
+            for (String definition : viewDefinitions()) {
+                run(needed.fill(definition));
+            }
             run("COMMIT");
             run("CHECKPOINT");
             scales = needed;
@@ -103,26 +204,35 @@ final class DuckDbStore extends RowStore {
         if (!Files.exists(file)) {
             throw new ExportException(file + ": no such file; expected a DuckDB file that an export made");
         }
-        connect(file, "read_only");
+        connect(file, true);
     }
 
-    private void connect(Path to, String access) throws SQLException {
+    /** Attaches the file to a database in memory, because the driver cuts its own address at a semicolon. */
+    private void connect(Path to, boolean isReadOnly) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("memory_limit", isCache ? "256MB" : "1GB");
         properties.setProperty("threads", isCache ? "1" : "2");
-        properties.setProperty("access_mode", access);
+        properties.setProperty("temp_directory", beside(to, ".tmp").toString());
+        connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", properties);
+        use(connection);
+        removeLibraryFile();
         try {
-            connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:" + to, properties);
+            run("ATTACH " + literal(to) + " AS " + CATALOG + " (TYPE duckdb" + (isReadOnly ? ", READ_ONLY)" : ")"));
         } catch (SQLException e) {
-            if (String.valueOf(e.getMessage()).contains("Could not set lock on file")) {
+            String message = String.valueOf(e.getMessage());
+            if (message.contains("Could not set lock on file") || message.contains("file handle conflict")) {
                 throw new ExportException(
                         file + " is in use by another process: one at a time can open a DuckDB file", e);
             }
             throw e;
         }
-        use(connection);
-        removeLibraryFile();
+        run("USE " + CATALOG);
         run("SET TimeZone = 'UTC'");
+    }
+
+    /** A path in SQL. It is absolute, because DuckDB gives a meaning to beginnings such as {@code ~} and {@code s3:}. */
+    static String literal(Path path) {
+        return "'" + path.toAbsolutePath().toString().replace("'", "''") + "'";
     }
 
     /** Removes the driver's unpacked library of 57 MB, which a killed process would leave behind. */
@@ -153,17 +263,32 @@ final class DuckDbStore extends RowStore {
     }
 
     @Override
+    void update(ExportCheckpoint checkpoint) throws SQLException {
+        super.update(checkpoint);
+        noteRowCount(checkpoint);
+    }
+
+    private void noteRowCount(ExportCheckpoint at) throws SQLException {
+        run("UPDATE " + ROW_COUNT + " SET next_seq = " + at.place().nextSeq() + ", row_count = " + rowCount);
+    }
+
+    @Override
     void commit() throws SQLException {
+        if (!Objects.equals(fileKey, keyOfFile())) {
+            areViewsDue = false;
+            throw new ExportException(file + " was deleted or replaced during the export: export again");
+        }
         run("COMMIT");
         areViewsDue = true;
     }
 
     @Override
     void append(TableRows rows) throws SQLException {
+        rowCount += rows.count();
         hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS;
         List<Column> columns = rows.table().columns();
         try (DuckDBAppender appender =
-                connection.createAppender("main", rows.table().tableName())) {
+                connection.createAppender(CATALOG, "main", rows.table().tableName())) {
             for (int row = 0; row < rows.count(); row++) {
                 appender.beginRow();
                 for (int i = 0; i < columns.size(); i++) {

@@ -7,11 +7,13 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyManager;
@@ -39,6 +41,12 @@ final class PostgresStore extends RowStore {
 
     private static final long LOCK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** An export counts the rows of so many last events; to count all would take longer with every day. */
+    private static final long COUNTED_EVENTS = 100_000;
+
+    private static final Pattern VIEW = Pattern.compile("CREATE OR REPLACE VIEW (\\w+)");
+    private static final Pattern INDEX = Pattern.compile("INDEX IF NOT EXISTS (\\w+)");
+
     private final PostgresAddress address;
     private final CopyRows rows = new CopyRows();
     private Connection connection;
@@ -51,16 +59,52 @@ final class PostgresStore extends RowStore {
     @Override
     void prepare(ExportOptions wanted) throws SQLException {
         connect();
-        run("CREATE SCHEMA IF NOT EXISTS " + schema());
-        connection.commit();
         lock();
+        // Even with IF NOT EXISTS, the statement needs the right to create schemas.
+        if (number("SELECT count(*) FROM pg_namespace WHERE nspname = CAST(? AS name)", address.schema()) == 0) {
+            if (number("SELECT CAST(has_database_privilege(current_database(), 'CREATE') AS INTEGER)") == 0) {
+                throw new ExportException(name() + ": there is no such schema, and this role may not create one."
+                        + " The owner of the database can: CREATE SCHEMA " + schema() + " AUTHORIZATION role");
+            }
+            run("CREATE SCHEMA " + schema());
+            connection.commit();
+        }
         createTables(wanted);
     }
 
     @Override
+    String missingRows(ExportCheckpoint at) throws SQLException {
+        return missingEvents(Math.max(0, at.lastSeq() - COUNTED_EVENTS), at);
+    }
+
+    /** Replacing a view waits for all who read it, so an equal one stays. Replacing a function waits for no reader. */
+    @Override
     void opened(ExportCheckpoint at) throws SQLException {
-        createViews(UnaryOperator.identity());
+        for (String definition : viewDefinitions()) {
+            Matcher view = VIEW.matcher(definition);
+            if (!view.find() || !isAsDefined(view.group(1), view.replaceFirst("CREATE VIEW export_candidate"))) {
+                run(definition);
+            }
+        }
         connection.commit();
+    }
+
+    /** Lets the server compare a view with one that is made on trial, because it keeps no view as it was written. */
+    private boolean isAsDefined(String view, String trial) throws SQLException {
+        if (!exists(view)) {
+            return false;
+        }
+        Savepoint before = connection.setSavepoint();
+        run(trial);
+        boolean isEqual = number("SELECT count(*) WHERE pg_get_viewdef(to_regclass('" + view + "'))"
+                        + " = pg_get_viewdef(to_regclass('export_candidate'))")
+                == 1;
+        connection.rollback(before);
+        return isEqual;
+    }
+
+    private boolean exists(String relation) throws SQLException {
+        return number("SELECT count(to_regclass('" + relation + "'))") == 1;
     }
 
     @Override
@@ -132,10 +176,14 @@ final class PostgresStore extends RowStore {
         run("SET maintenance_work_mem TO '256MB'");
         for (ExportTable table : ExportTable.values()) {
             for (String definition : StoreTables.indexes(table)) {
-                run(definition);
+                // Even with IF NOT EXISTS, the statement locks the table first.
+                Matcher index = INDEX.matcher(definition);
+                if (!index.find() || !exists(index.group(1))) {
+                    run(definition);
+                }
                 connection.commit();
             }
-            run("ANALYZE " + table.tableName());
+            run("ANALYZE (SKIP_LOCKED) " + table.tableName());
             connection.commit();
         }
     }

@@ -14,7 +14,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
@@ -36,6 +37,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     private Connection connection;
     private ExportOptions options;
     private int version;
+    private Consumer<String> notices = text -> {};
 
     RowStore(String name, Dialect dialect) {
         this.name = name;
@@ -69,6 +71,9 @@ public abstract class RowStore implements RowSink, AutoCloseable {
 
     abstract void prepare(ExportOptions wanted) throws SQLException;
 
+    /** Why the tables cannot be all that was written up to the checkpoint; null if nothing shows that. */
+    abstract String missingRows(ExportCheckpoint at) throws SQLException;
+
     abstract void opened(ExportCheckpoint at) throws SQLException;
 
     abstract void connectForReading() throws SQLException;
@@ -95,6 +100,16 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         }
     }
 
+    /** Names who hears what an operator should know of while the store is opened. */
+    public final RowStore tell(Consumer<String> listener) {
+        notices = listener;
+        return this;
+    }
+
+    final void notice(String text) {
+        notices.accept(name + ": " + text);
+    }
+
     /** Opens it for an export, creating what is missing, and returns up to where it was fed. One process at a time. */
     public final ExportCheckpoint open(ExportOptions wanted) {
         ExportCheckpoint[] found = new ExportCheckpoint[1];
@@ -105,6 +120,10 @@ public abstract class RowStore implements RowSink, AutoCloseable {
                 throw new ExportException(name + " was begun with \"" + options.asText() + "\", this export has \""
                         + wanted.asText() + "\": continue with the same, or export into a new store");
             }
+            String missing = missingRows(found[0]);
+            if (missing != null) {
+                throw new ExportException(name + " is not whole: " + missing + ". Export into a new store");
+            }
             if (version < ExportTable.VERSION) {
                 migrate();
             }
@@ -113,8 +132,47 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         return found[0];
     }
 
+    /** The tables that exports fill and that its version has. */
+    final Set<ExportTable> filledTables() {
+        return options.ofVersion(version).tables();
+    }
+
+    /** Compares the rows of the events behind a number with the checkpoint, as far as the filled tables allow it. */
+    final String missingEvents(long afterSeq, ExportCheckpoint at) throws SQLException {
+        if (at.lastSeq() > 0 && number("SELECT count(*) FROM controls WHERE kind = 'GENESIS'") == 0) {
+            return "its checkpoint is at event " + at.lastSeq() + ", but it lacks the first events";
+        }
+        if (!options.tables().containsAll(ExportTable.OF_EVENTS)) {
+            return null;
+        }
+        long rows = 0;
+        for (ExportTable table : filledTables()) {
+            rows += table.isOfEvents()
+                    ? number("SELECT count(*) FROM " + table.tableName() + " WHERE seq > " + afterSeq)
+                    : 0;
+        }
+        return rows == at.lastSeq() - afterSeq
+                ? null
+                : "its checkpoint is at event " + at.lastSeq() + ", but its tables have " + rows + " rows from event "
+                        + (afterSeq + 1) + " on";
+    }
+
+    /** The number that a query of one row gives. */
+    final long number(String sql, String... values) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                query.setString(i + 1, values[i]);
+            }
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                return row.getLong(1);
+            }
+        }
+    }
+
     /** Older events have nothing for the new tables and columns, so adding those is all. */
     private void migrate() throws SQLException {
+        notice("migrating its tables from version " + version + "; this waits for readers with open transactions");
         begin();
         for (ExportTable table : ExportTable.values()) {
             if (table.since() > version) {
@@ -188,7 +246,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         return existing(List.of(StoreTables.CHECKPOINT)) != null;
     }
 
-    private String existing(List<String> tables) throws SQLException {
+    final String existing(List<String> tables) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT table_name FROM information_schema.tables"
                         + " WHERE table_schema = current_schema() AND table_name IN ('" + String.join("', '", tables)
@@ -197,7 +255,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         }
     }
 
-    private ExportCheckpoint readCheckpoint() throws SQLException {
+    final ExportCheckpoint readCheckpoint() throws SQLException {
         if (!hasTables()) {
             throw new ExportException(name + " is not what an export made: it has no table " + StoreTables.CHECKPOINT);
         }
@@ -230,13 +288,12 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         return new ExportException(name + " has lost its checkpoint: export into a new store");
     }
 
-    /** Creates or replaces the views; the operator fills in types that depend on the rows. */
-    final void createViews(UnaryOperator<String> types) throws SQLException {
+    /** The statements that create or replace the views and functions. */
+    final List<String> viewDefinitions() {
         try (InputStream in = RowStore.class.getResourceAsStream(dialect.views())) {
-            String views = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-            for (String definition : types.apply(views).split("\n\n")) {
-                run(definition);
-            }
+            return List.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .strip()
+                    .split("\n\n"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -256,7 +313,8 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         });
     }
 
-    private void update(ExportCheckpoint checkpoint) throws SQLException {
+    /** Moves the checkpoint within the present transaction. */
+    void update(ExportCheckpoint checkpoint) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement("UPDATE " + StoreTables.CHECKPOINT
                 + " SET cluster_id = ?, next_seq = ?, event_position = ?, running_hash = ?, log_position = ?,"
                 + " engine_time_ns = ?")) {

@@ -86,9 +86,10 @@ LEFT JOIN accounts a ON a.account_id = o.account_id
 LEFT JOIN participants p ON p.participant_id = o.participant_id
 
 -- Open, high, low, close and volume of every interval with trades; the interval in seconds.
+-- The tables of a body in this form are looked up now. Those of a body in quotes would depend on the search_path of each caller.
 CREATE OR REPLACE FUNCTION candles(seconds BIGINT) RETURNS TABLE (start TIMESTAMPTZ, symbol TEXT, open NUMERIC, high NUMERIC, low NUMERIC, close NUMERIC, volume NUMERIC,
     notional NUMERIC, trades BIGINT, first_trade_id BIGINT, last_trade_id BIGINT)
-LANGUAGE sql STABLE AS $$
+LANGUAGE sql STABLE BEGIN ATOMIC
 SELECT TIMESTAMPTZ 'epoch' + start_ns / 1000 * INTERVAL '1 microsecond' AS start, symbol, open, high, low, close, volume, notional, trades, first_trade_id, last_trade_id
 FROM (
     SELECT engine_time_ns - engine_time_ns % ($1 * 1000000000) AS start_ns, symbol,
@@ -97,8 +98,8 @@ FROM (
         min(trade_id) AS first_trade_id, max(trade_id) AS last_trade_id
     FROM trade_tape
     GROUP BY 1, 2
-) c
-$$
+) c;
+END
 
 -- Candles of a minute.
 CREATE OR REPLACE VIEW candles_1m AS
@@ -108,7 +109,7 @@ SELECT * FROM candles(60)
 CREATE OR REPLACE FUNCTION activity(seconds BIGINT) RETURNS TABLE (start TIMESTAMPTZ, participant TEXT, account TEXT, session TEXT, symbol TEXT, orders BIGINT, entered_qty NUMERIC,
     trades BIGINT, traded_qty NUMERIC, aggressive_qty NUMERIC, replaces BIGINT, reduces BIGINT, cancels BIGINT, expiries BIGINT,
     rejects BIGINT)
-LANGUAGE sql STABLE AS $$
+LANGUAGE sql STABLE BEGIN ATOMIC
 SELECT TIMESTAMPTZ 'epoch' + c.start_ns / 1000 * INTERVAL '1 microsecond' AS start, p.name AS participant, a.name AS account, s.name AS session, i.symbol,
     c.orders, c.entered_units * i.qty_unit AS entered_qty,
     c.trades, c.traded_units * i.qty_unit AS traded_qty, c.aggressive_units * i.qty_unit AS aggressive_qty,
@@ -149,8 +150,8 @@ FROM (
 LEFT JOIN participants p ON p.participant_id = c.participant_id
 LEFT JOIN accounts a ON a.account_id = c.account_id
 LEFT JOIN sessions s ON s.session_id = c.session_id
-LEFT JOIN instrument_units i ON i.instrument_id = c.instrument_id
-$$
+LEFT JOIN instrument_units i ON i.instrument_id = c.instrument_id;
+END
 
 -- Activity of a minute.
 CREATE OR REPLACE VIEW participant_activity AS

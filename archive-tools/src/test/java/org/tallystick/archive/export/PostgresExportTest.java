@@ -5,12 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
@@ -44,7 +50,7 @@ final class PostgresExportTest extends StoreExportContract {
 
     @Test
     void shouldRefuseASchemaWithTablesOfOthers() throws SQLException {
-        String schema = address().substring(address().indexOf("schema=") + 7);
+        String schema = schema();
         try (Connection connection = connect(address());
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE SCHEMA " + schema);
@@ -90,5 +96,101 @@ final class PostgresExportTest extends StoreExportContract {
                 assertTrue(plan.contains(index), plan);
             }
         }
+    }
+
+    @Test
+    void shouldAnswerFromEveryViewAndFunctionWithoutASearchPath() throws SQLException {
+        export(address(), new ExportOptions(ExportTable.OF_EVENTS, 60_000_000_000L, 1));
+
+        try (Connection connection = connect(address());
+                Statement statement = connection.createStatement()) {
+            List<String> sources = viewsAndFunctions(connection);
+            List<List<String>> expected = new ArrayList<>();
+            for (String source : sources) {
+                expected.add(rows(connection, "SELECT count(*) FROM " + source));
+            }
+            statement.execute("ALTER SCHEMA " + schema() + " RENAME TO renamed_" + schema());
+            statement.execute("RESET search_path");
+
+            assertTrue(sources.containsAll(List.of("candles_1m", "candles(60)", "activity(60)")), sources::toString);
+            assertFalse(expected.contains(List.of("0")));
+            for (int i = 0; i < sources.size(); i++) {
+                assertEquals(
+                        expected.get(i),
+                        rows(connection, "SELECT count(*) FROM renamed_" + schema() + "." + sources.get(i)));
+            }
+        }
+    }
+
+    @Test
+    void shouldUpgradeFunctionsWhileAReaderHasATransactionOpen() throws SQLException {
+        new StoreExport(RowStore.at(address()), ExportOptions.ALL, JobProgress.NONE)
+                .recorded(NodeFolder.open(recorded()), RecordedMarket.BEGIN_NS + 600_000_000_000L, () -> false);
+        try (Connection reader = connect(address());
+                Statement statement = reader.createStatement()) {
+            // The functions as older releases made them.
+            for (String definition : rows(
+                    reader,
+                    "SELECT pg_get_functiondef(oid) FROM pg_proc WHERE pronamespace = to_regnamespace(current_schema())")) {
+                statement.execute(definition.replace("BEGIN ATOMIC", "AS $$").replaceFirst("END\\s*$", "\\$\\$"));
+            }
+            reader.setAutoCommit(false);
+            for (String source : viewsAndFunctions(reader)) {
+                rows(reader, "SELECT count(*) FROM " + source);
+            }
+            for (ExportTable table : ExportTable.values()) {
+                // What a vacuum holds.
+                statement.execute("LOCK " + table.tableName() + " IN SHARE UPDATE EXCLUSIVE MODE");
+            }
+
+            assertTrue(export(address() + "&options=-c%20lock_timeout=1", ExportOptions.ALL)
+                            .events()
+                    > 0);
+
+            reader.commit();
+            statement.execute("RESET search_path");
+            assertFalse(
+                    rows(reader, "SELECT * FROM " + schema() + ".candles_1m").isEmpty());
+            assertFalse(rows(reader, "SELECT * FROM " + schema() + ".participant_activity")
+                    .isEmpty());
+        }
+    }
+
+    @Test
+    void shouldNeedNothingButItsOwnSchema() throws SQLException {
+        String schema = "Day; \"one\" 'a' & $$?";
+        String encoded = URLEncoder.encode(schema, StandardCharsets.UTF_8).replace("+", "%20");
+        String to =
+                address().replace("postgres:secret", "tenant:secret").replaceFirst("/postgres\\?.*", "/closed?schema=")
+                        + encoded;
+        try (Connection admin = connect(address());
+                Statement statement = admin.createStatement()) {
+            statement.execute("CREATE ROLE tenant LOGIN");
+            statement.execute("CREATE DATABASE closed");
+            statement.execute("REVOKE ALL ON DATABASE closed FROM PUBLIC; GRANT CONNECT ON DATABASE closed TO tenant");
+            ExportException failure = assertThrows(ExportException.class, () -> export(to, ExportOptions.ALL));
+            assertTrue(failure.getMessage().contains("this role may not create one"), failure::getMessage);
+            String url = admin.getMetaData().getURL().replaceFirst("/postgres$", "/closed");
+            try (Connection owner = DriverManager.getConnection(url, "postgres", "");
+                    Statement creation = owner.createStatement()) {
+                creation.execute("CREATE SCHEMA \"" + schema.replace("\"", "\"\"") + "\" AUTHORIZATION tenant");
+            }
+        }
+
+        export(to, ExportOptions.ALL);
+
+        assertEquals(0, export(to, ExportOptions.ALL).events());
+        assertClean(to);
+    }
+
+    private String schema() {
+        return address().substring(address().indexOf("schema=") + 7);
+    }
+
+    private static List<String> viewsAndFunctions(Connection connection) throws SQLException {
+        return rows(
+                connection,
+                "SELECT CAST(viewname AS TEXT) FROM pg_views WHERE schemaname = current_schema() UNION ALL"
+                        + " SELECT proname || '(60)' FROM pg_proc WHERE pronamespace = to_regnamespace(current_schema())");
     }
 }

@@ -245,6 +245,19 @@ abstract class StoreExportContract {
     }
 
     @Test
+    void shouldRefuseAStoreThatHasLessThanItsCheckpointSays() throws SQLException {
+        export(address, ExportOptions.ALL);
+        try (Connection connection = connect(address);
+                Statement statement = connection.createStatement()) {
+            statement.execute("DELETE FROM trades WHERE trade_id = 7");
+        }
+
+        ExportException failure = assertThrows(ExportException.class, () -> export(address, ExportOptions.ALL));
+
+        assertTrue(failure.getMessage().contains("is not whole"), failure::getMessage);
+    }
+
+    @Test
     void shouldRefuseOtherOptions() {
         export(address, ExportOptions.ALL);
 
