@@ -249,7 +249,7 @@ final class DataFields {
         if (isJson) {
             out.json(buffer, offset, length);
         } else {
-            out.csv(buffer, offset, length);
+            out.csvText(buffer, offset, length);
         }
     }
 

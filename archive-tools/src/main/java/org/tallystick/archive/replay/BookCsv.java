@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.ExchangeEngine;
@@ -45,7 +46,7 @@ public final class BookCsv {
                 orders.leavesQty(order), instrument.definition().qtyDecimals());
         return String.join(
                         ",",
-                        instrument.symbol(),
+                        CsvText.field(instrument.symbol()),
                         orders.side(order) == Side.BUY ? "B" : "S",
                         DecimalText.toString(
                                 orders.price(order), instrument.definition().priceDecimals()),

@@ -13,6 +13,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.market.Instrument;
@@ -65,7 +66,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
         trades.add(
                 trade.tradeId() & COUNTER_MASK,
                 frame.header().engineTime(),
-                instrument.symbol(),
+                CsvText.field(instrument.symbol()),
                 DecimalText.toString(trade.price(), instrument.definition().priceDecimals()),
                 DecimalText.toString(trade.quantity(), instrument.definition().qtyDecimals()),
                 trade.buy().clOrdId(),

@@ -9,10 +9,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.schema.CsvText;
 
 /** Writes the rows of an open DuckDB store to files, each under another name until it is complete. Returns their numbers. */
 public record RowFiles(RowStore store, FileFormat format) {
@@ -29,8 +31,10 @@ public record RowFiles(RowStore store, FileFormat format) {
         Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
         try (Statement statement = store.connection().createStatement()) {
             Files.deleteIfExists(unfinished);
-            long rows = statement.executeUpdate("COPY (SELECT " + columns(select) + " FROM (" + select + ") ORDER BY "
-                    + order + ") TO '" + unfinished.toString().replace("'", "''") + "' (" + format.options + ")");
+            // By the stored values, not by their text in the file.
+            String sorted = "(" + select + ") stored ORDER BY stored." + order.replace(", ", ", stored.");
+            long rows = statement.executeUpdate("COPY (SELECT " + columns(select) + " FROM " + sorted + ") TO "
+                    + DuckDbStore.literal(unfinished) + " (" + format.options + ")");
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
             return rows;
         } catch (SQLException | IOException e) {
@@ -38,27 +42,36 @@ public record RowFiles(RowStore store, FileFormat format) {
         }
     }
 
-    /** The columns of a query. JSON has no decimals and no timestamps, so they become texts. */
+    /** The columns of a query as the format has them. */
     private String columns(String select) throws SQLException {
-        if (format != FileFormat.JSONL) {
-            return "*";
-        }
         List<String> columns = new ArrayList<>();
         try (Statement statement = store.connection().createStatement();
                 ResultSet row = statement.executeQuery("DESCRIBE " + select)) {
             while (row.next()) {
-                String name = row.getString("column_name");
-                String type = row.getString("column_type");
-                if (type.startsWith("DECIMAL")) {
-                    columns.add("CAST(" + name + " AS TEXT) AS " + name);
-                } else if (type.equals("TIMESTAMP WITH TIME ZONE")) {
-                    columns.add("strftime(" + name + ", '" + FileFormat.TIMESTAMP + "') AS " + name);
-                } else {
-                    columns.add(name);
-                }
+                String name = '"' + row.getString("column_name") + '"';
+                columns.add(value("stored." + name, row.getString("column_type")) + " AS " + name);
             }
         }
         return String.join(", ", columns);
+    }
+
+    /** JSON has no decimals and no timestamps, so they become texts. */
+    private String value(String column, String type) {
+        if (format == FileFormat.JSONL && type.startsWith("DECIMAL")) {
+            return "CAST(" + column + " AS TEXT)";
+        }
+        if (format == FileFormat.JSONL && type.equals("TIMESTAMP WITH TIME ZONE")) {
+            return "strftime(" + column + ", '" + FileFormat.TIMESTAMP + "')";
+        }
+        return format == FileFormat.CSV && type.equals("VARCHAR") ? marked(column) : column;
+    }
+
+    /** The rule of {@link CsvText} in SQL. None of the exchange's own words begins like a formula. */
+    private static String marked(String column) {
+        String starts =
+                CsvText.FORMULA_STARTS.chars().mapToObj(Integer::toString).collect(Collectors.joining(", "));
+        return "CASE WHEN ascii(ltrim(%1$s, chr(%3$d))) IN (%2$s) THEN chr(%3$d) || %1$s ELSE %1$s END"
+                .formatted(column, starts, (int) CsvText.MARK);
     }
 
     private static String select(ExportTable table) {

@@ -9,8 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.CsvText;
 
-/** Writes a CSV file of numbers and ASCII text without quoting, gzipped if its name ends in {@code .gz}. */
+/** Writes a CSV file of numbers and ASCII text, gzipped if its name ends in {@code .gz}. */
 public final class CsvFile implements AutoCloseable {
     private static final int BUFFER_LENGTH = 1 << 16;
     private static final int LONGEST_FIELD = 64;
@@ -27,6 +28,12 @@ public final class CsvFile implements AutoCloseable {
         text(header).endRow();
     }
 
+    /** Adds a text that a user chose, such as a symbol, as {@link CsvText} has it. */
+    public CsvFile userText(String value) {
+        return text(CsvText.field(value));
+    }
+
+    /** Adds a word of our own as it is. */
     public CsvFile text(String value) {
         separate();
         for (int i = 0; i < value.length(); i++) {

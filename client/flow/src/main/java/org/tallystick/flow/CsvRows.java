@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.CsvText;
 
 /**
  * Reads a table of text row by row, as people have them: plain or compressed, in any common encoding, with commas, semicolons, tabs or
@@ -263,6 +264,18 @@ public final class CsvRows implements AutoCloseable {
 
     public String text(int column) {
         return TextEncoding.decode(rows.buffer, rows.starts[column], rows.ends[column]);
+    }
+
+    /** A text that a user chose, without the apostrophe of {@link CsvText}. */
+    public String userText(int column) {
+        return CsvText.unmarked(text(column));
+    }
+
+    /** Where that text starts in the {@link #buffer}. */
+    int userTextStart(int column) {
+        int from = rows.starts[column];
+        boolean isMarked = !isEmpty(column) && rows.buffer[from] == CsvText.MARK && CsvText.needsMark(text(column));
+        return isMarked ? from + 1 : from;
     }
 
     /**

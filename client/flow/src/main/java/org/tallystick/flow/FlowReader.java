@@ -86,7 +86,7 @@ public final class FlowReader implements AutoCloseable {
         row.number = rows.row();
         row.timeNs = time();
         row.action = word(ACTION, Words.ACTIONS);
-        row.instrument = instruments.find(rows.buffer(), rows.start(SYMBOL), rows.end(SYMBOL));
+        row.instrument = instruments.find(rows.buffer(), rows.userTextStart(SYMBOL), rows.end(SYMBOL));
         if (row.instrument < 0) {
             throw rows.unexpected(SYMBOL, "a symbol of the instruments file");
         }
@@ -197,7 +197,7 @@ public final class FlowReader implements AutoCloseable {
         row.selfTrade = word(SELF_TRADE, Words.SELF_TRADE_MODES, SelfTradePrevention.NULL_VAL);
         row.selfTradeGroup = id(SELF_TRADE_GROUP, Integer.MAX_VALUE);
         row.contingency = word(CONTINGENCY, Words.CONTINGENCIES, null);
-        row.clOrdText = rows.isEmpty(CL_ORD_TEXT) ? "" : rows.text(CL_ORD_TEXT);
+        row.clOrdText = rows.isEmpty(CL_ORD_TEXT) ? "" : rows.userText(CL_ORD_TEXT);
         if (row.clOrdText.length() > MessageLimits.MAX_CL_ORD_TEXT_LENGTH) {
             throw rows.unexpected(
                     CL_ORD_TEXT, "a text of at most " + MessageLimits.MAX_CL_ORD_TEXT_LENGTH + " characters");
@@ -237,7 +237,7 @@ public final class FlowReader implements AutoCloseable {
 
     private int account() throws FlowFormatException {
         byte[] bytes = rows.buffer();
-        int start = rows.start(ACCOUNT);
+        int start = rows.userTextStart(ACCOUNT);
         int end = rows.end(ACCOUNT);
         int known = accounts.find(bytes, start, end);
         if (known >= 0) {

@@ -61,7 +61,7 @@ public final class FlowWriter implements AutoCloseable {
         switch (column) {
             case TIME_NS -> csv.number(row.timeNs);
             case ACTION -> csv.text(row.action.name());
-            case SYMBOL -> csv.text(instrument.symbol());
+            case SYMBOL -> csv.userText(instrument.symbol());
             case ACCOUNT -> text(accounts.name(row.account));
             case CL_ORD_ID -> number(row.clOrdId, 0);
             case SIDE -> csv.text(row.side == null ? "" : row.side == Side.BUY ? "B" : "S");
@@ -91,8 +91,8 @@ public final class FlowWriter implements AutoCloseable {
 
     /** What is not printable ASCII becomes DEL, so that the exchange refuses the copy as it would the original. */
     private void text(String text) {
-        boolean isPlain = text.chars().allMatch(c -> c >= ' ' && c <= '~' && c != ',' && c != '"');
-        csv.text(isPlain ? text : '"' + text.replaceAll("[^ -~]", "\177").replace("\"", "\"\"") + '"');
+        boolean isPlain = text.chars().allMatch(c -> c >= ' ' && c <= '~');
+        csv.userText(isPlain ? text : text.replaceAll("[^ -~]", "\177"));
     }
 
     private void number(long number, int decimals) {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.types.InstrumentKind;
 
 /** Reads and writes {@code instruments.csv}. */
@@ -108,7 +109,7 @@ public final class InstrumentsFile {
     }
 
     private static InstrumentSpec spec(CsvRows rows, Instruments before) throws FlowFormatException {
-        String symbol = rows.text(SYMBOL);
+        String symbol = rows.userText(SYMBOL);
         if (!Instruments.isSymbol(symbol)) {
             throw rows.unexpected(SYMBOL, "a symbol of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
         }
@@ -130,7 +131,7 @@ public final class InstrumentsFile {
         }
         return new InstrumentSpec(
                 symbol,
-                rows.text(NAME),
+                rows.userText(NAME),
                 kind(rows),
                 priceDecimals,
                 positive(rows, TICK_SIZE, priceDecimals),
@@ -179,12 +180,12 @@ public final class InstrumentsFile {
         int qtyDecimals = spec.qtyDecimals();
         boolean hasMaxQty = spec.maxQty() != InstrumentSpec.greatestMultiple(spec.lotSize());
         return List.of(
-                spec.symbol(),
+                CsvText.field(spec.symbol()),
                 Integer.toString(priceDecimals),
                 DecimalText.toString(spec.tickSize(), priceDecimals),
                 Integer.toString(qtyDecimals),
                 DecimalText.toString(spec.lotSize(), qtyDecimals),
-                spec.name(),
+                CsvText.field(spec.name()),
                 spec.kind() == InstrumentKind.SPOT ? "" : spec.kind().name(),
                 spec.minQty() == spec.lotSize() ? "" : DecimalText.toString(spec.minQty(), qtyDecimals),
                 hasMaxQty ? DecimalText.toString(spec.maxQty(), qtyDecimals) : "",

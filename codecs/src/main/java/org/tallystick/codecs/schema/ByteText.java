@@ -3,6 +3,7 @@ package org.tallystick.codecs.schema;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Arrays;
+import org.agrona.AsciiSequenceView;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.DecimalText;
 
@@ -28,6 +29,7 @@ public final class ByteText {
 
     private final byte[][] days = new byte[DAYS][DATE_LENGTH];
     private final int[] daysShown = new int[DAYS];
+    private final AsciiSequenceView characters = new AsciiSequenceView();
     private byte[] bytes;
     private int length;
 
@@ -235,21 +237,33 @@ public final class ByteText {
 
     /** Appends text as a field of CSV: in double quotes where it needs them; what is no printable ASCII becomes a {@code ?}. */
     public ByteText csv(DirectBuffer buffer, int offset, int count) {
-        boolean isQuoted = false;
-        for (int i = 0; i < count; i++) {
-            isQuoted |= needsQuotes(buffer.getByte(offset + i) & 0xFF);
-        }
-        quote(isQuoted);
-        for (int i = 0; i < count; i++) {
-            csvCharacter(buffer.getByte(offset + i) & 0xFF);
-        }
-        return quote(isQuoted);
+        return csv(buffer, offset, count, false);
     }
 
     public ByteText csv(String text) {
         boolean isQuoted = text.chars().anyMatch(ByteText::needsQuotes);
         quote(isQuoted);
         text.chars().forEach(this::csvCharacter);
+        return quote(isQuoted);
+    }
+
+    /** Appends a user's text as {@link CsvText} has it; what is no printable ASCII becomes a {@code ?}. */
+    public ByteText csvText(DirectBuffer buffer, int offset, int count) {
+        return csv(buffer, offset, count, CsvText.needsMark(characters.wrap(buffer, offset, count)));
+    }
+
+    private ByteText csv(DirectBuffer buffer, int offset, int count, boolean isMarked) {
+        boolean isQuoted = false;
+        for (int i = 0; i < count; i++) {
+            isQuoted |= needsQuotes(buffer.getByte(offset + i) & 0xFF);
+        }
+        quote(isQuoted);
+        if (isMarked) {
+            put(CsvText.MARK);
+        }
+        for (int i = 0; i < count; i++) {
+            csvCharacter(buffer.getByte(offset + i) & 0xFF);
+        }
         return quote(isQuoted);
     }
 

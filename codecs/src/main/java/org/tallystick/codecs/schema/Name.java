@@ -27,7 +27,8 @@ public record Name(String text, byte[] json, byte[] csv, int participantId, int 
     }
 
     private static byte[] csv(String text) {
-        return new ByteText(text.length() + 2).csv(text).toString().getBytes(StandardCharsets.UTF_8);
+        String marked = CsvText.needsMark(text) ? CsvText.MARK + text : text;
+        return new ByteText(text.length() + 2).csv(marked).toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** A price of the instrument as exact decimal text; the number itself if the decimals are not known. */

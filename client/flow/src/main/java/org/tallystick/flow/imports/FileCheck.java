@@ -197,7 +197,7 @@ public final class FileCheck {
         try (CsvRows rows = CsvRows.open(file)) {
             rows.readHeaderWith(columns, columns);
             while (rows.next()) {
-                int[] needed = decimals.computeIfAbsent(rows.text(0), symbol -> new int[columns.size()]);
+                int[] needed = decimals.computeIfAbsent(rows.userText(0), symbol -> new int[columns.size()]);
                 for (int column = 1; column < columns.size(); column++) {
                     while (rows.decimal(column, needed[column]) == DecimalText.TOO_MANY_DECIMALS) {
                         needed[column]++;

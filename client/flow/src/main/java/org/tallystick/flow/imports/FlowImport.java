@@ -208,7 +208,7 @@ public final class FlowImport {
         }
 
         private static String text(CsvRows rows, Instruments instruments, long resting) {
-            InstrumentSpec instrument = instruments.get(instruments.find(rows.text(SYMBOL)));
+            InstrumentSpec instrument = instruments.get(instruments.find(rows.userText(SYMBOL)));
             return text(
                     resting,
                     DecimalText.parse(rows.text(PRICE), instrument.priceDecimals()),

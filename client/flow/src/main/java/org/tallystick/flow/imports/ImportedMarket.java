@@ -319,7 +319,7 @@ public final class ImportedMarket implements AutoCloseable {
             InstrumentSpec spec = instruments.get(instrument);
             executions
                     .number(rowTimeNs)
-                    .text(spec.symbol())
+                    .userText(spec.symbol())
                     .decimal(price, spec.priceDecimals())
                     .number(qty)
                     .number(buy == null ? buyId : buy.clOrdId)

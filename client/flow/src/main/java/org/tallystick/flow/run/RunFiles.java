@@ -133,7 +133,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
         ReplicaBook book = market.book(event.instrumentId());
         trades.number(++tradeCount)
                 .number(timeNs)
-                .text(book.symbol())
+                .userText(book.symbol())
                 .decimal(event.price(), book.priceDecimals())
                 .decimal(event.quantity(), book.qtyDecimals())
                 .number(event.buy().clOrdId())
@@ -226,7 +226,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     private static void writeOrders(CsvFile csv, ReplicaBook book, String side, Iterable<ReplicaLevel> levels) {
         for (ReplicaLevel level : levels) {
             for (ReplicaOrder order = level.first(); order != null; order = order.next()) {
-                csv.text(book.symbol())
+                csv.userText(book.symbol())
                         .text(side)
                         .decimal(order.price(), book.priceDecimals())
                         .number(order.clOrdId())
@@ -308,7 +308,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 return;
             }
             System.arraycopy(now, 0, last.values, 0, now.length);
-            csv.number(row).number(timeNs).text(book.symbol());
+            csv.number(row).number(timeNs).userText(book.symbol());
             Iterator<ReplicaLevel> bids = book.bidsFromBest().iterator();
             Iterator<ReplicaLevel> asks = book.asksFromBest().iterator();
             for (int i = 0; i < levels; i++) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.imports.FileCheck.Finding;
 import org.tallystick.terminal.Tally;
@@ -49,9 +50,8 @@ public final class FlowCheckCommand extends TallyCommand {
             say("unknown columns, ignored: %s", String.join(", ", finding.ignored()));
         }
         if (!finding.firstRows().isEmpty()) {
-            List<List<String>> rows = finding.firstRows().stream()
-                    .map(row -> Arrays.asList(row.split(",", -1)))
-                    .toList();
+            List<List<String>> rows =
+                    finding.firstRows().stream().map(FlowCheckCommand::texts).toList();
             say("first rows as understood:");
             TextTable.lines(rows, rows.get(0)).forEach(line -> say("  %s", line));
         }
@@ -63,6 +63,14 @@ public final class FlowCheckCommand extends TallyCommand {
         long more = finding.problemCount() - finding.problems().size();
         say("%s", finding.problemCount() == 0 ? "nothing is wrong in it" : more > 0 ? more + " problems more" : "");
         return finding.problemCount() == 0 ? Tally.DONE : Tally.FAILED;
+    }
+
+    /** The fields of a row that we wrote, as a reader understands them. */
+    private static List<String> texts(String row) {
+        return Arrays.stream(row.split(",(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)", -1))
+                .map(field -> field.replaceAll("^\"|\"$", "").replace("\"\"", "\""))
+                .map(CsvText::unmarked)
+                .toList();
     }
 
     private static String times(Finding finding) {

@@ -85,7 +85,7 @@ final class TradeVerifier {
     }
 
     private static String text(CsvRows trade) {
-        return trade.text(1) + ", " + trade.text(3) + " at " + trade.text(2) + " between orders " + trade.text(4)
+        return trade.userText(1) + ", " + trade.text(3) + " at " + trade.text(2) + " between orders " + trade.text(4)
                 + " and " + trade.text(5);
     }
 }
