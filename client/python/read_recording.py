@@ -182,10 +182,20 @@ def concerns(row, ids):
     return any(part.get(name) in ids for part in parts for name in ("sessionId", "causeSessionId"))
 
 
+def plain(text):
+    """Escapes what could steer a terminal."""
+    return "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)
+
+
+class Parser(argparse.ArgumentParser):
+    def error(self, message):
+        super().error(plain(message))
+
+
 def main():
     here = Path(__file__).resolve().parent
     installed = here.parent / "schemas"
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = Parser(description=__doc__)
     parser.add_argument("what", choices=("commands", "events"))
     parser.add_argument("folder", type=Path, help="of a node, or a copy of it")
     parser.add_argument("--session", help="only what concerns the session of this name or number")
@@ -203,7 +213,7 @@ def main():
     except KeyboardInterrupt:
         sys.exit(130)
     except (RecordError, OSError, struct.error) as e:
-        sys.exit(f"{args.folder}: {e}")
+        sys.exit(plain(f"{args.folder}: {e}"))
 
 
 if __name__ == "__main__":

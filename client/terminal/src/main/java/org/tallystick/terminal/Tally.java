@@ -21,6 +21,7 @@ import org.tallystick.terminal.cluster.ClusterCommand;
 import org.tallystick.terminal.cluster.NodeCommand;
 import org.tallystick.terminal.console.HelpLayout;
 import org.tallystick.terminal.console.Interval;
+import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.console.UsageErrors;
 import org.tallystick.terminal.flow.DemoCommand;
 import org.tallystick.terminal.flow.FlowCommand;
@@ -96,6 +97,9 @@ public final class Tally implements Runnable {
     public static void main(final String[] args) {
         final List<String> words = new ArrayList<>(List.of(args));
         final CommandLine command = takeCommand(words);
+        // The commands keep the stream itself for colours and progress, and escape their own text.
+        command.setErr(command.getErr());
+        System.setErr(PlainWriter.ofErrors(System.err));
         System.exit(command.execute(words.toArray(String[]::new)));
     }
 
@@ -122,7 +126,10 @@ public final class Tally implements Runnable {
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setParameterExceptionHandler(new UsageErrors());
         commandLine.setExecutionExceptionHandler((failure, failed, parsed) -> {
-            failed.getErr().println(failed.getColorScheme().errorText("tally: " + messageOf(failure)));
+            UsageErrors.say(
+                    failed,
+                    "tally: " + messageOf(failure),
+                    parsed.originalArgs().toArray(String[]::new));
             return FAILED;
         });
         commandLine.registerConverter(Duration.class, new Interval());

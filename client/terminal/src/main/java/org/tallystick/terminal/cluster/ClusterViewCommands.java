@@ -20,6 +20,7 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,7 +57,7 @@ final class ClusterViewCommands {
         public Integer call() throws InterruptedException {
             LocalCluster cluster = open();
             while (watch != null) {
-                out().print(isJson ? "" : HOME_AND_CLEAR);
+                PlainWriter.raw(out()).print(isJson ? "" : HOME_AND_CLEAR);
                 show(cluster.status());
                 Thread.sleep((long) (Math.max(0.1, watch) * 1000));
             }

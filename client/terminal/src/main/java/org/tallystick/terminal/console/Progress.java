@@ -32,7 +32,7 @@ public final class Progress implements JobProgress, AutoCloseable {
 
     public Progress(
             final PrintWriter err, final String job, final String unit, final long total, final boolean isShown) {
-        this.err = err;
+        this.err = PlainWriter.ofErrors(err);
         this.job = job;
         this.unit = unit;
         this.total = total;
@@ -97,7 +97,8 @@ public final class Progress implements JobProgress, AutoCloseable {
             isStageShown = true;
             shownNs = now;
             isOnScreen = true;
-            err.print(REMOVE_LINE + line(job, unit, done, total, now - beginNs));
+            PlainWriter.raw(err).print(REMOVE_LINE);
+            err.print(line(job, unit, done, total, now - beginNs));
             err.flush();
         }
     }
@@ -106,7 +107,7 @@ public final class Progress implements JobProgress, AutoCloseable {
     public void close() {
         if (isOnScreen) {
             isOnScreen = false;
-            err.print(REMOVE_LINE);
+            PlainWriter.raw(err).print(REMOVE_LINE);
             err.flush();
         }
     }

@@ -24,11 +24,11 @@ public abstract class TallyCommand implements Callable<Integer> {
     }
 
     protected final PrintWriter out() {
-        return spec.commandLine().getOut();
+        return PlainWriter.ofOutput(spec.commandLine().getOut());
     }
 
     protected final PrintWriter err() {
-        return spec.commandLine().getErr();
+        return PlainWriter.ofErrors(spec.commandLine().getErr());
     }
 
     /** Hears of wrong usage, which standard error tells in any case. */

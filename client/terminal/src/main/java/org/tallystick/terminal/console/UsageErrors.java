@@ -23,15 +23,15 @@ public final class UsageErrors implements IParameterExceptionHandler {
         String see = "See '" + command.getCommandSpec().qualifiedName() + " --help'.";
         Optional<String> unknown = unknownWord(failure);
         if (unknown.isEmpty() && isGroup(command)) {
-            say(command, failure.getMessage());
+            say(command, failure.getMessage(), arguments);
             command.usage(err, command.getColorScheme());
         } else if (unknown.isPresent()) {
             String word = unknown.get();
             boolean isOption = word.startsWith("-");
-            say(command, "Unknown " + (isOption ? "option" : "command") + ": '" + word + "'");
+            say(command, "Unknown " + (isOption ? "option" : "command") + ": '" + word + "'", arguments);
             err.println(hint(command.getCommandSpec(), word, isOption) + see);
         } else {
-            say(command, failure.getMessage());
+            say(command, failure.getMessage(), arguments);
             err.println(see);
         }
         err.flush();
@@ -47,8 +47,13 @@ public final class UsageErrors implements IParameterExceptionHandler {
                 .allMatch(each -> each instanceof OptionSpec option && (option.usageHelp() || option.versionHelp()));
     }
 
-    private static void say(CommandLine command, String line) {
-        command.getErr().println(command.getColorScheme().errorText(line));
+    /** Prints an error in its colour. A line feed that an argument brought into it begins no new line. */
+    public static void say(CommandLine command, String error, String... arguments) {
+        String line = String.valueOf(error);
+        for (String argument : arguments) {
+            line = argument.isBlank() ? line : line.replace(argument, argument.replace("\n", "\\u000a"));
+        }
+        command.getErr().println(command.getColorScheme().errorText(PlainWriter.escaped(line)));
     }
 
     /**

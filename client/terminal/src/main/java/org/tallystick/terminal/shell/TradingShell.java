@@ -22,6 +22,7 @@ import org.jline.terminal.Terminal;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.Desk;
 import org.tallystick.terminal.desk.DeskCommand;
@@ -79,8 +80,8 @@ final class TradingShell implements AutoCloseable {
         this.defaults = new HashMap<>(defaults);
         this.isJson = isJson;
         this.terminal = terminal;
-        this.out = out;
-        this.err = err;
+        this.out = PlainWriter.ofOutput(out);
+        this.err = PlainWriter.ofErrors(err);
         Thread keeper = new Thread(this::keepAlive, "tally-shell");
         keeper.setDaemon(true);
         keeper.start();
@@ -99,7 +100,7 @@ final class TradingShell implements AutoCloseable {
                 lock.unlock();
             }
             // Outside the lock: a completion holds the prompt's lock while it waits for this one.
-            news.forEach(line -> newsReader.accept(line));
+            news.forEach(line -> newsReader.accept(PlainWriter.escaped(line)));
             LockSupport.parkNanos(PAUSE_NS);
         }
     }
@@ -192,7 +193,7 @@ final class TradingShell implements AutoCloseable {
     private int execute(List<String> words) {
         List<String> arguments = new ArrayList<>(words);
         CommandLine command = Tally.takeCommand(arguments);
-        command.setOut(out).setErr(err).setDefaultValueProvider(this::defaultOf);
+        command.setOut(PlainWriter.raw(out)).setErr(PlainWriter.raw(err)).setDefaultValueProvider(this::defaultOf);
         if (isJson && command.getCommandSpec().findOption("--json") != null && !arguments.contains("--json")) {
             arguments.add(0, "--json");
         }

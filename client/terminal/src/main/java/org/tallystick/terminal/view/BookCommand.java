@@ -15,6 +15,7 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -122,7 +123,8 @@ public final class BookCommand extends DeskCommand {
                 print(book.json().put("seq", feed.seq()));
             } else if (!book.equals(shown)) {
                 out().print(shown == null ? "" : System.lineSeparator());
-                sayAll(text(new Ladder(book, Wording.WIDTH, isUnicode()).page()));
+                text(new Ladder(book, Wording.WIDTH, isUnicode()).page()).forEach(PlainWriter.raw(out())::println);
+                out().flush();
             }
             shown = book;
             if (!isFollowing || isUnread()) {

@@ -12,6 +12,7 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.NonBlockingReader;
+import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.Wording;
 
 /** The whole terminal for one view. It writes only the rows that changed, and leaves the terminal as it found it. */
@@ -29,7 +30,7 @@ public final class LiveScreen implements AutoCloseable {
 
     LiveScreen(Terminal terminal, PrintWriter out, Runnable onCtrlC) {
         this.terminal = terminal;
-        this.out = out;
+        this.out = PlainWriter.raw(out);
         handlers.put(Terminal.Signal.INT, terminal.handle(Terminal.Signal.INT, signal -> onCtrlC.run()));
         handlers.put(Terminal.Signal.QUIT, terminal.handle(Terminal.Signal.QUIT, signal -> onCtrlC.run()));
         handlers.put(Terminal.Signal.WINCH, terminal.handle(Terminal.Signal.WINCH, signal -> isResized.set(true)));
@@ -42,7 +43,7 @@ public final class LiveScreen implements AutoCloseable {
         // Ctrl-Z would hand the shell a screen without a cursor.
         keys.setControlChar(Attributes.ControlChar.VSUSP, 0);
         terminal.setAttributes(keys);
-        out.print(CSI + "?1049h" + CSI + "?25l");
+        this.out.print(CSI + "?1049h" + CSI + "?25l");
     }
 
     /** The terminal of this process; null where standard input or output is none. The caller closes it. */

@@ -53,6 +53,12 @@ final class TradingCommandsTest {
     }
 
     @Test
+    void shouldNotEchoEscapeSequences() {
+        seat.type("x\u001b[2J").fails(Tally.WRONG_USAGE, "'x\\u001b[2J'");
+        seat.type("book x\u001b[2J").fails(Tally.FAILED, "x\\u001b[2J");
+    }
+
+    @Test
     void shouldTellAllThatBecameOfAnOrder() {
         seat.type("instrument add FILL", "sell 30 FILL at 10.05 --as BOB", "sell 30 FILL @10.1 --as BOB")
                 .done();
