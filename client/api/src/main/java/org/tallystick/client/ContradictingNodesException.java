@@ -1,13 +1,15 @@
 package org.tallystick.client;
 
 /**
- * The events of a node do not continue what was read before, from another node or by an earlier reader: one of them is not
- * a replica of the other, or is damaged. Which one is right cannot be told from here.
+ * A node has another history than the one that was read before, from another node or by an earlier reader. The cluster was
+ * restored from a backup or replaced, or one node is damaged. What was made of the earlier events may hold orders and trades
+ * that the exchange does not have: make it anew from the first event.
  */
 public final class ContradictingNodesException extends EventStreamException {
     private static final long serialVersionUID = 1L;
 
-    ContradictingNodesException(String message) {
-        super(message);
+    ContradictingNodesException(String evidence) {
+        super("the exchange has another history than the one that was read, as after a restore from a backup: "
+                + evidence);
     }
 }

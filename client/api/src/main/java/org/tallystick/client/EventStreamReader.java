@@ -22,7 +22,8 @@ import org.tallystick.codecs.types.RejectReason;
 /**
  * Reads the recorded event stream of an exchange: everything after a given event, then what comes, without a gap and
  * without a duplicate. Where a node is lost, or does not go on, the next one is asked for the rest: positions and bytes are the
- * same on all nodes, and the running hash shows that they are.
+ * same on all nodes, and the running hash shows that they are. Where they are not, as after a restore from a backup, it
+ * ends with a {@link ContradictingNodesException}.
  *
  * <p>It reads what a node has recorded, one replay at a time, at its own pace; so a slow reader never holds up a node. No
  * thread of its own: all happens in {@link #poll}. One thread at a time.
@@ -34,6 +35,8 @@ public final class EventStreamReader implements AutoCloseable {
         CONNECTING,
         /** Looking for the place of an event. */
         SEARCHING,
+        /** Looking whether the node has the history that was read. */
+        COMPARING,
         READING,
         CLOSED
     }
@@ -49,11 +52,16 @@ public final class EventStreamReader implements AutoCloseable {
     private final ControlledFragmentHandler onFragment = this::onFragment;
     private final DriverClient client;
     private final boolean[] hasPurged;
+    private final ShortStreams shortStreams;
     private State state = State.WAITING;
     private int node;
     private AeronArchive.AsyncConnect connect;
     private AeronArchive archive;
+    private ClientCredentials credentials;
+    private long clusterId;
+    private RecordedStream recording;
     private EventSearch search;
+    private FrameProbe probe;
     private ArchiveReplay replay;
     private long untilSeq = Long.MAX_VALUE;
     private long attemptNs;
@@ -65,7 +73,6 @@ public final class EventStreamReader implements AutoCloseable {
     private RuntimeException failure;
     private RuntimeException lastFailure;
     private long replays;
-    private long recordedPosition;
 
     /**
      * A reader that has not asked for anything yet.
@@ -94,6 +101,7 @@ public final class EventStreamReader implements AutoCloseable {
         this.chain = new FrameChain(config, handler);
         this.client = new DriverClient(config.aeronFolder(), "tallystick-events", config.idle());
         this.hasPurged = new boolean[config.archives().size()];
+        this.shortStreams = new ShortStreams(config.archives().size());
         this.attemptNs = System.nanoTime();
     }
 
@@ -103,7 +111,8 @@ public final class EventStreamReader implements AutoCloseable {
      *
      * @return how much was done, 0 where the caller may idle
      * @throws EventsPurgedException where no node holds the next event any more
-     * @throws EventStreamException  where the stream is damaged, or two nodes contradict one another
+     * @throws ContradictingNodesException where a node has another history than the one that was read
+     * @throws EventStreamException  where the stream is damaged
      */
     public int poll() {
         if (failure != null) {
@@ -151,20 +160,37 @@ public final class EventStreamReader implements AutoCloseable {
             case WAITING -> nowNs - attemptNs < 0 ? 0 : connect(nowNs);
             case CONNECTING -> pollConnect(nowNs);
             case SEARCHING -> search(nowNs);
+            case COMPARING -> compare(nowNs);
             case READING -> read(nowNs);
             default -> 0;
         };
     }
 
     private int pollConnect(long nowNs) {
-        archive = connect.poll();
+        try {
+            archive = connect.poll();
+        } catch (AccessRefusedException e) {
+            checkCluster();
+            throw e;
+        }
         if (archive == null) {
             return 0;
         }
         refusals = 0;
+        clusterId = clusterId == 0 ? credentials.clusterId() : clusterId;
         connect = null;
         begin(nowNs);
         return 1;
+    }
+
+    /** A new cluster at the same address refuses the key, so its events cannot be compared. Its challenge names it. */
+    private void checkCluster() {
+        long named = credentials.clusterId();
+        if (clusterId != 0 && named != 0 && named != clusterId) {
+            throw new ContradictingNodesException(String.format(
+                    "%s is of cluster %016x, and the events were of cluster %016x",
+                    config.archives().get(node), named, clusterId));
+        }
     }
 
     private int connect(long nowNs) {
@@ -173,6 +199,7 @@ public final class EventStreamReader implements AutoCloseable {
             attemptLater(nowNs);
             return 0;
         }
+        credentials = ClientCredentials.ofReader(config.key());
         connect = AeronArchive.asyncConnect(new AeronArchive.Context()
                 .aeron(client.aeron())
                 .ownsAeronClient(false)
@@ -180,7 +207,7 @@ public final class EventStreamReader implements AutoCloseable {
                 .errorHandler(client::onError)
                 .controlRequestChannel(config.archives().get(node))
                 .controlRequestStreamId(config.requestStreamId())
-                .credentialsSupplier(ClientCredentials.ofReader(config.key()))
+                .credentialsSupplier(credentials)
                 .controlResponseChannel(config.responseChannel())
                 .controlResponseStreamId(config.responseStreamId())
                 .messageTimeoutNs(config.timeout().toNanos())
@@ -191,20 +218,80 @@ public final class EventStreamReader implements AutoCloseable {
 
     /** Begins to read where the chain is to go on, or to search for it. */
     private void begin(long nowNs) {
-        RecordedStream recording = RecordedStream.find(archive, chain.position());
+        recording = RecordedStream.find(archive, chain.position());
         if (recording == null) {
             lose(nowNs, "the archive holds no event stream");
             return;
         }
-        recordedPosition = recording.endPosition();
-        if (!chain.isPlaced() || recording.startPosition() > chain.position()) {
-            search = new EventSearch(client.aeron(), archive, config, recording, chain.wantedSeq(), chain.position());
-            state = State.SEARCHING;
-        } else if (recording.endPosition() < chain.position()) {
-            lose(nowNs, "the recording ends at " + recording.endPosition() + ", before position " + chain.position());
+        if (chain.needsProbe(recording)) {
+            beginProbe(nowNs);
+        } else if (!chain.isPlaced() || recording.startPosition() > chain.position()) {
+            beginSearch();
         } else {
             beginReplay(recording.id(), nowNs);
         }
+    }
+
+    private void beginSearch() {
+        search = new EventSearch(client.aeron(), archive, config, recording, chain.wantedSeq(), chain.position());
+        state = State.SEARCHING;
+    }
+
+    /** A node that is behind is normal in a failover. It is looked into only when no other node was of use. */
+    private void beginProbe(long nowNs) {
+        boolean isBehind = chain.isPlaced() && recording.endPosition() < chain.position();
+        if (recording.places() == 0
+                || isBehind && lostInARow < config.archives().size()) {
+            loseAsShort(nowNs);
+            return;
+        }
+        try {
+            probe = new FrameProbe(
+                    client.aeron(),
+                    archive,
+                    config,
+                    recording,
+                    chain.probeBegin(recording),
+                    chain.probePosition(recording));
+        } catch (AeronException e) {
+            chain.onProbeRefused();
+            throw e;
+        }
+        lastFrameNs = nowNs;
+        state = State.COMPARING;
+    }
+
+    private int compare(long nowNs) {
+        int fragments = probe.poll(nowNs);
+        if (!probe.isDone()) {
+            lastFrameNs = fragments > 0 ? nowNs : lastFrameNs;
+            if (nowNs - lastFrameNs >= config.timeout().toNanos()) {
+                lose(nowNs, "no frame to compare for " + config.timeout());
+            }
+            return fragments;
+        }
+        String channel = config.archives().get(node);
+        Checkpoint found = probe.place();
+        FrameChain.Comparison comparison = chain.compare(channel, found, probe.logTimeNs());
+        probe.stop();
+        probe = null;
+        switch (comparison) {
+            case SAME -> beginReplay(recording.id(), nowNs);
+            case TO_SEARCH -> beginSearch();
+            default -> {
+                boolean isLater = comparison == FrameChain.Comparison.SHORTER_AND_LATER;
+                if (shortStreams.isOtherHistory(node, found.position(), isLater, nowNs)) {
+                    throw chain.shorterAndLater(channel, found);
+                }
+                loseAsShort(nowNs);
+            }
+        }
+        return 1;
+    }
+
+    /** The text stays the same while the node grows, so that a listener can tell it once. */
+    private void loseAsShort(long nowNs) {
+        lose(nowNs, "the recording ends before event " + (chain.wantedSeq() - 1));
     }
 
     private int search(long nowNs) {
@@ -266,6 +353,9 @@ public final class EventStreamReader implements AutoCloseable {
         if (chain.isMisplaced()) {
             lose(nowNs, "another event than " + chain.wantedSeq() + " is at position " + chain.position());
         } else if (fragments > 0) {
+            if (lostInARow > 0) {
+                shortStreams.clear();
+            }
             lastFrameNs = nowNs;
             lostInARow = 0;
             delayNs = MIN_DELAY_NS;
@@ -313,10 +403,8 @@ public final class EventStreamReader implements AutoCloseable {
         if (search != null) {
             search.close();
         }
-        if (replay != null) {
-            replay.close();
-        }
-        CloseHelper.quietCloseAll(connect, archive);
+        CloseHelper.quietCloseAll(probe, replay, connect, archive);
+        probe = null;
         connect = null;
         archive = null;
         search = null;
@@ -350,7 +438,10 @@ public final class EventStreamReader implements AutoCloseable {
 
     /** {@return whether it reads from a node, and has read all that the node had recorded when the reader came} */
     public boolean isCaughtUp() {
-        return failure == null && state == State.READING && chain.position() >= recordedPosition;
+        return failure == null
+                && state == State.READING
+                && chain.isChecked()
+                && chain.position() >= recording.endPosition();
     }
 
     /** {@return the archive position behind the last frame read} */

@@ -1,7 +1,9 @@
 package org.tallystick.client;
 
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.transport.RecordedStream;
 
 /** Where a reader stands in the stream, and that the frames of one node go on where those of another ended. */
 final class FrameChain {
@@ -13,6 +15,15 @@ final class FrameChain {
     private long checkpointSeq;
     private long checkpointHash;
     private long position;
+    private long lastFrameBegin;
+
+    /** Where the first frame that was read ends. */
+    private long firstPosition;
+
+    /** No event before the chain's place is dated later. Until a frame is read, it is the time of the reader's start. */
+    private long latestTimeNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+
+    private boolean wasRefused;
     private boolean isPlaced;
     private boolean hasRead;
     private boolean isToAdopt;
@@ -65,9 +76,13 @@ final class FrameChain {
         if (hasRead) {
             return;
         }
+        isPlaced = false;
+        isHashToCheck |= start.isHashKnown() && wantedSeq == start.nextSeq();
         isToAdopt = outcome == EventSearch.Outcome.AT_EARLIER_FRAME;
         if (outcome == EventSearch.Outcome.AT_BEGINNING) {
             frames.continueAt(1, 0);
+        } else if (outcome == EventSearch.Outcome.AT_OLDEST_FRAME && isHashToCheck) {
+            frames.continueAt(oldestSeq, start.runningHash());
         } else if (outcome == EventSearch.Outcome.AT_OLDEST_FRAME) {
             frames.continueUnchecked(oldestSeq);
         }
@@ -80,13 +95,93 @@ final class FrameChain {
         node = of;
         isFirstOfReplay = true;
         isMisplaced = false;
+        wasRefused = false;
+    }
+
+    /** Whether the events before its place are known to be those of its checkpoint, as far as it has one. */
+    boolean isChecked() {
+        return !isHashToCheck;
+    }
+
+    /** Whether a replay from its position would not show if a recording has the chain's history. */
+    boolean needsProbe(RecordedStream recording) {
+        if (!hasRead && isHashToCheck) {
+            return start.nextSeq() > 1;
+        }
+        return isPlaced && position > recording.startPosition() && (wasRefused || recording.endPosition() <= position);
+    }
+
+    /** The position whose frame is compared: its own where it is sure of that, or else the recording's end. */
+    long probePosition(RecordedStream recording) {
+        return hasRead ? Math.min(position, recording.endPosition()) : recording.endPosition();
+    }
+
+    /** A replay can begin only with a frame, and in another history only the start of a term is sure to be one. */
+    long probeBegin(RecordedStream recording) {
+        long termBegin = recording.place(recording.placeOf(probePosition(recording) - 1));
+        boolean isSameEnd = hasRead && !wasRefused && recording.endPosition() == position;
+        return isSameEnd ? Math.max(termBegin, lastFrameBegin) : termBegin;
+    }
+
+    /** What a node's frame says of its history, where it does not contradict the chain. */
+    enum Comparison {
+        /** The node has the chain's last frame. */
+        SAME,
+        /** It has the checkpoint's number, perhaps at another position. */
+        TO_SEARCH,
+        /** It has fewer events. */
+        SHORTER,
+        /** It has fewer events, and the last is dated after the chain's. */
+        SHORTER_AND_LATER
+    }
+
+    /** Compares the frame that a probe has found; throws where it proves another history. */
+    Comparison compare(String of, Checkpoint found, long logTimeNs) {
+        Checkpoint own = hasRead ? new Checkpoint(position, frames.nextSeq(), frames.runningHash()) : start;
+        boolean hasSameEvents = found.nextSeq() == own.nextSeq() && found.runningHash() == own.runningHash();
+        if (hasSameEvents && (hasRead || isPlaced && found.position() == position)) {
+            return Comparison.SAME;
+        }
+        boolean hasAsMany = found.nextSeq() >= own.nextSeq();
+        if (!hasRead && hasAsMany) {
+            searchInstead();
+            return Comparison.TO_SEARCH;
+        }
+        if (hasRead && (hasAsMany || found.position() >= position)) {
+            throw new ContradictingNodesException(of + " has " + text(found) + ", and " + node + " had " + text(own));
+        }
+        if (logTimeNs <= latestTimeNs) {
+            return Comparison.SHORTER;
+        }
+        if (hasRead && (found.position() >= firstPosition || start.nextSeq() == 1)) {
+            // The chain has read this part of the stream, and no frame of it had such a time.
+            throw shorterAndLater(of, found);
+        }
+        return Comparison.SHORTER_AND_LATER;
+    }
+
+    ContradictingNodesException shorterAndLater(String of, Checkpoint found) {
+        return new ContradictingNodesException(of + " ends with event " + (found.nextSeq() - 1)
+                + ", which is newer than event " + (wantedSeq() - 1) + " that was read before");
+    }
+
+    private static String text(Checkpoint place) {
+        return String.format(
+                "the running hash %016x after event %d at position %d",
+                place.runningHash(), place.nextSeq() - 1, place.position());
     }
 
     /** The archive did not take the position, though it lies within the recording. */
     void onRefused() {
+        wasRefused = true;
         if (!hasRead && isPlaced) {
             searchInstead();
         }
+    }
+
+    /** The archive did not take the start of a probe. */
+    void onProbeRefused() {
+        wasRefused = hasRead;
     }
 
     /** Whether the frame at the position is not the one of the checkpoint's number: it is to be searched for. */
@@ -110,8 +205,15 @@ final class FrameChain {
                 searchInstead();
                 return false;
             }
+            if (isHashToCheck && frames.firstSeqOf(buffer, offset, length) + frames.count() > start.nextSeq()) {
+                // The checkpoint would lie within this frame, whose later events must not reach the handler.
+                throw notOfCheckpoint();
+            }
             read(buffer, offset, length);
         }
+        latestTimeNs = hasRead ? Math.max(latestTimeNs, frames.logTimeNs()) : frames.logTimeNs();
+        firstPosition = hasRead ? firstPosition : positionBehind;
+        lastFrameBegin = position;
         position = positionBehind;
         isPlaced = true;
         hasRead = true;
@@ -127,7 +229,8 @@ final class FrameChain {
     }
 
     private void read(DirectBuffer buffer, int offset, int length) {
-        if (!isFirstOfReplay || !hasRead) {
+        boolean continuesEvents = hasRead || start.isHashKnown() && frames.nextSeq() > 1;
+        if (!isFirstOfReplay || !continuesEvents) {
             frames.onFrame(buffer, offset, length);
             return;
         }
@@ -135,7 +238,7 @@ final class FrameChain {
             frames.check(buffer, offset, length);
         } catch (EventStreamException e) {
             throw new ContradictingNodesException("at position " + position + " " + node + " does not go on where "
-                    + nodeBefore + " ended: " + e.getMessage());
+                    + (hasRead ? nodeBefore : "the checkpoint") + " ended: " + e.getMessage());
         }
         frames.onFrame(buffer, offset, length);
     }
@@ -146,8 +249,12 @@ final class FrameChain {
         }
         isHashToCheck = false;
         if (frames.nextSeq() != start.nextSeq() || frames.runningHash() != start.runningHash()) {
-            throw new ContradictingNodesException("the events of " + node + " before event " + start.nextSeq()
-                    + " are not those of the checkpoint " + start);
+            throw notOfCheckpoint();
         }
+    }
+
+    private ContradictingNodesException notOfCheckpoint() {
+        return new ContradictingNodesException("the events of " + node + " before event " + start.nextSeq()
+                + " are not those of the checkpoint " + start);
     }
 }

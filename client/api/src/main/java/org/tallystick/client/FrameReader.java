@@ -30,6 +30,7 @@ public final class FrameReader {
     private long firstWanted = 1;
     private long nextSeq = 1;
     private long runningHash;
+    private long logTimeNs;
     private boolean isInTransaction;
     private boolean isUnchecked;
 
@@ -92,6 +93,7 @@ public final class FrameReader {
         long first = header.firstSeq();
         continueAt(first + header.count(), header.runningHash());
         isInTransaction = !header.flags().lastOfTransaction();
+        logTimeNs = header.logTime();
         return first;
     }
 
@@ -99,6 +101,16 @@ public final class FrameReader {
         frame.wrap(buffer, offset, length);
         decodeHeader(length);
         return header.firstSeq();
+    }
+
+    /** The log time of the frame that was last read or adopted. */
+    long logTimeNs() {
+        return logTimeNs;
+    }
+
+    /** Events of the frame that was last looked at. */
+    int count() {
+        return header.count();
     }
 
     /** Checks that a frame is the next one, as {@link #onFrame} does, and reads nothing. */
@@ -144,6 +156,7 @@ public final class FrameReader {
         }
         readEvents(events, length);
         runningHash = header.runningHash();
+        logTimeNs = header.logTime();
         isUnchecked = false;
         if (header.flags().lastOfTransaction()) {
             isInTransaction = false;

@@ -2,12 +2,14 @@ package org.tallystick.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.ExclusivePublication;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -281,6 +283,119 @@ class EventStreamNodesTest {
         }
     }
 
+    /** Node 1 is shorter, 2 as long, 3 longer with the same frame boundaries, 4 longer with others. */
+    @Test
+    void shouldNoticeAnotherHistoryWhereverItEnds() {
+        try (RecordedNodes nodes = new RecordedNodes(folder, 1);
+                Source source = new Source(nodes::publish)) {
+            source.orders(100);
+            int[] orders = {40, 100, 150, 151};
+            for (int i = 0; i < orders.length; i++) {
+                ExclusivePublication own = nodes.addNode(EventStreamFormat.SESSION_ID + 1 + i);
+                try (Source other =
+                        new Source((buffer, offset, length) -> RecordedNodes.publish(own, buffer, offset, length))) {
+                    other.nowNs += TimeUnit.HOURS.toNanos(1);
+                    other.price = 101;
+                    other.isOneSided = i == 3;
+                    other.orders(i == 3 ? 3 * orders[i] : orders[i]);
+                }
+                nodes.awaitRecorded(1 + i, own.position());
+                assertEquals(i == 1, own.position() == nodes.position());
+            }
+            List<MarketFeed> feeds = new ArrayList<>();
+            try {
+                for (int node = 1; node <= orders.length; node++) {
+                    MarketFeed feed = new MarketFeed()
+                            .connect(nodes.config()
+                                    .archives(List.of(nodes.channel(0), nodes.channel(node)))
+                                    .stallTimeout(TIMEOUT));
+                    feeds.add(feed);
+                    assertTrue(feed.pollUntil(source.lastSeq(), TIMEOUT));
+                }
+                byte[] saved = feeds.get(0).save();
+                nodes.stop(0);
+                for (MarketFeed feed : feeds) {
+                    assertStops(feed, saved);
+                }
+                for (int node = 2; node <= orders.length; node++) {
+                    try (MarketFeed resumed =
+                            MarketFeed.restore(saved).connect(nodes.config().archives(List.of(nodes.channel(node))))) {
+                        assertThrows(ContradictingNodesException.class, () -> resumed.awaitCaughtUp(TIMEOUT));
+                        assertStops(resumed, saved);
+                    }
+                }
+            } finally {
+                feeds.forEach(MarketFeed::close);
+            }
+        }
+    }
+
+    private static void assertStops(MarketFeed feed, byte[] saved) {
+        ContradictingNodesException e =
+                assertThrows(ContradictingNodesException.class, () -> feed.pollUntil(() -> false, TIMEOUT));
+        assertTrue(e.getMessage().contains("another history"), e::getMessage);
+        assertFalse(feed.isCaughtUp());
+        assertArrayEquals(saved, feed.save());
+    }
+
+    @Test
+    void shouldNoticeThatAShorterStreamGoesOnWithoutTheEventsOfItsCheckpoint() {
+        try (RecordedNodes nodes = new RecordedNodes(folder, 1);
+                Source restored = new Source(nodes::publish)) {
+            restored.nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + TimeUnit.HOURS.toNanos(1);
+            Seen seen = new Seen();
+            EventStreamConfig config = nodes.config().checkpoint(new Checkpoint(1L << 30, 1_000_000, 42));
+            try (EventStreamReader reader = new EventStreamReader(config, seen)) {
+                assertThrows(ContradictingNodesException.class, () -> {
+                    for (int i = 0; i < 300; i++) {
+                        restored.orders(1);
+                        reader.pollUntil(1_000_000, Duration.ofMillis(200));
+                        assertFalse(reader.isCaughtUp());
+                    }
+                });
+            }
+            assertEquals(0, seen.seqs.size());
+        }
+    }
+
+    @Test
+    void shouldWaitForANodeThatOnlyLags() {
+        try (RecordedNodes nodes = new RecordedNodes(folder, 1)) {
+            ExclusivePublication lagging = nodes.addNode(EventStreamFormat.SESSION_ID + 1);
+            ArrayDeque<UnsafeBuffer> due = new ArrayDeque<>();
+            Runnable recordOne = () ->
+                    RecordedNodes.publish(lagging, due.peek(), 0, due.remove().capacity());
+            Seen live = new Seen();
+            Seen resumed = new Seen();
+            try (Source source = new Source((buffer, offset, length) -> {
+                        nodes.publish(buffer, offset, length);
+                        due.add(new UnsafeBuffer(new byte[length]));
+                        due.peekLast().putBytes(0, buffer, offset, length);
+                    });
+                    EventStreamReader reader = new EventStreamReader(nodes.config(), live, live)) {
+                source.orders(100);
+                live.readAll(reader, source);
+                Checkpoint checkpoint = reader.checkpoint();
+                source.orders(10);
+                EventStreamConfig alone = nodes.config().archives(List.of(nodes.channel(1)));
+                try (EventStreamReader later = new EventStreamReader(alone.checkpoint(checkpoint), resumed, resumed)) {
+                    while (resumed.lost.size() < 5) {
+                        recordOne.run();
+                        for (int before = resumed.lost.size(); resumed.lost.size() == before; ) {
+                            later.poll();
+                            assertFalse(later.isCaughtUp());
+                        }
+                    }
+                    while (!due.isEmpty()) {
+                        recordOne.run();
+                    }
+                    resumed.readAll(later, source);
+                }
+                resumed.assertAll(checkpoint.nextSeq(), source);
+            }
+        }
+    }
+
     /** An exchange that takes orders and gives frames. */
     private static final class Source implements AutoCloseable, ConnectionListener, SessionListener {
         private final LossyExchange exchange;
@@ -289,6 +404,8 @@ class EventStreamNodesTest {
         private FrameSink frames;
         private long nowNs = 1_000_000;
         private long clOrdId;
+        private long price = 100;
+        private boolean isOneSided;
 
         private Source(FrameSink frames) {
             this.frames = frames;
@@ -327,8 +444,8 @@ class EventStreamNodesTest {
         private void orders(int count) {
             for (int i = 0; i < count; i++) {
                 long id = ++clOrdId;
-                Side side = id % 2 == 0 ? Side.BUY : Side.SELL;
-                while (session.newOrder(1, id, 1, side, OrdType.LIMIT, TimeInForce.GTC, 100, 10, 0) < 0) {
+                Side side = id % 2 == 0 || isOneSided ? Side.BUY : Side.SELL;
+                while (session.newOrder(1, id, 1, side, OrdType.LIMIT, TimeInForce.GTC, price, 10, 0) < 0) {
                     poll();
                 }
             }

@@ -17,6 +17,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.FrameReader;
@@ -158,12 +159,19 @@ public final class MarketFeed implements AutoCloseable {
     }
 
     /**
-     * Reads what has arrived, and calls the listeners. Fails as {@link EventStreamReader#poll} does.
+     * Reads what has arrived, and calls the listeners. Fails as {@link EventStreamReader#poll} does, and is stale
+     * then. After another history, only a new feed is of use.
      *
      * @return how much was done, 0 where the caller may idle
      */
     public int poll() {
-        int work = reader == null ? 0 : reader.poll();
+        int work;
+        try {
+            work = reader == null ? 0 : reader.poll();
+        } catch (EventStreamException e) {
+            noteCaughtUp();
+            throw e;
+        }
         noteCaughtUp();
         return work;
     }
@@ -224,7 +232,12 @@ public final class MarketFeed implements AutoCloseable {
      */
     public boolean pollUntil(long seq, Duration timeout) {
         if (reader != null) {
-            reader.pollUntil(seq, timeout);
+            try {
+                reader.pollUntil(seq, timeout);
+            } catch (EventStreamException e) {
+                noteCaughtUp();
+                throw e;
+            }
             noteCaughtUp();
         }
         return seq() >= seq;

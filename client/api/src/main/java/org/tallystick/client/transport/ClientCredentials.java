@@ -19,6 +19,7 @@ public final class ClientCredentials implements CredentialsSupplier {
     private final boolean isArchive;
     private Challenge challenge;
     private long token;
+    private long clusterId;
 
     ClientCredentials(ClientKey key, String name, boolean isArchive) {
         this.key = key;
@@ -50,6 +51,7 @@ public final class ClientCredentials implements CredentialsSupplier {
     @Override
     public byte[] onChallenge(byte[] bytes) {
         Challenge asked = key == null ? null : Challenge.decode(bytes);
+        clusterId = asked == null ? 0 : asked.clusterId();
         RejectReason refusal = asked == null ? RejectReason.NONE : asked.refusal();
         if (refusal == RejectReason.TOO_MANY_ATTEMPTS || refusal == RejectReason.BAD_SIGNATURE) {
             // The own signature was right, so somebody else has got in the way.
@@ -69,6 +71,11 @@ public final class ClientCredentials implements CredentialsSupplier {
     /** What was signed; null where nothing was. */
     public Challenge challenge() {
         return challenge;
+    }
+
+    /** The cluster that the challenge named, also where it was a refusal; 0 without a key or a genesis. */
+    public long clusterId() {
+        return clusterId;
     }
 
     public long attachmentToken(long attachId) {

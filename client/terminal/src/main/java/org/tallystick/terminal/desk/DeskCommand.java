@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jline.terminal.Terminal;
+import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.Tally;
@@ -75,6 +76,15 @@ public abstract class DeskCommand extends TallyCommand {
             throw new ParameterException(spec().commandLine(), e.getMessage(), e);
         } catch (CommandFailure e) {
             return e.exitCode() == CommandFailure.INTERRUPTED ? e.exitCode() : fail(new JsonFields(), e);
+        } catch (ContradictingNodesException e) {
+            // A shell must not go on with the names and numbers that it has learnt.
+            desks.close();
+            return fail(
+                    new JsonFields(),
+                    new CommandFailure(
+                            "OTHER_HISTORY",
+                            Tally.FAILED,
+                            e.getMessage() + ". What was shown may be lost: run the command again."));
         } catch (IOException | RuntimeException e) {
             return fail(new JsonFields(), new CommandFailure("FAILED", Tally.FAILED, Tally.messageOf(e)));
         }

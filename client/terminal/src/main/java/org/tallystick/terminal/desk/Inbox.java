@@ -222,7 +222,9 @@ public final class Inbox implements SessionListener, ConnectionListener {
     @Override
     public void onRefused(RejectReason reason) {
         refusal = reason;
-        end = "the exchange refused the session: " + reason;
+        end = reason == RejectReason.BAD_SEQUENCE
+                ? "the exchange has another history than before, as after a restore from a backup. Run the command again"
+                : "the exchange refused the session: " + reason;
     }
 
     @Override
