@@ -15,6 +15,7 @@ import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamListener;
@@ -31,6 +32,8 @@ public final class EventTail {
 
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final String BEGIN_AGAIN = ". The last events that were written may be lost: run the command again";
     private static final long STOP_TIMEOUT_S = 3;
     private static final long FIRST_LOOK = 1_000;
     private static final long LOOK_FACTOR = 16;
@@ -83,20 +86,28 @@ public final class EventTail {
     public DumpResult follow(Path folder, long fromSeq, long last) {
         NodeFolder node = NodeFolder.open(folder);
         boolean isLive = node.isLive();
-        EventReader reader = reader(node, prepare(node, fromSeq, last));
+        long first = prepare(node, fromSeq, last);
+        EventReader reader = reader(node, first);
         try {
             long lookNs = System.nanoTime();
-            while (!isOver() && (reader.damage() == null || !isLive)) {
-                while (!isOver() && reader.next()) {
-                    // The rows are written on the way.
+            long readNs = lookNs;
+            boolean isBehind = false;
+            while (!isOver() && (reader.damage() == null || !isLive || isBehind)) {
+                while (!isOver() && !isBehind && reader.next()) {
+                    readNs = System.nanoTime();
                 }
                 flush();
                 LockSupport.parkNanos(PAUSE_NS);
-                if (System.nanoTime() - lookNs >= LOOK_NS) {
+                if (System.nanoTime() - lookNs >= LOOK_NS || reader.damage() != null && isLive && !isBehind) {
                     lookNs = System.nanoTime();
                     NodeFolder now = look(folder, node);
-                    if (now.isLive() != isLive || !node.events().equals(now.events())) {
-                        long next = reader.nextSeq();
+                    boolean isChanged =
+                            isBehind || now.isLive() != isLive || !node.events().equals(now.events());
+                    if (isChanged || reader.damage() != null || isLive && lookNs - readNs >= SILENCE_NS) {
+                        isBehind = !continues(now, reader);
+                    }
+                    if (isChanged && !isBehind) {
+                        long next = Math.max(first, reader.nextSeq());
                         reader.close();
                         node = now;
                         isLive = now.isLive();
@@ -104,11 +115,34 @@ public final class EventTail {
                     }
                 }
             }
-            return new DumpResult(output.rows(), isLive ? reader.damage() : null);
+            return new DumpResult(output.rows(), isLive && !isBehind ? reader.damage() : null);
         } finally {
             reader.close();
             ended.countDown();
         }
+    }
+
+    /**
+     * Whether a node has the events that a reader has passed; false while it has fewer, as one that is reseeded. Throws
+     * where it has others, or fewer and newer ones.
+     */
+    private static boolean continues(NodeFolder node, EventReader passed) {
+        try (EventReader reader = new EventReader(node)) {
+            reader.seekSeq(passed.nextSeq());
+            if (reader.nextSeq() == passed.nextSeq() && reader.runningHash() == passed.runningHash()) {
+                return true;
+            }
+            if (reader.nextSeq() < passed.nextSeq()
+                    && reader.logPositionBehind() == EventReader.UNKNOWN
+                    && reader.logTimeNs() <= passed.logTimeNs()) {
+                return false;
+            }
+        } catch (StorageException | UncheckedIOException e) {
+            // The folder is being replaced.
+            return false;
+        }
+        throw new StorageException(node.name() + " has another history than the one that was read up to event "
+                + (passed.nextSeq() - 1) + ", as after a restore from a backup" + BEGIN_AGAIN);
     }
 
     /** A folder whose node is just being started may not be readable for a moment. */
@@ -139,6 +173,8 @@ public final class EventTail {
                         LockSupport.parkNanos(PAUSE_NS / 10);
                     }
                 }
+            } catch (ContradictingNodesException e) {
+                throw new StorageException(e.getMessage() + BEGIN_AGAIN);
             }
             return new DumpResult(output.rows(), null);
         } finally {

@@ -63,6 +63,11 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
         return isRebuilding ? ExportCheckpoint.START : from;
     }
 
+    /** The place up to which the store was fed before. */
+    ExportCheckpoint fed() {
+        return from;
+    }
+
     /** Ends before the first transaction at or after this engine time. */
     public ExportFeed until(long engineTimeNs) {
         untilNs = engineTimeNs;

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
@@ -86,7 +87,11 @@ public final class FileExport {
                 lock(channel);
                 removeLeftovers();
                 try (RowStore store = RowStore.at("duckdb:" + folder.resolve(DATABASE))) {
-                    return fill(store, node, isStopped) ? writeFiles(store) : List.of();
+                    checkReplaceable(node);
+                    FileOrigin origin = fill(store, node, isStopped);
+                    List<Written> files = origin == null ? List.of() : writeFiles(store);
+                    files.forEach(file -> origin.writeTo(file.path()));
+                    return files;
                 } finally {
                     removeLeftovers();
                     Files.deleteIfExists(folder.resolve(LOCK));
@@ -115,7 +120,16 @@ public final class FileExport {
         }
     }
 
-    private boolean fill(RowStore store, NodeSource node, BooleanSupplier isStopped) {
+    private void checkReplaceable(NodeSource node) {
+        Stream.concat(
+                        tables.stream().map(ExportTable::tableName),
+                        views.stream().map(view -> view.fileName(request.intervalSeconds())))
+                .forEach(name -> FileOrigin.checkReplaceable(
+                        folder.resolve(name + request.format().ending()), node));
+    }
+
+    /** Returns what the rows are made of; null if it was stopped. */
+    private FileOrigin fill(RowStore store, NodeSource node, BooleanSupplier isStopped) {
         Set<ExportTable> needed = EnumSet.copyOf(tables);
         if (!views.isEmpty()) {
             needed.addAll(FileView.NEEDED);
@@ -127,14 +141,14 @@ public final class FileExport {
                 .until(request.untilNs())) {
             String damage = new RecordedEvents(node).read(feed, progress, isStopped);
             if (isStopped.getAsBoolean()) {
-                return false;
+                return null;
             }
-            feed.finish();
+            FileOrigin origin = FileOrigin.of(node, feed.finish().place());
             if (damage != null) {
                 throw new ExportException("the event stream of " + node.name() + " is damaged: " + damage);
             }
             store.finish();
-            return true;
+            return origin;
         }
     }
 

@@ -9,6 +9,7 @@ import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
+import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamException;
@@ -48,10 +49,27 @@ final class LiveEvents implements EventStreamListener {
                 begin.checkCluster(clusterId(config, isStopped));
             }
             try (EventStreamReader reader = new EventStreamReader(config.checkpoint(begin.place()), feed, this)) {
+                if (feed.isRebuilding()) {
+                    checkHistory(config.checkpoint(feed.fed().place()), isStopped);
+                }
                 follow(reader, feed, isStopped, onCaughtUp);
+            } catch (ContradictingNodesException e) {
+                throw new ExportException(e.getMessage() + ". " + ExportCheckpoint.KEEP_STORE, e);
             } catch (EventStreamException e) {
                 throw new ExportException(
                         "the stream of " + node + " does not continue where the store ends: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** A feed that rebuilds books reads from the beginning, and would wait for ever in a shorter history. */
+    private void checkHistory(EventStreamConfig atEndOfStore, BooleanSupplier isStopped) {
+        try (EventStreamReader reader =
+                new EventStreamReader(atEndOfStore, (seq, topic, templateId, buffer, offset, length) -> {}, this)) {
+            while (!reader.isCaughtUp()
+                    && reader.checkpoint().equals(atEndOfStore.checkpoint())
+                    && !isStopped.getAsBoolean()) {
+                idle.idle(reader.poll());
             }
         }
     }

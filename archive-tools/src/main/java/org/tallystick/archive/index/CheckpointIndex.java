@@ -105,11 +105,23 @@ public final class CheckpointIndex {
             if (identity == LogIdentity.SAME) {
                 break;
             }
+            if (endsLaterThan(last)) {
+                return "the node has fewer events than its state at log position " + last.logPosition()
+                        + ", and newer ones, as after a restore from a backup";
+            }
             known.remove(known.size() - 1);
         }
         catalog = found;
         usable = known;
         return null;
+    }
+
+    /** A node that only lags has no event that is newer than a state ahead of it. */
+    private boolean endsLaterThan(Checkpoint state) {
+        try (EventReader reader = new EventReader(node)) {
+            reader.seekEnd();
+            return reader.nextSeq() <= state.eventSeq() && reader.logTimeNs() > state.logTimeNs();
+        }
     }
 
     /** A folder with other files is no index. */

@@ -27,6 +27,7 @@ public final class EventReader implements AutoCloseable {
     private Frames frames;
     private String damage;
     private long logPositionBefore;
+    private long logTimeNs;
     private long logPositionBehind = UNKNOWN;
 
     /** Begins with the first recorded event; a {@link StorageException} if the node has no event stream. */
@@ -98,11 +99,17 @@ public final class EventReader implements AutoCloseable {
         }
         try {
             reader.onFrame(frames.buffer(), frames.dataOffset(), frames.dataLength());
+            logTimeNs = header(frames).logTime();
             return true;
         } catch (EventStreamException e) {
             damage = e.getMessage();
             return false;
         }
+    }
+
+    /** Log time of the last frame before its place; 0 if there is none. */
+    public long logTimeNs() {
+        return logTimeNs;
     }
 
     public long position() {
@@ -188,6 +195,7 @@ public final class EventReader implements AutoCloseable {
         long nextSeq = 1;
         long hash = 0;
         logPositionBefore = 0;
+        logTimeNs = 0;
         logPositionBehind = UNKNOWN;
         try (Frames scan = node.frames(recording, begin, Long.MAX_VALUE)) {
             while (scan.next()) {
@@ -196,6 +204,7 @@ public final class EventReader implements AutoCloseable {
                     break;
                 }
                 logPositionBefore = header.logPosition();
+                logTimeNs = header.logTime();
                 nextSeq = header.firstSeq() + header.count();
                 hash = header.runningHash();
                 at = scan.end();

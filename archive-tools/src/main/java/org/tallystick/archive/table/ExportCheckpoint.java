@@ -7,6 +7,10 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 public record ExportCheckpoint(long clusterId, Checkpoint place, long logPosition, long engineTimeNs) {
     public static final ExportCheckpoint START = new ExportCheckpoint(0, Checkpoint.START, 0, 0);
 
+    /** What to do with a store of another history. */
+    public static final String KEEP_STORE =
+            "The store is kept, and may hold orders and trades that the exchange has lost. Export into another store";
+
     /** Number of the last event in the store, 0 for none. */
     public long lastSeq() {
         return place.nextSeq() - 1;
@@ -30,7 +34,7 @@ public record ExportCheckpoint(long clusterId, Checkpoint place, long logPositio
         if (!place.equals(found)) {
             throw new ExportException(String.format(
                     "the store was fed from another history: up to event %d its running hash is %016x at position %d, in"
-                            + " the stream event %d has %016x at position %d. Export into another store",
+                            + " the stream event %d has %016x at position %d. " + KEEP_STORE,
                     lastSeq(),
                     place.runningHash(),
                     place.position(),

@@ -10,8 +10,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -91,6 +94,34 @@ final class EventTailTest {
     void shouldFollowAnArchiveWhoseNodeIsStoppedAndStarted() throws InterruptedException {
         follow(tail ->
                 tail.follow(List.of(ArchiveAddress.parse(address)), EventTail.LAST, 5, new EventStreamListener() {}));
+    }
+
+    @Test
+    void shouldStopWhereItsFolderGetsAnotherHistory() throws Exception {
+        Path followed = folder.resolve("node");
+        Path other = folder.resolve("other");
+        try (RunningNode node = new RunningNode(followed)) {
+            node.bids(1, 100);
+        }
+        try (RunningNode node = new RunningNode(other)) {
+            node.bids(1, 10);
+        }
+        try (RowOutput output = RowOutput.to(out())) {
+            EventTail tail = new EventTail(new DumpFilter().topic("orders"), DumpFormat.TEXT, output);
+            FutureTask<DumpResult> following = new FutureTask<>(() -> tail.follow(followed, 1, 0));
+            new Thread(following).start();
+            try {
+                await("cl=100(house)");
+                Files.move(followed, folder.resolve("replaced"));
+                Files.move(other, followed);
+
+                ExecutionException failure =
+                        assertThrows(ExecutionException.class, () -> following.get(TIMEOUT_NS, TimeUnit.NANOSECONDS));
+                assertTrue(failure.getMessage().contains("has another history"), failure::getMessage);
+            } finally {
+                tail.stop();
+            }
+        }
     }
 
     private String address;

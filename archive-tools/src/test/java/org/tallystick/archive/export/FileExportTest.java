@@ -3,11 +3,13 @@ package org.tallystick.archive.export;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -29,7 +31,9 @@ import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.store.FileFormat;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
+import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
 
 /** Tables as files. */
 @Timeout(120)
@@ -192,6 +196,31 @@ final class FileExportTest {
 
         assertEquals(List.of("book_levels.csv", "trades.csv"), names(folder));
         assertEquals(lines(csv.resolve("trades.csv")), lines(folder.resolve("trades.csv")));
+    }
+
+    @Test
+    void shouldKeepFilesWithEventsThatTheirClusterHasLost() throws IOException {
+        assumeTrue(Files.getFileStore(folder).supportsFileAttributeView("user"));
+        export(folder, request(FileFormat.CSV, List.of("trades")));
+        Path file = folder.resolve("trades.csv");
+        NodeFolder node = NodeFolder.open(recorded);
+        FileOrigin.checkReplaceable(file, node);
+        assertEquals(
+                List.of("tallystick.events"),
+                Files.getFileAttributeView(file, UserDefinedFileAttributeView.class)
+                        .list());
+        Files.writeString(file, "lost trades\n");
+
+        for (long nextSeq : new long[] {100, 1_000_000}) {
+            FileOrigin.of(node, new Checkpoint(0, nextSeq, 42)).writeTo(file);
+            ExportException failure = assertThrows(
+                    ExportException.class, () -> export(folder, request(FileFormat.CSV, List.of("trades"))));
+            assertTrue(failure.getMessage().contains("Export into another folder"), failure::getMessage);
+            assertEquals(List.of("lost trades"), lines(file));
+        }
+        // Files of another cluster are replaced, as when a flow is run again.
+        new FileOrigin(1, 1_000_000, 42).writeTo(file);
+        FileOrigin.checkReplaceable(file, node);
     }
 
     @Test
