@@ -19,6 +19,7 @@ import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.terminal.bench.BenchCommand;
 import org.tallystick.terminal.cluster.ClusterCommand;
 import org.tallystick.terminal.cluster.NodeCommand;
+import org.tallystick.terminal.console.HeapWatch;
 import org.tallystick.terminal.console.HelpLayout;
 import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.PlainWriter;
@@ -100,6 +101,7 @@ public final class Tally implements Runnable {
         // The commands keep the stream itself for colours and progress, and escape their own text.
         command.setErr(command.getErr());
         System.setErr(PlainWriter.ofErrors(System.err));
+        HeapWatch.startFor(command.getCommandName());
         System.exit(command.execute(words.toArray(String[]::new)));
     }
 

@@ -1,0 +1,83 @@
+package org.tallystick.terminal.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** When a process is short of heap, and what it does then. */
+class HeapWatchTest {
+    private final HeapWatch watch = new HeapWatch(0, 0);
+    private long nowMs;
+    private long collectingMs;
+
+    private boolean window(long lengthMs, long collectedMs, double fullness) {
+        nowMs += lengthMs;
+        collectingMs += collectedMs;
+        return watch.isExhausted(nowMs, collectingMs, fullness);
+    }
+
+    @Test
+    void shouldGiveUpWhenCollectionsTakeTheTimeAndFreeLittle() {
+        assertFalse(window(3_000, 2_900, 0.99));
+        assertFalse(window(3_000, 2_900, 0.99));
+        assertTrue(window(3_000, 2_900, 0.99));
+    }
+
+    @Test
+    void shouldBearWorkAndAFullHeapAndPauses() {
+        for (int i = 0; i < 10; i++) {
+            assertFalse(window(3_000, 2_900, 0.5), "busy");
+        }
+        for (int i = 0; i < 10; i++) {
+            assertFalse(window(3_000, 300, 0.99), "full");
+            assertFalse(window(600_000, 599_000, 0.99), "paused in a collection");
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void shouldEndTheProcessWhenAnyThreadRunsOutOfMemory() throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx16m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Hoarder.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+            assertEquals(3, process.waitFor(), said);
+            assertTrue(said.contains("out of memory") && said.contains("-J-Xmx"), said);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** Fills its heap on a thread of its own, and keeps it full. */
+    static final class Hoarder {
+        private Hoarder() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            HeapWatch.startFor("tally gateway");
+            List<long[]> kept = new ArrayList<>();
+            Thread filling = new Thread(() -> {
+                while (true) {
+                    kept.add(new long[1_000]);
+                }
+            });
+            filling.start();
+            filling.join();
+            System.out.println("it goes on with " + kept.size());
+        }
+    }
+}
