@@ -3,7 +3,7 @@
 export const state = {
   session: { user: null, peers: [], demoUsers: [] },
   /** `stale` says why the data may be out of date. It is empty while the data is live. */
-  link: { gateway: location.origin, open: false, stale: "Connecting", clusterId: undefined },
+  link: { gateway: location.origin, open: false, stale: "Connecting", clusterId: undefined, history: undefined },
   laterPeers: [],
   time: undefined,
   replay: undefined,

@@ -21,7 +21,8 @@ export const fillKey = (fill) => `${fill.tradeID} ${fill.side}`;
 export const positionKey = (position) => `${position.assetID} ${position.accountID}`;
 
 /** Who trades where. What belongs to one owner is never shown to, or sent for, another. */
-export const presentOwner = () => state.session.user && `${state.link.clusterId} ${state.session.user.participant}`;
+export const presentOwner = () =>
+  state.session.user && `${state.link.clusterId} ${state.link.history} ${state.session.user.participant}`;
 
 function report({ order, event, fill, seq = order.seq, time = order.time, past }) {
   const isRejected = order.status === "REJECTED";

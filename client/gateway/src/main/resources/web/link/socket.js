@@ -15,6 +15,8 @@ let failures = 0;
 let lastId = 0;
 let silentTicks = 0;
 let beatsWithoutCluster = 0;
+let isRebuilding = false;
+let namesHistory = false;
 
 const keyOf = ({ channel, asset, interval }) => JSON.stringify([channel, asset, interval]);
 
@@ -42,8 +44,10 @@ export function subscribe({ channel, asset, interval }, apply) {
 function start(subscription) {
   // The player of a recorded day may have gone back meanwhile.
   const resume = isRecorded() ? undefined : subscription.completeTo;
+  // Only a gateway that has named a history knows the field.
+  const history = namesHistory ? state.link.history : undefined;
   Object.assign(subscription, { id: ++lastId, confirmed: false, current: false, seq: resume });
-  send({ op: "subscribe", id: subscription.id, ...subscription.topic, resume });
+  send({ op: "subscribe", id: subscription.id, ...subscription.topic, resume, history });
 }
 
 /** The next tick asks for a snapshot, so a fault that stays costs one request a second. */
@@ -64,10 +68,16 @@ function onData(message) {
   }
 }
 
-function onHello({ clusterID: clusterId }) {
-  const isAnother = state.link.clusterId !== clusterId;
-  state.link.clusterId = clusterId;
-  if (isAnother) changed("exchange");
+function onHello({ clusterID: clusterId, history }) {
+  const isRestored = state.link.clusterId === clusterId && history > (state.link.history ?? 0);
+  if (isRestored || state.link.clusterId !== clusterId) {
+    Object.assign(state.link, { clusterId, history });
+    for (const subscription of subscriptions.values()) subscription.completeTo = undefined;
+    changed("exchange");
+  }
+  if (isRestored) problem("The exchange was restored from a backup. Orders and trades since the backup are lost");
+  isRebuilding = false;
+  namesHistory = history !== undefined;
   state.link.open = true;
   for (const subscription of subscriptions.values()) {
     subscription.stale = "Catching up";
@@ -104,6 +114,9 @@ function onAnswer({ type, id, message }) {
 const HANDLERS = {
   hello: onHello,
   heartbeat: onHeartbeat,
+  notice: ({ code }) => {
+    isRebuilding = code === "OTHER_HISTORY";
+  },
   subscribed: onAnswer,
   error: onAnswer,
   snapshot: onData,
@@ -112,6 +125,7 @@ const HANDLERS = {
 };
 
 function whyStale() {
+  if (isRebuilding) return "The exchange has another history, which the gateway is reading";
   if (!state.link.open) return failures > 0 ? "No gateway answers. Trying again" : "Connecting";
   if (silentTicks > STALE_TICKS) return "The gateway is silent";
   if (beatsWithoutCluster > 0) return "The gateway has lost the exchange";

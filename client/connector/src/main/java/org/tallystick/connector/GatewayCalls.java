@@ -7,13 +7,18 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -22,6 +27,7 @@ final class GatewayCalls {
     static final ObjectMapper JSON = new ObjectMapper();
 
     private static final int MAX_ANSWER_BYTES = 32 << 20;
+    private static final String HISTORY = "Tally-History";
     private static final long LONGEST_PAUSE_S = 600;
 
     /** The statuses by which a gateway judges a request. Any other, 401 included, leaves its outcome open. */
@@ -33,6 +39,9 @@ final class GatewayCalls {
     private final List<URI> gateways;
     private final HttpCredentials credentials;
     private final AtomicInteger turn = new AtomicInteger();
+
+    /** Gateways refuse the calls once the exchange has lost events after this time; -1 before the first answer. */
+    private final AtomicLong historyMs = new AtomicLong(-1);
 
     // The callers have threads of their own, so the client needs no pool.
     private final HttpClient client = HttpClient.newBuilder()
@@ -82,6 +91,9 @@ final class GatewayCalls {
             request.POST(HttpRequest.BodyPublishers.ofByteArray(bytes)).header("Content-Type", "application/json");
         }
         credentials.headers(method, target, bytes).forEach(request::header);
+        if (historyMs.get() >= 0) {
+            request.header(HISTORY, Long.toString(historyMs.get()));
+        }
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         HttpResponse<Void> response =
                 client.send(request.build(), HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> {
@@ -96,9 +108,26 @@ final class GatewayCalls {
             throw new PolledExchange.Throttled(
                     Duration.ofSeconds(seconds < 0 ? 1 : Math.min(seconds, LONGEST_PAUSE_S)));
         }
-        return new Reply(
-                judge(response.statusCode(), answer.toByteArray()),
-                response.headers().firstValue("Tally-Next").orElse(null));
+        JsonNode json = judge(response.statusCode(), answer.toByteArray());
+        if (historyMs.get() < 0) {
+            historyMs.compareAndSet(-1, historyOf(response.headers()));
+        }
+        return new Reply(json, response.headers().firstValue("Tally-Next").orElse(null));
+    }
+
+    /** The time of the answer counts, too: gateways with folders of their own have noticed an old loss at different times. */
+    private static long historyOf(HttpHeaders headers) {
+        long named = Math.max(0, DecimalText.parse(headers.firstValue(HISTORY).orElse(""), 0));
+        try {
+            String date = headers.firstValue("Date").orElse("");
+            return Math.max(
+                    named,
+                    DateTimeFormatter.RFC_1123_DATE_TIME
+                            .parse(date, Instant::from)
+                            .toEpochMilli());
+        } catch (DateTimeParseException e) {
+            return named;
+        }
     }
 
     private static JsonNode judge(int status, byte[] answer) throws IOException {
@@ -116,6 +145,9 @@ final class GatewayCalls {
         if (code.equals("EMPTY_BOOK") && json.has("order")) {
             // The exchange has accepted this market order, and cancelled it.
             return json.get("order");
+        }
+        if (code.equals("OTHER_HISTORY")) {
+            throw new PolledExchange.OtherHistory(message + ". Connect again, with a new venue and connector");
         }
         if (!VERDICTS.contains(status) || code.isEmpty()) {
             throw new IOException("HTTP " + status + " " + code + ": " + message);

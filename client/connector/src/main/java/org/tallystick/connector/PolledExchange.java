@@ -49,6 +49,15 @@ public interface PolledExchange {
         }
     }
 
+    /** The exchange has lost what it had answered, and may give the same ids to other orders. The connector closes. */
+    final class OtherHistory extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public OtherHistory(String message) {
+            super(message);
+        }
+    }
+
     /** The exchange wants fewer requests. For this time the connector sends cancels only. */
     final class Throttled extends RuntimeException {
         private static final long serialVersionUID = 1;

@@ -119,7 +119,11 @@ public final class PollingConnector implements AutoCloseable {
         }
     }
 
-    /** Does what is due without waiting; returns 0 where the caller may idle. Throws what a listener threw, at its end. */
+    /**
+     * Does what is due without waiting; returns 0 where the caller may idle. Throws what a listener threw, at its end.
+     *
+     * @throws PolledExchange.OtherHistory once, where the exchange was restored from a backup; the connector is closed then
+     */
     public int poll() {
         if (isPolling) {
             throw new IllegalStateException("a listener must not poll");
@@ -128,6 +132,10 @@ public final class PollingConnector implements AutoCloseable {
         int work;
         try {
             work = isClosed ? 0 : questions.poll();
+            if (!isClosed && questions.otherHistory != null) {
+                isClosed = true;
+                thrown = thrown == null ? questions.otherHistory : thrown;
+            }
             if (isClosed) {
                 List.copyOf(live.values()).forEach(PolledDialog::abandon);
                 questions.close();

@@ -33,6 +33,9 @@ final class Questions {
     private final List<Lane> lanes = List.of(cancels, orders, books);
     private long lastNumber;
 
+    /** Null until the exchange has said so. */
+    PolledExchange.OtherHistory otherHistory;
+
     Questions(ConnectorConfig config, NanoClock clock, Consumer<String> log) {
         this.config = config;
         this.clock = clock;
@@ -201,6 +204,10 @@ final class Questions {
                 }
             }
             answer = null;
+            if (failure instanceof PolledExchange.OtherHistory other) {
+                otherHistory = other;
+                return;
+            }
             if (isDropped) {
                 return;
             }

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.gateway.door.Sites;
+import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.socket.SocketLimits;
 
@@ -27,6 +28,7 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param cookieDomain   domain that has the hosts of all gateways; null for one host
  * @param tls            key and certificate; null for plain HTTP
  * @param allowPlain     whether plain HTTP may leave the machine
+ * @param proxies        those whose headers tell the address of a client
  * @param rateLimit      requests a second of one key or token
  * @param maxConnections connections, WebSockets included
  * @param timeout        how long a request waits for the exchange
@@ -48,6 +50,7 @@ public record GatewayConfig(
         String cookieDomain,
         SSLContext tls,
         boolean allowPlain,
+        TrustedProxies proxies,
         int rateLimit,
         int maxConnections,
         Duration timeout,
@@ -104,6 +107,7 @@ public record GatewayConfig(
         private String cookieDomain;
         private SSLContext tls;
         private boolean allowPlain;
+        private TrustedProxies proxies = TrustedProxies.NONE;
         private int rateLimit = 2500;
         private int maxConnections = 4096;
         private Duration timeout = Duration.ofSeconds(5);
@@ -152,6 +156,11 @@ public record GatewayConfig(
 
         public Builder allowPlain(boolean value) {
             allowPlain = value;
+            return this;
+        }
+
+        public Builder proxies(TrustedProxies value) {
+            proxies = value;
             return this;
         }
 
@@ -208,6 +217,7 @@ public record GatewayConfig(
                     cookieDomain,
                     tls,
                     allowPlain,
+                    proxies,
                     rateLimit,
                     maxConnections,
                     timeout,

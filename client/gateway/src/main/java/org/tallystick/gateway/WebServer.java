@@ -11,10 +11,13 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.tallystick.gateway.door.Sites;
@@ -29,6 +32,7 @@ final class WebServer implements AutoCloseable {
     private final ServerConnector connector;
     private final GracefulHandler requests = new GracefulHandler();
     private final GatewayConfig config;
+    private volatile Request.Handler handler;
 
     WebServer(GatewayConfig config) {
         this.config = config;
@@ -53,6 +57,7 @@ final class WebServer implements AutoCloseable {
             tls.setSslContext(config.tls());
             http.addCustomizer(new SecureRequestCustomizer(false));
         }
+        http.addCustomizer(config.proxies());
         connector = new ServerConnector(
                 server, 1, 1, AbstractConnectionFactory.getFactories(tls, new HttpConnectionFactory(http)));
         connector.setHost(config.host());
@@ -87,8 +92,18 @@ final class WebServer implements AutoCloseable {
                 : Sites.origin((config.tls() == null ? "http://" : "https://") + host + ":" + connector.getLocalPort());
     }
 
-    void start(Handler handler) throws Exception {
-        requests.setHandler(handler);
+    /** Gives all later requests to this handler. */
+    void serve(Request.Handler next) {
+        handler = next;
+    }
+
+    void start() throws Exception {
+        requests.setHandler(new Handler.Abstract() {
+            @Override
+            public boolean handle(Request request, Response response, Callback callback) throws Exception {
+                return handler.handle(request, response, callback);
+            }
+        });
         server.setHandler(requests);
         server.start();
     }

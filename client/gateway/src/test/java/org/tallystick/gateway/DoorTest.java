@@ -56,6 +56,7 @@ import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.door.Sites;
+import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.node.Durability;
 
 /** Who gets in, at two gateways whose clock the test sets. */
@@ -272,6 +273,37 @@ class DoorTest {
                 "429 TOO_MANY_FAILURES",
                 one.post("/session", "{'api_key':'wrong'}").error());
         one.bearing(fixture.token("ALICE")).post("/session", "").ok();
+    }
+
+    @Test
+    void shouldGiveEachClientOfANamedProxyItsOwnLimits() {
+        try (Gateway gateway = fixture.start(config -> config.clock(clock)
+                .rateLimit(10)
+                .proxies(TrustedProxies.of(List.of("127.0.0.0/8"), "X-Forwarded-For")))) {
+            WebClient first = new WebClient(gateway.address()).with("X-Forwarded-For", "192.0.2.1");
+            WebClient second = first.with("X-Forwarded-For", "192.0.2.1, 192.0.2.2");
+            for (int i = 0; i < 10; i++) {
+                assertEquals(401, first.bearing("wrong").get("/session").status());
+            }
+            assertEquals(
+                    429,
+                    first.bearing("wrong")
+                            .with("Forwarded", "for=192.0.2.3")
+                            .get("/session")
+                            .status());
+            assertEquals(401, second.bearing("wrong").get("/session").status());
+
+            for (int i = 0; i < 20; i++) {
+                first.get("/session").ok();
+                two.with("X-Forwarded-For", "192.0.2." + i).get("/session").ok();
+            }
+            assertEquals("429 RATE_LIMITED", first.get("/session").error());
+            assertThrows(CompletionException.class, socket(first, new WebSocket.Listener() {})::join);
+            socket(second, new WebSocket.Listener() {}).join().abort();
+            assertEquals(
+                    "429 RATE_LIMITED",
+                    two.with("X-Forwarded-For", "192.0.2.99").get("/session").error());
+        }
     }
 
     @Test

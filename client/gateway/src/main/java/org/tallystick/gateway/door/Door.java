@@ -1,5 +1,6 @@
 package org.tallystick.gateway.door;
 
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.Route;
+import org.tallystick.gateway.market.HistoryLoss;
 
 /** Finds out who is behind a request, and holds him to his roles and limits. */
 public final class Door implements Entrance {
@@ -36,13 +38,15 @@ public final class Door implements Entrance {
     private final Sites sites;
     private final Identities identities;
     private final Log log;
+    private final HistoryLoss loss;
     private final Buckets requests;
     private final Buckets failures;
 
-    public Door(GatewayConfig config, Sites sites, Identities identities, Log log) {
+    public Door(GatewayConfig config, Sites sites, Identities identities, Log log, HistoryLoss loss) {
         this.sites = sites;
         this.identities = identities;
         this.log = log;
+        this.loss = loss;
         requests = new Buckets(config.rateLimit(), 2L * config.rateLimit(), config.clock());
         failures = new Buckets(1, 10, config.clock());
     }
@@ -57,6 +61,7 @@ public final class Door implements Entrance {
         if (log == Log.NONE && call.route().isCommand()) {
             throw new ApiException(403, "READ_ONLY", "this gateway shows a recorded day, and takes no orders");
         }
+        checkHistory(call);
         CompletableFuture<Caller> admitted;
         try {
             admitted = pass(call, identities.claim(call));
@@ -64,6 +69,20 @@ public final class Door implements Entrance {
             admitted = CompletableFuture.failedFuture(new CompletionException(e));
         }
         return admitted.exceptionallyCompose(failure -> refuse(call, failure));
+    }
+
+    /** A client may name the history that its ids are of. In a later one, they mean other orders. */
+    private void checkHistory(Call call) {
+        call.response().getHeaders().put(HistoryLoss.HEADER, loss.timeMs());
+        String known = call.header(HistoryLoss.HEADER);
+        if (known != null && Call.wholeNumber(HistoryLoss.HEADER, known, 0, Long.MAX_VALUE) < loss.timeMs()) {
+            throw new ApiException(
+                    409,
+                    "OTHER_HISTORY",
+                    "the exchange has had another history since " + Instant.ofEpochMilli(loss.timeMs())
+                            + ", as after a restore from a backup; earlier orders and trades may be lost, and nothing was done",
+                    HistoryLoss.HEADER);
+        }
     }
 
     private CompletableFuture<Caller> pass(Call call, Identities.Claim claim) {
@@ -139,7 +158,7 @@ public final class Door implements Entrance {
         ApiException refusal = new ApiException(
                 429,
                 "TOO_MANY_FAILURES",
-                "too many failed log-ins from this address; the last: "
+                "too many failed log-ins from this address, " + Request.getRemoteAddr(call.request()) + "; the last: "
                         + failure.getCause().getMessage());
         CompletableFuture<Caller> later = new CompletableFuture<>();
         call.request()

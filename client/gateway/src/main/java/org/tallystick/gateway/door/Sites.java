@@ -156,12 +156,12 @@ public final class Sites {
                 .put("Access-Control-Allow-Credentials", "true")
                 .put(
                         "Access-Control-Expose-Headers",
-                        "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Next, Tally-Repeated");
+                        "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Next, Tally-Repeated, Tally-History");
         if (request.getMethod().equals("OPTIONS")) {
             headers.put("Access-Control-Allow-Methods", "GET, POST, DELETE")
                     .put(
                             "Access-Control-Allow-Headers",
-                            "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature")
+                            "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature, Tally-History")
                     .put("Access-Control-Max-Age", "600");
         }
     }

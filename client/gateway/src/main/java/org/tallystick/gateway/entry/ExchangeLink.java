@@ -26,13 +26,16 @@ import org.tallystick.gateway.market.MarketState;
 public final class ExchangeLink implements Door.Log, AutoCloseable {
     static final String SESSION_PREFIX = "http";
     private static final long LEAST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long CHECK_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long IDLE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final String principal;
     private final Duration timeout;
     private final MarketState market;
     private final CommandTrail trail;
+    private final Consumer<String> onOtherHistory;
     private final Consumer<RuntimeException> onFailure;
+    private final Consumer<String> log;
     private final SessionLease lease;
     private final ExchangeConnection connection;
     private final Thread thread = new Thread(this::run, "gateway-link");
@@ -42,10 +45,28 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
     private final Map<String, DeadMansSwitch> switches = new HashMap<>();
     private final AtomicReference<CompletableFuture<Void>> nextBarrier = new AtomicReference<>();
     private CompletableFuture<Long> barrier;
+
+    /**
+     * A new leader or connection may be that of a restored cluster. The market shows that it is not by reading this event,
+     * the first after the change.
+     */
+    private long proofSeq;
+
+    /** Commands name orders and assets by their ids, so they are held until this has succeeded. Null where it is due. */
+    private CompletableFuture<Void> historyCheck = CompletableFuture.completedFuture(null);
+
+    private long historyCheckNs;
     private volatile boolean isRunning = true;
 
+    /** {@code onOtherHistory} hears what shows that the exchange has lost events of the market. */
     public ExchangeLink(
-            GatewayConfig config, MarketState market, CommandTrail trail, Consumer<RuntimeException> onFailure) {
+            GatewayConfig config,
+            MarketState market,
+            CommandTrail trail,
+            Consumer<String> onOtherHistory,
+            Consumer<RuntimeException> onFailure) {
+        this.log = config.log();
+        this.onOtherHistory = onOtherHistory;
         this.principal = config.principal();
         this.timeout = config.timeout();
         this.market = market;
@@ -53,7 +74,7 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
         this.onFailure = onFailure;
         lease = config.exchange().leaseSession(SESSION_PREFIX);
         try {
-            connection = config.exchange().connect(principal, new News(config.log(), onFailure));
+            connection = config.exchange().connect(principal, new News());
         } catch (RuntimeException e) {
             lease.close();
             throw e;
@@ -62,10 +83,11 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
         thread.start();
     }
 
-    private record News(Consumer<String> log, Consumer<RuntimeException> onFailure) implements ConnectionListener {
+    private final class News implements ConnectionListener {
         @Override
         public void onNewLeader(int memberId) {
             log.accept("node " + memberId + " leads now");
+            doubtHistory();
         }
 
         @Override
@@ -76,12 +98,30 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
         @Override
         public void onReconnected(long connectionId) {
             log.accept("reached the exchange again");
+            doubtHistory();
         }
 
         @Override
         public void onEnded(String detail) {
             onFailure.accept(new IllegalStateException("the exchange ended the gateway's connection: " + detail));
         }
+    }
+
+    private void doubtHistory() {
+        proofSeq = market.seq() + 1;
+        historyCheck = null;
+    }
+
+    /** Asks where that is due, and returns whether the exchange is known to continue the market's events. */
+    private boolean checkHistory() {
+        long nowNs = System.nanoTime();
+        if (historyCheck == null
+                || historyCheck.isCompletedExceptionally() && nowNs - historyCheckNs >= CHECK_PAUSE_NS) {
+            long seq = proofSeq;
+            historyCheckNs = nowNs;
+            historyCheck = newestEvent().thenCompose(newest -> market.reached(Math.min(newest, seq)));
+        }
+        return historyCheck.isDone() && !historyCheck.isCompletedExceptionally();
     }
 
     /** All who ask while a barrier is under way share the next one: the present one may be older than their question. */
@@ -100,13 +140,21 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
 
     /** {@return the number of the exchange's newest event} */
     public CompletableFuture<Long> newestEvent() {
+        long knownSeq = market.seq();
         return send(new Errand(principal, Errand.Kind.QUESTION, ExchangeLink::askNothing))
                 .thenApply(receipt -> {
                     if (receipt.reason() == RejectReason.UNSUPPORTED_RULES) {
                         throw new IllegalStateException(
                                 "a gateway needs version 2 of the rules: run tally cluster upgrade");
                     }
-                    return Rejections.check(receipt).number();
+                    long newest = Rejections.check(receipt).number();
+                    if (newest < knownSeq) {
+                        onOtherHistory.accept(
+                                "the exchange has another history than the one that was read, as after a restore from a backup: its newest event is "
+                                        + newest + ", and the gateway has read " + knownSeq);
+                        throw Errand.notSent();
+                    }
+                    return newest;
                 });
     }
 
@@ -183,16 +231,18 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
 
     private int work() {
         int work = connection.poll();
+        boolean areCommandsHeld = !checkHistory();
         if (nextBarrier.get() != null && (barrier == null || barrier.isDone())) {
             CompletableFuture<Void> waiting = nextBarrier.getAndSet(null);
             barrier = newestEvent();
-            barrier.thenCompose(market::reached).thenRun(() -> waiting.complete(null));
+            barrier.thenCompose(newest -> market.reached(Math.max(newest, proofSeq)))
+                    .thenRun(() -> waiting.complete(null));
         }
         for (Runnable task = inbox.poll(); task != null; task = inbox.poll()) {
             task.run();
             work++;
         }
-        busy.forEach(line -> line.work(trail.engineTimeNs()));
+        busy.forEach(line -> line.work(trail.engineTimeNs(), areCommandsHeld));
         busy.removeIf(ParticipantLine::isIdle);
         switches.values().removeIf(DeadMansSwitch::work);
         return work;

@@ -68,28 +68,41 @@ final class ParticipantLine implements SessionListener {
         return waiting.isEmpty() && sent.isEmpty();
     }
 
-    void work(long flowTimeNs) {
+    /** Sends what waits; only questions while commands are held. */
+    void work(long flowTimeNs, boolean areCommandsHeld) {
         long nowNs = System.nanoTime();
         giveUp(nowNs - config.maxAge().toNanos());
         if (session == null && !waiting.isEmpty()) {
             session = connection.openSession(config, this);
         }
         while (!waiting.isEmpty() && session.isEstablished()) {
-            Errand errand = waiting.peek();
+            Errand errand = areCommandsHeld ? firstQuestion() : waiting.peek();
+            if (errand == null) {
+                return;
+            }
             session.transactTimeNs(flowTimeNs);
             try {
                 errand.clientSeq = errand.message.applyAsLong(session);
             } catch (IllegalArgumentException | IllegalStateException e) {
-                waiting.remove().done.completeExceptionally(e);
+                waiting.remove(errand);
+                errand.done.completeExceptionally(e);
                 continue;
             }
             if (errand.clientSeq < 0) {
                 return;
             }
             errand.sinceNs = nowNs;
-            sent.add(waiting.remove());
+            waiting.remove(errand);
+            sent.add(errand);
             unanswered.put(errand.clientSeq, errand);
         }
+    }
+
+    private Errand firstQuestion() {
+        return waiting.stream()
+                .filter(errand -> errand.kind == Errand.Kind.QUESTION)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Ends the errands that have waited since this time or longer. */

@@ -58,6 +58,19 @@ public final class Dispatcher extends Handler.Abstract {
         return true;
     }
 
+    /** {@return what answers every request with 503} */
+    public static Request.Handler unavailable(String why) {
+        return (request, response, callback) -> {
+            BodyReader.read(request)
+                    .whenComplete((body, failure) -> send(
+                            response,
+                            callback,
+                            503,
+                            ApiException.unavailable(why).body()));
+            return true;
+        };
+    }
+
     private CompletionStage<Object> dispatch(Request request, Response response, Callback callback, byte[] body) {
         String path = Objects.requireNonNullElse(request.getHttpURI().getPath(), "/");
         String method = request.getMethod().equals("HEAD") ? "GET" : request.getMethod();
@@ -116,7 +129,8 @@ public final class Dispatcher extends Handler.Abstract {
         }
         StringWriter trace = new StringWriter();
         cause.printStackTrace(new PrintWriter(trace));
-        log.accept(request.getMethod() + " " + request.getHttpURI().getPath() + " failed: " + trace);
+        log.accept(request.getMethod() + " " + request.getHttpURI().getPath() + " from "
+                + Request.getRemoteAddr(request) + " failed: " + trace);
         return new ApiException(
                 500, "INTERNAL_ERROR", "the gateway failed, and its log says why; the status of a command is unknown");
     }

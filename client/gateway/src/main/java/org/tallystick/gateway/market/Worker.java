@@ -12,10 +12,16 @@ public final class Worker implements AutoCloseable {
     public Worker(String name, Runnable work, Consumer<RuntimeException> onFailure) {
         thread = new Thread(work, name);
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((ended, cause) -> onFailure.accept(
-                cause instanceof RuntimeException failure
-                        ? failure
-                        : new IllegalStateException(name + " ended: " + cause, cause)));
+        thread.setUncaughtExceptionHandler((ended, cause) -> {
+            if (cause instanceof OutOfMemoryError && Thread.getDefaultUncaughtExceptionHandler() != null) {
+                // The process decides, since there may be no memory to stop in order.
+                Thread.getDefaultUncaughtExceptionHandler().uncaughtException(ended, cause);
+            }
+            onFailure.accept(
+                    cause instanceof RuntimeException failure
+                            ? failure
+                            : new IllegalStateException(name + " ended: " + cause, cause));
+        });
     }
 
     public void start() {

@@ -60,7 +60,8 @@ final class ChannelCursor {
         return message;
     }
 
-    private void restart(String why) {
+    /** Has a snapshot come next, which says why. */
+    void restart(String why) {
         seq = Tick.SNAPSHOT;
         isFirstDue = true;
         gap = why;

@@ -9,6 +9,7 @@ enum CloseCode {
     UNAUTHENTICATED(4001),
     PONG_TIMEOUT(4002),
     SLOW_READER(4008),
+    OTHER_HISTORY(4009),
     RATE_LIMITED(4029);
 
     final int number;

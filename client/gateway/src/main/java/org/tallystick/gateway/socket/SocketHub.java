@@ -23,6 +23,7 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.Sparse;
@@ -45,6 +46,7 @@ public final class SocketHub implements AutoCloseable {
     private final Tick tick;
     private final Consumer<String> log;
     private final Worker worker;
+    private volatile CloseCode leave = CloseCode.STOPPING;
 
     /** Starts its thread. The day is null for a live market. */
     public SocketHub(
@@ -53,8 +55,19 @@ public final class SocketHub implements AutoCloseable {
             SocketLimits limits,
             Consumer<String> log,
             Consumer<RuntimeException> onFailure) {
+        this(market, day, HistoryLoss.NONE, limits, log, onFailure);
+    }
+
+    /** The same for an exchange that may have lost events. */
+    public SocketHub(
+            MarketState market,
+            RecordedDay day,
+            HistoryLoss loss,
+            SocketLimits limits,
+            Consumer<String> log,
+            Consumer<RuntimeException> onFailure) {
         this.log = log;
-        tick = new Tick(market, day, limits);
+        tick = new Tick(market, day, loss, limits);
         worker = new Worker("gateway-sockets", this::run, onFailure);
         worker.start();
     }
@@ -158,10 +171,15 @@ public final class SocketHub implements AutoCloseable {
     }
 
     private void takeLeave() {
-        byte[] notice = ApiJson.bytes(Sparse.object()
-                .put("type", "notice")
-                .put("code", CloseCode.STOPPING.name())
-                .put("message", "this gateway stops: resume at another one"));
+        byte[] notice = ApiJson.bytes(
+                Sparse.object()
+                        .put("type", "notice")
+                        .put("code", leave.name())
+                        .put(
+                                "message",
+                                leave == CloseCode.STOPPING
+                                        ? "this gateway stops: resume at another one"
+                                        : "the exchange has another history: drop all that you have, and subscribe without resume"));
         long beginNs = System.nanoTime();
         Set<Subscriber> told = new HashSet<>();
         do {
@@ -172,13 +190,19 @@ public final class SocketHub implements AutoCloseable {
                 if (subscriber.link.isWritable() && told.add(subscriber)) {
                     subscriber.link.write(List.of(notice), notice.length, nowNs);
                 } else if (subscriber.link.isWritable()) {
-                    subscriber.link.fail(CloseCode.STOPPING);
+                    subscriber.link.fail(leave);
                 }
                 subscriber.link.watch(nowNs);
             }
             LockSupport.parkNanos(MIN_TICK_NS);
         } while (!subscribers.isEmpty() && System.nanoTime() - beginNs < STUCK_NS);
         subscribers.forEach(subscriber -> subscriber.link.abort());
+    }
+
+    /** Tells all readers that what they have is of a lost history, and closes their sockets. */
+    public void closeForOtherHistory() {
+        leave = CloseCode.OTHER_HISTORY;
+        close();
     }
 
     /** Tells all readers and closes their sockets; before the server stops. */

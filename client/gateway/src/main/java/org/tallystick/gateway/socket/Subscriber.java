@@ -24,7 +24,7 @@ final class Subscriber {
     private static final double MIN_SPEED = 0.01;
     private static final double MAX_SPEED = 10_000;
     private static final Set<String> FIELDS =
-            Set.of("op", "id", "channel", "asset", "interval", "resume", "playing", "speed", "seek");
+            Set.of("op", "id", "channel", "asset", "interval", "resume", "history", "playing", "speed", "seek");
 
     final SocketLink link;
     private final Caller caller;
@@ -52,6 +52,7 @@ final class Subscriber {
                     ApiJson.bytes(Sparse.object()
                             .put("type", "hello")
                             .put("clusterID", ExportCheckpoint.hex(tick.market.clusterId()))
+                            .put("history", tick.loss.timeMs())
                             .put("seq", tick.seq)
                             .put("participant", caller == null ? null : caller.participant())
                             .put("recorded", tick.day != null)));
@@ -173,7 +174,14 @@ final class Subscriber {
                     "a socket has at most " + SocketLimits.SUBSCRIPTIONS
                             + " subscriptions: end one, or open another socket");
         }
-        cursors.put(name, new ChannelCursor(name, caller == null ? 0 : caller.participantId(), resume, tick));
+        boolean isOfOtherHistory = request.hasNonNull("history")
+                ? Call.wholeNumber("history", request.get("history").asText(), 0, Long.MAX_VALUE) < tick.loss.timeMs()
+                : tick.loss.mayHaveLost(resume, tick.seq);
+        ChannelCursor cursor = new ChannelCursor(name, caller == null ? 0 : caller.participantId(), resume, tick);
+        if (resume != Tick.SNAPSHOT && isOfOtherHistory) {
+            cursor.restart(CloseCode.OTHER_HISTORY.name());
+        }
+        cursors.put(name, cursor);
         return name.message("subscribed");
     }
 

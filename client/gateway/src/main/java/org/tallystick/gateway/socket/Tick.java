@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.archive.source.EngineTime;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.market.Channel;
+import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.Sparse;
@@ -31,6 +32,7 @@ final class Tick {
 
     final MarketState market;
     final RecordedDay day;
+    final HistoryLoss loss;
     final SocketLimits limits;
     long number;
     long nowNs = System.nanoTime();
@@ -43,7 +45,8 @@ final class Tick {
     private final long startNs = nowNs;
     private long extraNs;
 
-    Tick(MarketState market, RecordedDay day, SocketLimits limits) {
+    Tick(MarketState market, RecordedDay day, HistoryLoss loss, SocketLimits limits) {
+        this.loss = loss;
         this.market = market;
         this.day = day;
         this.limits = limits;

@@ -16,6 +16,7 @@ import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.door.Sites;
+import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.TallyCommand;
@@ -36,7 +37,11 @@ import picocli.CommandLine.Option;
             "  tally gateway token new ALICE --cluster target/c3",
             "  tally gateway --recorded target/c3/node-0"
         },
-        exitCodeList = {"1:it could not start, or could not go on", "130:stopped by Ctrl-C"})
+        exitCodeList = {
+            "1:it could not start, or could not go on",
+            "3:it ran out of memory; -J-Xmx gives it more",
+            "130:stopped by Ctrl-C"
+        })
 public final class GatewayCommand extends TallyCommand {
     static final String FOLDER = "gateway";
     private static final String PASSWORD = "TALLY_TLS_PASSWORD";
@@ -87,6 +92,20 @@ public final class GatewayCommand extends TallyCommand {
 
     @Option(names = "--allow-plain-http", description = "Listen beyond loopback without TLS, as behind a proxy.")
     private boolean allowPlain;
+
+    @Option(
+            names = "--trusted-proxy",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "IP address or CIDR range of a proxy whose Forwarded or X-Forwarded-For names the client.")
+    private List<String> proxies = List.of();
+
+    @Option(
+            names = "--proxy-header",
+            paramLabel = "NAME",
+            description =
+                    "The header that the proxies set, Forwarded or X-Forwarded-For; the other is ignored. Default: either, and none where they differ.")
+    private String proxyHeader;
 
     @Option(
             names = "--rate-limit",
@@ -178,6 +197,7 @@ public final class GatewayCommand extends TallyCommand {
                 .cookieDomain(cookieDomain)
                 .tls(tls)
                 .allowPlain(allowPlain)
+                .proxies(checked("", () -> TrustedProxies.of(proxies, proxyHeader)))
                 .rateLimit(rateLimit)
                 .maxConnections(maxConnections)
                 .timeout(timeout)
