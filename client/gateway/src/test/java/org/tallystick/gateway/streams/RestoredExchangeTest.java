@@ -118,8 +118,10 @@ class RestoredExchangeTest implements ExchangeEndpoint {
         assertEquals("9.00, 8.00", bids(alice));
         watcher = resumeWithSnapshot(watcher, "bids 900 1 1", "bids 800 1 1");
         String history = alice.get("/health").header(HISTORY);
-        new Watcher(gateway.address(), token)
-                .send("{'op':'subscribe','channel':'book','asset':'ABC','history':" + history + ",'resume':"
+        Watcher informed = new Watcher(gateway.address(), token);
+        informed.seqs.putAll(watcher.seqs);
+        informed.items.putAll(watcher.items);
+        informed.send("{'op':'subscribe','channel':'book','asset':'ABC','history':" + history + ",'resume':"
                         + watcher.seqs.get("book ABC") + "}")
                 .await("update");
 
