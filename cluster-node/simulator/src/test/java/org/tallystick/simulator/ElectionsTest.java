@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,20 @@ class ElectionsTest {
         "NO_EARLIER_LEADER,          COMMITTED_LOGS_DIFFER,       710",
         "ADOPT_BEFORE_ACKNOWLEDGING, ACKNOWLEDGED_IS_CUT,         3179",
         "COMMIT_IN_OWN_TERM,         LEADER_LACKS_COMMITTED_TAIL, 11",
+    })
+    void shouldFindAndShrinkALossOfCommittedLog(GuardRule rule, Violation.Kind harm, long firstSeed) {
+        Set<GuardRule> others = EnumSet.complementOf(EnumSet.of(rule));
+        try (Simulator simulator = new Simulator(member -> others)) {
+            Optional<Finding> finding = simulator.search(firstSeed, LONGEST_SEARCH, kind -> kind == harm);
+
+            assertTrue(finding.isPresent(), "no seed shows it");
+            System.out.println("Without " + rule + ": " + finding.get());
+        }
+    }
+
+    /** The same for the other rules, without the time that shrinking takes. */
+    @ParameterizedTest(name = "without {0}: {1}")
+    @CsvSource({
         "LOG_TERM_NEVER_FALLS,       APPLIED_IS_CUT,              233",
         "NO_CUT_IN_OWN_TERM,         APPLIED_IS_CUT,              59",
         "LATER_TERM_ENDS_ELECTION,   NO_RECOVERY,                 24",
@@ -70,10 +85,9 @@ class ElectionsTest {
     void shouldFindTheHoleThatARuleCloses(GuardRule rule, Violation.Kind harm, long firstSeed) {
         Set<GuardRule> others = EnumSet.complementOf(EnumSet.of(rule));
         try (Simulator simulator = new Simulator(member -> others)) {
-            Optional<Finding> finding = simulator.search(firstSeed, LONGEST_SEARCH, kind -> kind == harm);
-
-            assertTrue(finding.isPresent(), "no seed shows it");
-            System.out.println("Without " + rule + ": " + finding.get());
+            assertTrue(LongStream.range(firstSeed, firstSeed + LONGEST_SEARCH)
+                    .mapToObj(seed -> simulator.run(Scenario.of(seed), simulator.coverage, null))
+                    .anyMatch(violation -> violation != null && violation.kind == harm));
         }
     }
 

@@ -16,6 +16,7 @@ import org.tallystick.node.consensus.GuardRule;
 /** Runs scenarios, and shrinks one that breaks a property to the faults that it needs. */
 final class Simulator implements AutoCloseable {
     private static final int MOST_MEMBERS = 5;
+    private static final int PROGRESS_SEEDS = 5_000;
     private static final Path MEMORY = Path.of("/dev/shm");
 
     /** The shortest scenario that was found for a violation, and all that its members did. */
@@ -54,6 +55,9 @@ final class Simulator implements AutoCloseable {
     /** Runs so many seeds, up to the first with a violation that is wanted. */
     Optional<Finding> search(long firstSeed, long seeds, Predicate<Violation.Kind> isWanted) {
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
+            if (seed % PROGRESS_SEEDS == 0) {
+                System.out.println("at seed " + seed);
+            }
             Scenario scenario = Scenario.of(seed);
             Violation violation = run(scenario, coverage, null);
             if (violation != null && isWanted.test(violation.kind)) {
