@@ -58,7 +58,7 @@ class ElectionsTest {
     @ParameterizedTest(name = "without {0}: {1}")
     @CsvSource({
         "NO_EARLIER_LEADER,          COMMITTED_LOGS_DIFFER,       710",
-        "ADOPT_BEFORE_ACKNOWLEDGING, ACKNOWLEDGED_IS_CUT,         3179",
+        "ADOPT_BEFORE_ACKNOWLEDGING, ACKNOWLEDGED_IS_CUT,         7603",
         "COMMIT_IN_OWN_TERM,         LEADER_LACKS_COMMITTED_TAIL, 11",
     })
     void shouldFindAndShrinkALossOfCommittedLog(GuardRule rule, Violation.Kind harm, long firstSeed) {
@@ -74,8 +74,8 @@ class ElectionsTest {
     /** The same for the other rules, without the time that shrinking takes. */
     @ParameterizedTest(name = "without {0}: {1}")
     @CsvSource({
-        "LOG_TERM_NEVER_FALLS,       APPLIED_IS_CUT,              233",
-        "NO_CUT_IN_OWN_TERM,         APPLIED_IS_CUT,              59",
+        "LOG_TERM_NEVER_FALLS,       APPLIED_IS_CUT,              1914",
+        "NO_CUT_IN_OWN_TERM,         APPLIED_IS_CUT,              405",
         "LATER_TERM_ENDS_ELECTION,   NO_RECOVERY,                 24",
         "TIME_FOR_ANOTHER_CANDIDATE, NO_RECOVERY,                 226",
         "NO_REPLAY_DURING_CUT,       NO_RECOVERY,                 25",
