@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-bom</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>bom</relativePath>
   </parent>
 
@@ -20,9 +20,12 @@
     <module>codecs</module>
     <module>cluster-node</module>
     <module>client</module>
-    <module>cluster-node/system-tests</module>
+    <module>archive-tools/store</module>
     <module>archive-tools</module>
+    <module>gateway</module>
     <module>perf</module>
+    <module>cli</module>
+    <module>cluster-node/system-tests</module>
   </modules>
 
   <properties>

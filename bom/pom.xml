@@ -4,7 +4,7 @@
 
   <groupId>org.tallystick</groupId>
   <artifactId>tallystick-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
 
   <name>tallystick-bom</name>
@@ -52,6 +52,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-connector</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -5,22 +5,20 @@
   <parent>
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>tallystick-client</artifactId>
   <packaging>pom</packaging>
 
   <name>tallystick-client</name>
-  <description>What runs beside or instead of a node: libraries, tools and the command line.</description>
+  <description>What a user puts into a program of their own.</description>
 
   <modules>
     <module>api</module>
     <module>embedded</module>
     <module>flow</module>
     <module>connector</module>
-    <module>gateway</module>
     <module>examples</module>
-    <module>terminal</module>
   </modules>
 </project>

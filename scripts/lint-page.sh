@@ -2,6 +2,6 @@
 # Checks the format and the lint of the trading page. With --write, mends what it can.
 # Needs npm, which keeps Biome in its own cache, outside the checkout.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/../client/gateway"
+cd "$(dirname "${BASH_SOURCE[0]}")/../gateway/http"
 
 exec npx --yes --prefer-offline --ignore-scripts @biomejs/biome@2.6.11 check --error-on-warnings "$@"

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-cluster-node</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>tallystick-system-tests</artifactId>
@@ -47,6 +47,11 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-flow</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-perf</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

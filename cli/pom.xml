@@ -4,8 +4,8 @@
 
   <parent>
     <groupId>org.tallystick</groupId>
-    <artifactId>tallystick-client</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <artifactId>tallystick</artifactId>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>tallystick-terminal</artifactId>

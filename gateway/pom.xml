@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>org.tallystick</groupId>
+    <artifactId>tallystick</artifactId>
+    <version>0.2.0</version>
+  </parent>
+
+  <artifactId>tallystick-gateways</artifactId>
+  <packaging>pom</packaging>
+
+  <name>tallystick-gateways</name>
+  <description>The servers that face outwards, a module each.</description>
+
+  <modules>
+    <module>http</module>
+  </modules>
+</project>
