@@ -6,7 +6,7 @@ import org.tallystick.codecs.types.AlertStateDecoder;
 import org.tallystick.codecs.types.AlertStatus;
 
 /** A report of an alert, in words and in JSON. */
-public record AlertNews(Desk desk, AlertReportDecoder report) {
+public record AlertNews(TerminalSession desk, AlertReportDecoder report) {
     public String line() {
         AlertStateDecoder alert = report.alert();
         Tradable instrument = desk.directory().instrument(alert.instrumentId());

@@ -38,7 +38,7 @@ public abstract class DeskCommand extends TallyCommand {
     private ConnectionOptions connection;
 
     private Desks desks;
-    private Desk desk;
+    private TerminalSession desk;
     private Terminal terminal;
 
     /** Does the job. An {@link IllegalArgumentException} is wrong usage. */
@@ -110,7 +110,7 @@ public abstract class DeskCommand extends TallyCommand {
     }
 
     /** Connects when it is first asked for, so that wrong usage is told at once. */
-    protected final Desk desk() {
+    protected final TerminalSession desk() {
         if (desk == null) {
             desk = desks.of(connection, givesGenesis());
         }

@@ -57,12 +57,12 @@ public final class DeskDirectory {
     /** Stands for the account without a name. */
     public static final String ANONYMOUS = "-";
 
-    private final Desk desk;
+    private final TerminalSession desk;
     private final Map<Integer, Tradable> instruments = new HashMap<>();
     private final Map<Integer, FirmAccount> accounts = new HashMap<>();
     private Firm self;
 
-    DeskDirectory(Desk desk) {
+    DeskDirectory(TerminalSession desk) {
         this.desk = desk;
     }
 

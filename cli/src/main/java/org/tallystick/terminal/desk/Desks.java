@@ -17,16 +17,16 @@ public final class Desks implements AutoCloseable {
     private static final int MOST = 8;
 
     /** The one that was used last comes last. */
-    private final Map<List<Object>, Desk> open = new LinkedHashMap<>();
+    private final Map<List<Object>, TerminalSession> open = new LinkedHashMap<>();
 
     private volatile boolean isInterrupted;
 
     /** A desk that has just heard from its exchange. Only who asks for it gives an empty exchange its genesis. */
-    public Desk of(ConnectionOptions options, boolean givesGenesis) {
-        Desk desk = open.remove(options.identity());
+    public TerminalSession of(ConnectionOptions options, boolean givesGenesis) {
+        TerminalSession desk = open.remove(options.identity());
         if (desk == null || !desk.isUsable()) {
             CloseHelper.quietClose(desk);
-            desk = new Desk(this, options);
+            desk = new TerminalSession(this, options);
         }
         if (open.size() == MOST) {
             open.remove(open.keySet().iterator().next()).close();
@@ -44,7 +44,7 @@ public final class Desks implements AutoCloseable {
     /** Keeps all connections alive; returns how much there was to do. */
     public int poll() {
         int work = 0;
-        for (Desk desk : open.values()) {
+        for (TerminalSession desk : open.values()) {
             work += desk.poll();
         }
         return work;
@@ -97,7 +97,7 @@ public final class Desks implements AutoCloseable {
 
     @Override
     public void close() {
-        open.values().forEach(Desk::close);
+        open.values().forEach(TerminalSession::close);
         open.clear();
     }
 }

@@ -22,12 +22,12 @@ import org.tallystick.codecs.types.TrailUnit;
 public final class OrderNews {
     private static final long ABSENT = ExchangeCommands.ABSENT;
 
-    private final Desk desk;
+    private final TerminalSession desk;
     private final ExecutionReportDecoder report;
     private final OrderTermsDecoder terms;
     private final Tradable instrument;
 
-    public OrderNews(Desk desk, ExecutionReportDecoder report) {
+    public OrderNews(TerminalSession desk, ExecutionReportDecoder report) {
         this.desk = desk;
         this.report = report;
         this.terms = report.terms();

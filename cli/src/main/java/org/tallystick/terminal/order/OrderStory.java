@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ExecType;
-import org.tallystick.terminal.desk.Desk;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.TerminalSession;
 
 /** Reports of one order, oldest first, told together. */
 record OrderStory(List<OrderNews> reports) {
@@ -20,7 +20,7 @@ record OrderStory(List<OrderNews> reports) {
     private static final int EXTRA_DECIMALS = 4;
 
     /** A story for each order, in the order of their first reports. */
-    static List<OrderStory> of(Desk desk, List<ExecutionReportDecoder> reports) {
+    static List<OrderStory> of(TerminalSession desk, List<ExecutionReportDecoder> reports) {
         Map<Object, List<OrderNews>> byOrder = new LinkedHashMap<>();
         for (ExecutionReportDecoder report : reports) {
             Object order = report.execType() == ExecType.REJECTED ? report : report.orderId();

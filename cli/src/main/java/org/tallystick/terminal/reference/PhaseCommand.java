@@ -15,11 +15,11 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.Desk;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReasonFacts;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,7 +63,7 @@ final class PhaseCommand extends DeskCommand {
                 : Wording.value(TradingPhase.class, "phase", word);
     }
 
-    static void set(Desk desk, Tradable instrument, TradingPhase phase) {
+    static void set(TerminalSession desk, Tradable instrument, TradingPhase phase) {
         String symbol = instrument.symbol();
         ReasonFacts facts = desk.facts();
         Inbox.Answer answer = desk.request(

@@ -20,9 +20,9 @@ import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.Desk;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.order.OrderTerm;
 import picocli.CommandLine.Model.ArgSpec;
@@ -143,12 +143,12 @@ final class ShellCompleter implements Completer {
     }
 
     /** A key press waits only a moment for an exchange that is gone. */
-    private List<Candidate> ask(List<String> options, Function<Desk, List<Candidate>> question) {
+    private List<Candidate> ask(List<String> options, Function<TerminalSession, List<Candidate>> question) {
         return shell.ask(
                 Stream.concat(options.stream(), Stream.of("--timeout=3")).toList(), question);
     }
 
-    private static List<Candidate> orders(Desk desk, String word) {
+    private static List<Candidate> orders(TerminalSession desk, String word) {
         return desk.list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder.class).stream()
                 .flatMap(order -> Stream.of(OrderNews.number(order.orderId()), textName(order))
                         .filter(name -> name != null && name.startsWith(word))

@@ -24,10 +24,10 @@ import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.Desk;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Desks;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -225,7 +225,7 @@ final class TradingShell implements AutoCloseable {
     /** Connects for a participant, or for the key's own if it is null, and makes that the default. */
     void actAs(String name) {
         try {
-            participant = ask(name == null ? List.of() : List.of(AS + "=" + name), Desk::participant);
+            participant = ask(name == null ? List.of() : List.of(AS + "=" + name), TerminalSession::participant);
         } catch (CommandFailure e) {
             if (name != null || !e.is(RejectReason.NO_GENESIS)) {
                 throw e;
@@ -235,7 +235,7 @@ final class TradingShell implements AutoCloseable {
     }
 
     /** Asks the exchange that the defaults and these options name. */
-    <T> T ask(List<String> options, Function<Desk, T> question) {
+    <T> T ask(List<String> options, Function<TerminalSession, T> question) {
         Connecting parsed = new Connecting();
         new CommandLine(parsed).setDefaultValueProvider(this::defaultOf).parseArgs(options.toArray(String[]::new));
         return alone(() -> question.apply(desks.of(parsed.options, false)));

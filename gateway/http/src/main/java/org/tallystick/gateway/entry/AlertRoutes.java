@@ -13,13 +13,13 @@ import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OwnTransaction;
 
 /** Sets, lists and cancels price alerts. */
-record AlertRoutes(Clerk clerk) {
+record AlertRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
-        routes.post("/assets/{assetID}/alerts/makeAlert", Clearance.TRADE, clerk.command(this::make));
+        routes.post("/assets/{assetID}/alerts/makeAlert", Clearance.TRADE, requests.command(this::make));
         routes.get(
                 "/alerts/open",
                 Clearance.VIEW,
-                call -> clerk.market().alerts(call.caller().participantId()).stream()
+                call -> requests.market().alerts(call.caller().participantId()).stream()
                         .map(AlertInfo::json)
                         .toList());
         routes.post("/alerts/cancelAlert/{alertID}", Clearance.TRADE, this::cancel)
@@ -27,14 +27,14 @@ record AlertRoutes(Clerk clerk) {
     }
 
     private CompletableFuture<?> make(Call call) {
-        Asset asset = clerk.asset(call);
+        Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
         fields.require("triggerPrice");
         long price = fields.price("triggerPrice", asset);
         PriceCondition condition = fields.word("direction", PriceCondition.class, PriceCondition.FROM_LAST_PRICE);
         String note = Objects.requireNonNullElse(fields.ascii("note", NewAlertEncoder.noteLength()), "");
-        int account = clerk.account(call, fields);
-        return clerk.apply(
+        int account = requests.account(call, fields);
+        return requests.apply(
                         call,
                         fields,
                         "requestID",
@@ -50,7 +50,7 @@ record AlertRoutes(Clerk clerk) {
     private CompletableFuture<?> cancel(Call call) {
         Fields fields = Fields.of(call);
         long id = fields.means("alertID", Call.wholeNumber("alertID", call.path("alertID"), 1, Long.MAX_VALUE));
-        return clerk.apply(
+        return requests.apply(
                         call,
                         fields,
                         "requestID",
@@ -61,7 +61,7 @@ record AlertRoutes(Clerk clerk) {
 
     /** The newest alert up to an id, as the transaction left it: it may have triggered at once. */
     private static Object describe(OwnTransaction done, Fields fields, Asset asset, long greatestId) {
-        Clerk.requireApplied(done, fields, asset, field -> "triggerPrice");
+        OrderRequests.requireApplied(done, fields, asset, field -> "triggerPrice");
         return done.alerts().stream()
                 .filter(alert -> alert.alertId() <= greatestId)
                 .reduce((one, later) -> later.alertId() >= one.alertId() ? later : one)

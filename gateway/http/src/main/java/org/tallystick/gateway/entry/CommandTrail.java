@@ -57,6 +57,6 @@ public final class CommandTrail implements EventHandler {
                 return seqs[(int) (i % LENGTH)];
             }
         }
-        throw Errand.statusUnknown();
+        throw PendingCommand.statusUnknown();
     }
 }

@@ -18,14 +18,14 @@ import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OwnTransaction;
 
 /** What concerns many orders: a participant's mass cancel and dead man's switch, an operator's phases and uncross. */
-record ControlRoutes(Clerk clerk) {
+record ControlRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
         for (String path : List.of("/orders/cancelAll", "/assets/{assetID}/orders/cancelAll")) {
             // After a barrier, so that it misses no account.
             routes.post(
                             path,
                             Clearance.TRADE,
-                            call -> clerk.link()
+                            call -> requests.link()
                                     .catchUp()
                                     .thenComposeAsync(
                                             now -> cancelAll(call),
@@ -35,28 +35,28 @@ record ControlRoutes(Clerk clerk) {
         routes.post("/orders/cancelAfter", Clearance.TRADE, this::cancelAfter)
                 .cancels()
                 .once();
-        routes.post("/assets/{assetID}/admin/phase", Clearance.MARKET, clerk.command(this::phase));
+        routes.post("/assets/{assetID}/admin/phase", Clearance.MARKET, requests.command(this::phase));
         routes.post(
                 "/assets/{assetID}/admin/halt",
                 Clearance.MARKET,
-                clerk.command(call -> setPhase(call, Fields.of(call), TradingPhase.HALTED)));
-        routes.post("/assets/{assetID}/admin/uncross", Clearance.MARKET, clerk.command(this::uncross));
+                requests.command(call -> setPhase(call, Fields.of(call), TradingPhase.HALTED)));
+        routes.post("/assets/{assetID}/admin/uncross", Clearance.MARKET, requests.command(this::uncross));
     }
 
     private CompletableFuture<?> cancelAll(Call call) {
-        Asset asset = clerk.asset(call);
+        Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
         Side side = fields.word("side", Side.class, null);
-        List<Integer> accounts = clerk.accounts(call, fields);
+        List<Integer> accounts = requests.accounts(call, fields);
         CompletableFuture<Long> sum = CompletableFuture.completedFuture(0L);
         for (int account : accounts) {
             // The report may come from the timer, without a clientSeq, so the id of the mass cancel carries that.
-            CompletableFuture<Errand.Receipt> sent = clerk.send(
+            CompletableFuture<PendingCommand.Receipt> sent = requests.send(
                     call,
                     fields,
                     "requestID",
                     account,
-                    Errand.Kind.MASS_CANCEL,
+                    PendingCommand.Kind.MASS_CANCEL,
                     session -> session.massCancel(
                             account,
                             session.nextClientSeq(),
@@ -75,7 +75,7 @@ record ControlRoutes(Clerk clerk) {
         fields.require("timeout");
         long seconds = fields.whole("timeout", 0, TimeUnit.NANOSECONDS.toSeconds(MessageLimits.MAX_CANCEL_WINDOW_NS));
         fields.end();
-        return clerk.link()
+        return requests.link()
                 .cancelAfter(call.caller().participant(), Duration.ofSeconds(seconds))
                 .thenApplyAsync(
                         set -> Map.of("timeout", seconds), call.request().getContext());
@@ -88,13 +88,13 @@ record ControlRoutes(Clerk clerk) {
     }
 
     private CompletableFuture<?> setPhase(Call call, Fields fields, TradingPhase phase) {
-        Asset asset = clerk.asset(call);
-        return clerk.send(
+        Asset asset = requests.asset(call);
+        return requests.send(
                         call,
                         fields,
                         "requestID",
                         0,
-                        Errand.Kind.PHASE,
+                        PendingCommand.Kind.PHASE,
                         session -> session.tradingPhase(asset.id(), phase))
                 .thenApply(Rejections::check)
                 .thenApplyAsync(
@@ -103,20 +103,20 @@ record ControlRoutes(Clerk clerk) {
     }
 
     private CompletableFuture<?> uncross(Call call) {
-        Asset asset = clerk.asset(call);
+        Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
         long price = fields.price("price", asset);
-        return clerk.send(
+        return requests.send(
                         call,
                         fields,
                         "requestID",
                         0,
-                        Errand.Kind.UNCROSS,
+                        PendingCommand.Kind.UNCROSS,
                         session -> session.uncross(asset.id(), price))
                 .thenApplyAsync(
                         receipt -> {
-                            OwnTransaction done = clerk.outcome(call, receipt);
-                            Clerk.requireApplied(done, fields, asset, field -> "price");
+                            OwnTransaction done = requests.outcome(call, receipt);
+                            OrderRequests.requireApplied(done, fields, asset, field -> "price");
                             EventRow auction = done.others().stream()
                                     .filter(row -> row.table() == ExportTable.AUCTIONS)
                                     .findFirst()

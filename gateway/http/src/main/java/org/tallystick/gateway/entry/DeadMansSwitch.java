@@ -43,7 +43,7 @@ final class DeadMansSwitch implements SessionListener {
         long nowNs = System.nanoTime();
         while (!waiting.isEmpty()
                 && (waiting.peek().done().isDone() || nowNs - waiting.peek().deadlineNs() > 0)) {
-            waiting.remove().done().completeExceptionally(Errand.statusUnknown());
+            waiting.remove().done().completeExceptionally(PendingCommand.statusUnknown());
         }
         if (session != null && (session.isEstablished() || present.done().isDone())) {
             session.terminate();

@@ -134,14 +134,14 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
             LockSupport.unpark(thread);
         }
         return shared.exceptionally(failure -> {
-            throw Errand.notSent();
+            throw PendingCommand.notSent();
         });
     }
 
     /** {@return the number of the exchange's newest event} */
     public CompletableFuture<Long> newestEvent() {
         long knownSeq = market.seq();
-        return send(new Errand(principal, Errand.Kind.QUESTION, ExchangeLink::askNothing))
+        return send(new PendingCommand(principal, PendingCommand.Kind.QUESTION, ExchangeLink::askNothing))
                 .thenApply(receipt -> {
                     if (receipt.reason() == RejectReason.UNSUPPORTED_RULES) {
                         throw new IllegalStateException(
@@ -152,7 +152,7 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
                         onOtherHistory.accept(
                                 "the exchange has another history than the one that was read, as after a restore from a backup: its newest event is "
                                         + newest + ", and the gateway has read " + knownSeq);
-                        throw Errand.notSent();
+                        throw PendingCommand.notSent();
                     }
                     return newest;
                 });
@@ -160,9 +160,9 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
 
     @Override
     public CompletableFuture<Boolean> isFirst(String participant, String signed) {
-        return send(new Errand(
+        return send(new PendingCommand(
                         participant,
-                        Errand.Kind.QUESTION,
+                        PendingCommand.Kind.QUESTION,
                         RequestIdentity.of(signed, "").around(ExchangeLink::askNothing)))
                 .thenApply(receipt -> !Rejections.check(receipt).isRepeated());
     }
@@ -172,7 +172,7 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
     }
 
     /** {@return the receipt of a message, when the market has the events that its answer is made of} */
-    CompletableFuture<Errand.Receipt> send(Errand errand) {
+    CompletableFuture<PendingCommand.Receipt> send(PendingCommand errand) {
         errand.receipt.thenAccept(receipt -> eventsOf(errand, receipt).thenRun(() -> errand.done.complete(receipt)));
         post(() -> {
             ParticipantLine line = lines.computeIfAbsent(
@@ -183,8 +183,8 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
         return errand.done;
     }
 
-    private CompletableFuture<Void> eventsOf(Errand errand, Errand.Receipt receipt) {
-        if (!errand.kind.isAboutOrder() && errand.kind != Errand.Kind.UNCROSS) {
+    private CompletableFuture<Void> eventsOf(PendingCommand errand, PendingCommand.Receipt receipt) {
+        if (!errand.kind.isAboutOrder() && errand.kind != PendingCommand.Kind.UNCROSS) {
             return CompletableFuture.completedFuture(null);
         }
         return receipt.isRepeated() ? market.reached(receipt.number()) : market.reachedPosition(receipt.logPosition());
@@ -199,7 +199,7 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
 
     private void post(Runnable task) {
         if (!isRunning) {
-            throw Errand.notSent();
+            throw PendingCommand.notSent();
         }
         inbox.add(task);
         LockSupport.unpark(thread);

@@ -10,25 +10,25 @@ import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 
 /** The caller's open orders, and any of his orders by either id. */
-record LookupRoutes(Clerk clerk) {
+record LookupRoutes(OrderRequests requests) {
     private static final int MAX_LISTED = 10_000;
 
     void addTo(Routes routes) {
         for (String orders : List.of("/orders/", "/assets/{assetID}/orders/")) {
             routes.get(orders + "open", Clearance.VIEW, this::open);
-            routes.get(orders + "{orderID}", Clearance.VIEW, call -> describe(clerk.order(call)));
+            routes.get(orders + "{orderID}", Clearance.VIEW, call -> describe(requests.order(call)));
             routes.get(orders + "by-client-id/{clientOrderID}", Clearance.VIEW, this::named);
         }
     }
 
     private Object open(Call call) {
-        Asset asset = clerk.asset(call);
+        Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
-        Set<Integer> accounts = Set.copyOf(clerk.accounts(call, fields));
+        Set<Integer> accounts = Set.copyOf(requests.accounts(call, fields));
         long after = fields.whole("after", 0, Long.MAX_VALUE);
         int limit = fields.has("limit") ? (int) fields.whole("limit", 1, MAX_LISTED) : MAX_LISTED;
         fields.end();
-        MarketState market = clerk.market();
+        MarketState market = requests.market();
         List<OrderInfo> orders = market.read(() -> {
             call.response().getHeaders().put("Tally-Seq", market.seq());
             return market.openOrders(
@@ -47,14 +47,14 @@ record LookupRoutes(Clerk clerk) {
 
     private Object named(Call call) {
         Fields fields = Fields.of(call);
-        int account = fields.has("account") ? clerk.account(call, fields) : 0;
+        int account = fields.has("account") ? requests.account(call, fields) : 0;
         fields.end();
         OrderInfo order =
-                clerk.history().orderByClientId(call.caller().participantId(), account, call.path("clientOrderID"));
-        return describe(Clerk.found(order, clerk.asset(call), call, "clientOrderID"));
+                requests.history().orderByClientId(call.caller().participantId(), account, call.path("clientOrderID"));
+        return describe(OrderRequests.found(order, requests.asset(call), call, "clientOrderID"));
     }
 
     private Object describe(OrderInfo order) {
-        return OrderRoutes.describe(order, clerk.history().fills(order));
+        return OrderRoutes.describe(order, requests.history().fills(order));
     }
 }

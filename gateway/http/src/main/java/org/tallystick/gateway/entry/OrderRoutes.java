@@ -21,25 +21,25 @@ import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
 
 /** Makes, replaces, reduces and cancels one order. */
-record OrderRoutes(Clerk clerk) {
+record OrderRoutes(OrderRequests requests) {
     private static final String ORDERS = "/assets/{assetID}/orders/";
 
     void addTo(Routes routes) {
-        routes.post(ORDERS + "makeOrder", Clearance.TRADE, clerk.command(this::make));
-        routes.post(ORDERS + "replaceOrder/{orderID}", Clearance.TRADE, clerk.command(this::replace));
-        routes.post(ORDERS + "reduceOrder/{orderID}", Clearance.TRADE, clerk.command(this::reduce));
+        routes.post(ORDERS + "makeOrder", Clearance.TRADE, requests.command(this::make));
+        routes.post(ORDERS + "replaceOrder/{orderID}", Clearance.TRADE, requests.command(this::replace));
+        routes.post(ORDERS + "reduceOrder/{orderID}", Clearance.TRADE, requests.command(this::reduce));
         for (String method : List.of("POST", "DELETE")) {
-            routes.add(method, ORDERS + "cancelOrder/{orderID}", Clearance.TRADE, clerk.command(this::cancel))
+            routes.add(method, ORDERS + "cancelOrder/{orderID}", Clearance.TRADE, requests.command(this::cancel))
                     .cancels();
         }
     }
 
     private CompletableFuture<?> make(Call call) {
-        Asset asset = clerk.asset(call);
+        Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
         List<OrderForm> forms = OrderForm.read(fields, asset);
-        int account = clerk.account(call, fields);
-        return clerk.apply(
+        int account = requests.account(call, fields);
+        return requests.apply(
                         call,
                         fields,
                         "clientOrderID",
@@ -49,7 +49,7 @@ record OrderRoutes(Clerk clerk) {
     }
 
     private static ObjectNode made(OwnTransaction done, List<OrderForm> forms, Fields fields, Asset asset) {
-        Clerk.requireApplied(done, fields, asset, forms.get(0)::field);
+        OrderRequests.requireApplied(done, fields, asset, forms.get(0)::field);
         // The transaction may have touched older orders of the participant, too.
         List<OrderInfo> made = done.orders().stream()
                 .sorted(Comparator.comparingLong(order -> order.entry().seq()))
@@ -57,7 +57,7 @@ record OrderRoutes(Clerk clerk) {
                 .toList();
         for (int i = 0; i < made.size(); i++) {
             if (made.get(i).isRejected() && !made.get(i).reason().equals(RejectReason.LINKED_ORDER_REJECTED.name())) {
-                throw Clerk.refusal(made.get(i).entry(), fields, asset, forms.get(i)::field);
+                throw OrderRequests.refusal(made.get(i).entry(), fields, asset, forms.get(i)::field);
             }
         }
         OrderInfo order = made.get(0);
@@ -80,11 +80,11 @@ record OrderRoutes(Clerk clerk) {
     }
 
     private CompletableFuture<?> cancel(Call call) {
-        return change(call, Fields.of(call), clerk.order(call), "requestID", ChangeBuilder::cancel);
+        return change(call, Fields.of(call), requests.order(call), "requestID", ChangeBuilder::cancel);
     }
 
     private CompletableFuture<?> reduce(Call call) {
-        OrderInfo order = clerk.order(call);
+        OrderInfo order = requests.order(call);
         Fields fields = Fields.of(call);
         fields.require("qty");
         long quantity = fields.quantity("qty", order.asset());
@@ -92,7 +92,7 @@ record OrderRoutes(Clerk clerk) {
     }
 
     private CompletableFuture<?> replace(Call call) {
-        OrderInfo order = clerk.order(call);
+        OrderInfo order = requests.order(call);
         Fields fields = Fields.of(call);
         boolean isOpen = fields.has("openQty");
         fields.forbid(
@@ -125,7 +125,7 @@ record OrderRoutes(Clerk clerk) {
     private CompletableFuture<?> change(
             Call call, Fields fields, OrderInfo order, String idField, ToLongFunction<ChangeBuilder> request) {
         long id = fields.means("orderID", order.orderId());
-        return clerk.apply(
+        return requests.apply(
                         call,
                         fields,
                         idField,
@@ -134,7 +134,8 @@ record OrderRoutes(Clerk clerk) {
                                         .account(order.accountId())
                                         .orderId(id)))
                 .thenApply(done -> {
-                    Clerk.requireApplied(done, fields, order.asset(), field -> fields.name(nameOf(field, fields)));
+                    OrderRequests.requireApplied(
+                            done, fields, order.asset(), field -> fields.name(nameOf(field, fields)));
                     return describe(
                             done.orders().stream()
                                     .filter(after -> after.orderId() == id)

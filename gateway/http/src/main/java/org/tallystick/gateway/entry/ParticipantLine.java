@@ -28,9 +28,9 @@ final class ParticipantLine implements SessionListener {
 
     private final ExchangeConnection connection;
     private final SessionConfig config;
-    private final ArrayDeque<Errand> waiting = new ArrayDeque<>();
-    private final ArrayDeque<Errand> sent = new ArrayDeque<>();
-    private final Long2ObjectHashMap<Errand> unanswered = new Long2ObjectHashMap<>();
+    private final ArrayDeque<PendingCommand> waiting = new ArrayDeque<>();
+    private final ArrayDeque<PendingCommand> sent = new ArrayDeque<>();
+    private final Long2ObjectHashMap<PendingCommand> unanswered = new Long2ObjectHashMap<>();
     private ExchangeSession session;
 
     ParticipantLine(ExchangeConnection connection, String participant, String name, Duration timeout) {
@@ -49,8 +49,8 @@ final class ParticipantLine implements SessionListener {
                 timeout);
     }
 
-    void add(Errand errand) {
-        if (errand.kind == Errand.Kind.ORDER && waiting.size() + unanswered.size() >= MAX_UNDER_WAY) {
+    void add(PendingCommand errand) {
+        if (errand.kind == PendingCommand.Kind.ORDER && waiting.size() + unanswered.size() >= MAX_UNDER_WAY) {
             errand.done.completeExceptionally(new ApiException(
                     503,
                     "OVERLOADED",
@@ -76,7 +76,7 @@ final class ParticipantLine implements SessionListener {
             session = connection.openSession(config, this);
         }
         while (!waiting.isEmpty() && session.isEstablished()) {
-            Errand errand = areCommandsHeld ? firstQuestion() : waiting.peek();
+            PendingCommand errand = areCommandsHeld ? firstQuestion() : waiting.peek();
             if (errand == null) {
                 return;
             }
@@ -98,9 +98,9 @@ final class ParticipantLine implements SessionListener {
         }
     }
 
-    private Errand firstQuestion() {
+    private PendingCommand firstQuestion() {
         return waiting.stream()
-                .filter(errand -> errand.kind == Errand.Kind.QUESTION)
+                .filter(errand -> errand.kind == PendingCommand.Kind.QUESTION)
                 .findFirst()
                 .orElse(null);
     }
@@ -108,13 +108,13 @@ final class ParticipantLine implements SessionListener {
     /** Ends the errands that have waited since this time or longer. */
     void giveUp(long sinceNs) {
         while (!waiting.isEmpty() && waiting.peek().sinceNs - sinceNs <= 0) {
-            waiting.remove().done.completeExceptionally(Errand.notSent());
+            waiting.remove().done.completeExceptionally(PendingCommand.notSent());
         }
         while (!sent.isEmpty() && (sent.peek().done.isDone() || sent.peek().sinceNs - sinceNs <= 0)) {
-            Errand errand = sent.remove();
+            PendingCommand errand = sent.remove();
             if (!errand.done.isDone()) {
                 unanswered.remove(errand.clientSeq);
-                errand.done.completeExceptionally(Errand.statusUnknown());
+                errand.done.completeExceptionally(PendingCommand.statusUnknown());
             }
         }
     }
@@ -147,7 +147,7 @@ final class ParticipantLine implements SessionListener {
     public void onOrderMassCancelReport(OrderMassCancelReportDecoder report) {
         answer(
                 report.massCancelId(),
-                new Errand.Receipt(
+                new PendingCommand.Receipt(
                         report.header().logPosition(), report.reason(), report.totalAffectedOrders(), false));
     }
 
@@ -175,29 +175,29 @@ final class ParticipantLine implements SessionListener {
     public void onRequestRepeated(RequestRepeatedDecoder report) {
         RejectReason reason =
                 report.reason() == RejectReason.DUPLICATE_REQUEST ? report.firstReason() : report.reason();
-        answer(report.header().clientSeq(), new Errand.Receipt(0, reason, report.eventSeq(), true));
+        answer(report.header().clientSeq(), new PendingCommand.Receipt(0, reason, report.eventSeq(), true));
     }
 
     @Override
     public void onMessageReject(MessageRejectDecoder reject) {
         if (reject.reason() == RejectReason.UNSUPPORTED_RULES) {
-            answer(reject.clientSeq(), new Errand.Receipt(0, reject.reason(), 0, false));
+            answer(reject.clientSeq(), new PendingCommand.Receipt(0, reject.reason(), 0, false));
         }
     }
 
     private void answerOrder(ReportHeaderDecoder header, RejectReason reason) {
-        Errand errand = unanswered.get(header.clientSeq());
+        PendingCommand errand = unanswered.get(header.clientSeq());
         if (errand != null && errand.kind.isAboutOrder()) {
             answer(header, reason, 0);
         }
     }
 
     private void answer(ReportHeaderDecoder header, RejectReason reason, long number) {
-        answer(header.clientSeq(), new Errand.Receipt(header.logPosition(), reason, number, false));
+        answer(header.clientSeq(), new PendingCommand.Receipt(header.logPosition(), reason, number, false));
     }
 
-    private void answer(long clientSeq, Errand.Receipt receipt) {
-        Errand errand = unanswered.remove(clientSeq);
+    private void answer(long clientSeq, PendingCommand.Receipt receipt) {
+        PendingCommand errand = unanswered.remove(clientSeq);
         if (errand != null) {
             errand.receipt.complete(receipt);
         }

@@ -11,7 +11,7 @@ final class Rejections {
     private Rejections() {}
 
     /** {@return the receipt, unless it is a refusal} */
-    static Errand.Receipt check(Errand.Receipt receipt) {
+    static PendingCommand.Receipt check(PendingCommand.Receipt receipt) {
         if (receipt.reason() != RejectReason.NONE) {
             throw of(receipt.reason(), null, null, null);
         }

@@ -14,23 +14,23 @@ class ParticipantLineTest {
     @Test
     void shouldRefuseOrdersButNotCancelsWhileTooManyAreUnderWay() {
         for (int i = 0; i < ParticipantLine.MAX_UNDER_WAY; i++) {
-            assertFalse(add(Errand.Kind.ORDER).done.isDone());
+            assertFalse(add(PendingCommand.Kind.ORDER).done.isDone());
         }
 
-        Errand refused = add(Errand.Kind.ORDER);
+        PendingCommand refused = add(PendingCommand.Kind.ORDER);
 
         assertEquals(
                 "ALICE has 1024 requests under way; nothing was done",
                 assertThrows(CompletionException.class, () -> refused.done.getNow(null))
                         .getCause()
                         .getMessage());
-        assertFalse(add(Errand.Kind.CANCEL).done.isDone());
+        assertFalse(add(PendingCommand.Kind.CANCEL).done.isDone());
         line.giveUp(System.nanoTime());
-        assertFalse(add(Errand.Kind.ORDER).done.isDone(), "there is room again");
+        assertFalse(add(PendingCommand.Kind.ORDER).done.isDone(), "there is room again");
     }
 
-    private Errand add(Errand.Kind kind) {
-        Errand errand = new Errand("ALICE", kind, session -> 1);
+    private PendingCommand add(PendingCommand.Kind kind) {
+        PendingCommand errand = new PendingCommand("ALICE", kind, session -> 1);
         line.add(errand);
         return errand;
     }

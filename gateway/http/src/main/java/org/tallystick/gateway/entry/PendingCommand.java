@@ -7,7 +7,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 
 /** One message on its way through the exchange and back. */
-final class Errand {
+final class PendingCommand {
     /**
      * The first report about a message.
      *
@@ -43,7 +43,7 @@ final class Errand {
     long sinceNs = System.nanoTime();
     long clientSeq;
 
-    Errand(String participant, Kind kind, ToLongFunction<ExchangeSession> message) {
+    PendingCommand(String participant, Kind kind, ToLongFunction<ExchangeSession> message) {
         this.participant = participant;
         this.kind = kind;
         this.message = message;

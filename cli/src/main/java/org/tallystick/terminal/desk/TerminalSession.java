@@ -35,7 +35,7 @@ import org.tallystick.terminal.console.Progress;
  * A session for a person: one request at a time, and all that it caused. Its name is leased, so that any number of
  * commands use a few sessions again and again. Its orders stay when it closes.
  */
-public final class Desk implements AutoCloseable {
+public final class TerminalSession implements AutoCloseable {
     /** Fewer are read before a line of progress could be. */
     private static final long MANY_EVENTS = 100_000;
 
@@ -57,7 +57,7 @@ public final class Desk implements AutoCloseable {
     /** Null unless the exchange follows version 1 of the rules. */
     private ListsFromEvents oldLists;
 
-    Desk(Desks desks, ConnectionOptions options) {
+    TerminalSession(Desks desks, ConnectionOptions options) {
         this.desks = desks;
         try {
             exchange = options.open();

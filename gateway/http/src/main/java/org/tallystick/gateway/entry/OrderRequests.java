@@ -23,7 +23,7 @@ import org.tallystick.gateway.market.OwnTransaction;
 import org.tallystick.gateway.market.Party;
 
 /** What all routes of orders and alerts do: find what a request names, have it applied once, and read its outcome from the events. */
-public record Clerk(ExchangeLink link, CommandTrail trail, MarketState market, History history) {
+public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState market, History history) {
     /** Adds all routes of this package. Without a link, the door lets no command through to them. */
     public void addTo(Routes routes) {
         new OrderRoutes(this).addTo(routes);
@@ -108,19 +108,19 @@ public record Clerk(ExchangeLink link, CommandTrail trail, MarketState market, H
     /** {@return what the transaction of a message about an order or alert did, or that of the first with its key} */
     CompletableFuture<OwnTransaction> apply(
             Call call, Fields fields, String idField, ToLongFunction<ExchangeSession> message) {
-        Errand.Kind kind = call.route().isCancel() ? Errand.Kind.CANCEL : Errand.Kind.ORDER;
+        PendingCommand.Kind kind = call.route().isCancel() ? PendingCommand.Kind.CANCEL : PendingCommand.Kind.ORDER;
         return send(call, fields, idField, 0, kind, message)
                 .thenApplyAsync(
                         receipt -> outcome(call, receipt), call.request().getContext());
     }
 
     /** Sends one part of a request whose fields have been read. Its key is the id in {@code idField}, or else the signature. */
-    CompletableFuture<Errand.Receipt> send(
+    CompletableFuture<PendingCommand.Receipt> send(
             Call call,
             Fields fields,
             String idField,
             int part,
-            Errand.Kind kind,
+            PendingCommand.Kind kind,
             ToLongFunction<ExchangeSession> message) {
         String id = fields.id(idField);
         fields.end();
@@ -133,33 +133,34 @@ public record Clerk(ExchangeLink link, CommandTrail trail, MarketState market, H
                 : RequestIdentity.of(
                                 part + key, call.route().path() + (asset == null ? 0 : asset.id()) + fields.meaning())
                         .around(message);
-        return link.send(new Errand(call.caller().participant(), kind, once)).thenApply(receipt -> {
-            if (receipt.reason() == RejectReason.REQUEST_KEY_REUSED) {
-                RejectReason code =
-                        idField.equals("clientOrderID") ? RejectReason.DUPLICATE_CL_ORD_ID : receipt.reason();
-                throw new ApiException(
-                        409,
-                        code.name(),
-                        "another request had the id '" + id + "'; a new request needs a new id",
-                        fields.name(idField));
-            }
-            if (receipt.isRepeated()) {
-                synchronized (call) {
-                    call.response().getHeaders().put("Tally-Repeated", "true");
-                }
-            }
-            return receipt;
-        });
+        return link.send(new PendingCommand(call.caller().participant(), kind, once))
+                .thenApply(receipt -> {
+                    if (receipt.reason() == RejectReason.REQUEST_KEY_REUSED) {
+                        RejectReason code =
+                                idField.equals("clientOrderID") ? RejectReason.DUPLICATE_CL_ORD_ID : receipt.reason();
+                        throw new ApiException(
+                                409,
+                                code.name(),
+                                "another request had the id '" + id + "'; a new request needs a new id",
+                                fields.name(idField));
+                    }
+                    if (receipt.isRepeated()) {
+                        synchronized (call) {
+                            call.response().getHeaders().put("Tally-Repeated", "true");
+                        }
+                    }
+                    return receipt;
+                });
     }
 
-    OwnTransaction outcome(Call call, Errand.Receipt receipt) {
+    OwnTransaction outcome(Call call, PendingCommand.Receipt receipt) {
         try {
             return history.transaction(
                     call.caller().participantId(),
                     receipt.isRepeated() ? receipt.number() : trail.firstEventOf(receipt.logPosition()));
         } catch (ApiException e) {
             // The store's 503 would say that nothing was done.
-            throw Errand.statusUnknown();
+            throw PendingCommand.statusUnknown();
         }
     }
 
