@@ -88,7 +88,7 @@ final class DropCopyTest {
             feed.dropCopy().subscribeAll(copies);
             firms.play(feed);
 
-            for (TwoFirms.TerminalSession desk : firms.desks) {
+            for (TwoFirms.Desk desk : firms.desks) {
                 List<Copy> ofFirm = copies.all.stream()
                         .filter(copy -> copy.participantId == desk.firm)
                         .toList();

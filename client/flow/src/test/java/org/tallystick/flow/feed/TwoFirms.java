@@ -34,7 +34,7 @@ final class TwoFirms implements EgressSink {
     final List<byte[]> frames = new ArrayList<>();
     final ExchangeEngine engine =
             new ExchangeEngine((buffer, at, length) -> frames.add(copy(buffer, at, length)), this, 0);
-    final List<TerminalSession> desks = new ArrayList<>();
+    final List<Desk> desks = new ArrayList<>();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private long position;
@@ -46,9 +46,9 @@ final class TwoFirms implements EgressSink {
             engine.onConnectionOpen(firm, 0, ++position, new UnsafeBuffer(name), 0, name.length);
         }
         submit(1, FlowGenesis.parameters(0).encode(message, 0));
-        TerminalSession operator = new TerminalSession(1);
+        Desk operator = new Desk(1);
         operator.defineParticipant(2, "OTHER", Participant.TRADER);
-        IntStream.of(2, 1, 2).forEach(TerminalSession::new);
+        IntStream.of(2, 1, 2).forEach(Desk::new);
         for (int i = 0; i < generator.instruments().count(); i++) {
             new RowSender(operator).define(generator.instruments(), i);
         }
@@ -59,8 +59,7 @@ final class TwoFirms implements EgressSink {
         while (generator.next(row)) {
             boolean isOperators = row.action == FlowAction.PHASE || row.action == FlowAction.UNCROSS;
             // Now and then a desk names an account of the other firm.
-            TerminalSession desk =
-                    isOperators ? operator : desks.get((row.account + (row.number % 29 == 0 ? 1 : 0)) % 4);
+            Desk desk = isOperators ? operator : desks.get((row.account + (row.number % 29 == 0 ? 1 : 0)) % 4);
             desk.transactTimeNs(row.timeNs);
             if (RowSender.isSent(row)) {
                 new RowSender(desk).sendTimed(row);
@@ -117,12 +116,12 @@ final class TwoFirms implements EgressSink {
     @Override
     public void onDetached(int sessionId) {}
 
-    final class TerminalSession extends ExchangeCommands {
+    final class Desk extends ExchangeCommands {
         final int firm;
         final int sessionId = desks.size() + 1;
         private long clientSeq = 1;
 
-        TerminalSession(int firm) {
+        Desk(int firm) {
             this.firm = firm;
             desks.add(this);
             transactTimeNs(0);
