@@ -1,14 +1,9 @@
 package org.tallystick.terminal;
 
-import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.tallystick.archive.replay.live.Speed;
@@ -19,10 +14,15 @@ import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.terminal.bench.BenchCommand;
 import org.tallystick.terminal.cluster.ClusterCommand;
 import org.tallystick.terminal.cluster.NodeCommand;
+import org.tallystick.terminal.console.CommandTree;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.HeapWatch;
 import org.tallystick.terminal.console.HelpLayout;
 import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.PlainWriter;
+import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.console.TallyVersion;
 import org.tallystick.terminal.console.UsageErrors;
 import org.tallystick.terminal.flow.DemoCommand;
 import org.tallystick.terminal.flow.FlowCommand;
@@ -41,7 +41,6 @@ import org.tallystick.terminal.web.GatewayCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -49,9 +48,9 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The {@code tally} command: the root of all commands, and the process's exit code. */
 @Command(
-        name = Tally.NAME,
+        name = TallyCommand.NAME,
         mixinStandardHelpOptions = true,
-        versionProvider = Tally.Version.class,
+        versionProvider = TallyVersion.class,
         subcommands = {
             AccountCommand.class,
             AlertCommand.class,
@@ -83,7 +82,8 @@ public final class Tally implements Runnable {
     /** The command line was wrong; nothing was done. */
     public static final int WRONG_USAGE = CommandLine.ExitCode.USAGE;
 
-    public static final String NAME = "tally";
+    /** The tree of all commands. */
+    public static final CommandTree COMMANDS = new CommandTree(Tally.class, Tally::setUp);
 
     @Spec
     private CommandSpec spec;
@@ -97,7 +97,7 @@ public final class Tally implements Runnable {
      */
     public static void main(final String[] args) {
         final List<String> words = new ArrayList<>(List.of(args));
-        final CommandLine command = takeCommand(words);
+        final CommandLine command = COMMANDS.take(words);
         // The commands keep the stream itself for colours and progress, and escape their own text.
         command.setErr(command.getErr());
         System.setErr(PlainWriter.ofErrors(System.err));
@@ -105,34 +105,20 @@ public final class Tally implements Runnable {
         System.exit(command.execute(words.toArray(String[]::new)));
     }
 
-    /** Removes the words that name a command, and makes that alone: to make all takes longer than many of them run. */
-    public static CommandLine takeCommand(final List<String> words) {
-        Class<?> command = Tally.class;
-        final StringJoiner name = new StringJoiner(" ").add(NAME);
-        while (!words.isEmpty() && subcommand(command, words.get(0)) != null) {
-            command = subcommand(command, words.get(0));
-            name.add(words.remove(0));
-        }
-        return commandLine(command, name.toString());
-    }
-
     /** All commands. */
     public static CommandLine commandLine() {
-        return commandLine(Tally.class, NAME);
+        return COMMANDS.all();
     }
 
-    /** One command and those below it, which say and do what they would among all. */
-    public static CommandLine commandLine(final Class<?> command, final String qualifiedName) {
-        final CommandLine commandLine = new CommandLine(command);
-        commandLine.setCommandName(qualifiedName);
+    private static void setUp(final CommandLine commandLine) {
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setParameterExceptionHandler(new UsageErrors());
         commandLine.setExecutionExceptionHandler((failure, failed, parsed) -> {
             UsageErrors.say(
                     failed,
-                    "tally: " + messageOf(failure),
+                    "tally: " + Failures.messageOf(failure),
                     parsed.originalArgs().toArray(String[]::new));
-            return FAILED;
+            return ExitCodes.FAILED;
         });
         commandLine.registerConverter(Duration.class, new Interval());
         commandLine.registerConverter(ArchiveAddress.class, reading(ArchiveAddress::parse));
@@ -141,7 +127,6 @@ public final class Tally implements Runnable {
         commandLine.registerConverter(MixChoice.class, reading(MixChoice::of));
         commandLine.registerConverter(Speed.class, reading(Speed::parse));
         HelpLayout.apply(commandLine);
-        return commandLine;
     }
 
     /** The one of some values that is printed like this. */
@@ -165,45 +150,9 @@ public final class Tally implements Runnable {
         };
     }
 
-    /** The command of this name below another, or null. */
-    public static Class<?> subcommand(final Class<?> command, final String name) {
-        for (final Class<?> subcommand : command.getAnnotation(Command.class).subcommands()) {
-            if (subcommand.getAnnotation(Command.class).name().equals(name)) {
-                return subcommand;
-            }
-        }
-        return null;
-    }
-
-    /** A message that says what is wrong; these failures name only the file. */
-    public static String messageOf(final Exception failure) {
-        if (failure instanceof UncheckedIOException unchecked) {
-            return messageOf(unchecked.getCause());
-        }
-        if (failure instanceof FileAlreadyExistsException) {
-            return failure.getMessage() + ": is there already, and no directory";
-        }
-        if (failure instanceof NoSuchFileException) {
-            return failure.getMessage() + ": no such file or directory";
-        }
-        if (failure instanceof AccessDeniedException) {
-            return failure.getMessage() + ": permission denied";
-        }
-        return failure.getMessage() == null ? failure.toString() : failure.getMessage();
-    }
-
     /** Reached when no command is named, which is wrong usage. */
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "Missing command");
-    }
-
-    /** Takes the version from the jar's manifest. */
-    public static final class Version implements IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            final String version = Tally.class.getPackage().getImplementationVersion();
-            return new String[] {"tally " + (version == null ? "(unpackaged)" : version), "Java " + Runtime.version()};
-        }
     }
 }

@@ -26,7 +26,8 @@ final class TallyTest {
     @Test
     void shouldExplainEveryCommandAloneAsAmongTheOthers() {
         assertEquals(
-                tally.getUsageMessage(), Tally.commandLine(Tally.class, "tally").getUsageMessage());
+                tally.getUsageMessage(),
+                Tally.COMMANDS.build(Tally.class, "tally").getUsageMessage());
         assertTrue(explainedAsAlone(tally) > 40);
     }
 
@@ -35,7 +36,8 @@ final class TallyTest {
         for (CommandLine below : command.getSubcommands().values()) {
             String name = below.getCommandSpec().qualifiedName();
             Class<?> type = below.getCommandSpec().userObject().getClass();
-            assertEquals(below.getUsageMessage(), Tally.commandLine(type, name).getUsageMessage());
+            assertEquals(
+                    below.getUsageMessage(), Tally.COMMANDS.build(type, name).getUsageMessage());
             count += 1 + explainedAsAlone(below);
         }
         return count;

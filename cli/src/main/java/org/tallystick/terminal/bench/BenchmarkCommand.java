@@ -17,7 +17,7 @@ import org.tallystick.perf.report.RunTables;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
@@ -59,7 +59,7 @@ abstract class BenchmarkCommand extends TallyCommand {
         BenchNotes notes = BenchNotes.begin(bench(), out);
         boolean isGood = run(benchmark, notes, out);
         write(notes.details());
-        return isGood ? Tally.DONE : Tally.FAILED;
+        return isGood ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     /** Runs a benchmark that is kept in {@code folder}, or null, and prints it; returns whether it was good. */

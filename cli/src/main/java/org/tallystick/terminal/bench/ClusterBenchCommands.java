@@ -20,7 +20,7 @@ import org.tallystick.perf.cluster.SnapshotBenchmark;
 import org.tallystick.perf.cluster.Topology;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -116,7 +116,7 @@ final class ClusterBenchCommands {
                     readers,
                     Duration.ofSeconds(warmUp),
                     Duration.ofSeconds(seconds),
-                    Tally.class.getName());
+                    commands().mainClass());
         }
     }
 
@@ -199,7 +199,7 @@ final class ClusterBenchCommands {
                 figures.withObjectProperty("clusters").set(name, notes.details());
             }
             write(figures);
-            return isGood ? Tally.DONE : Tally.FAILED;
+            return isGood ? ExitCodes.DONE : ExitCodes.FAILED;
         }
     }
 

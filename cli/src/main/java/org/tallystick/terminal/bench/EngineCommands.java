@@ -9,7 +9,7 @@ import org.tallystick.perf.MemoryBenchmark;
 import org.tallystick.perf.cluster.ReplayBenchmark;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -204,7 +204,7 @@ final class EngineCommands {
         @Override
         public Integer call() {
             MarketMicrobenchmarks.run(pattern);
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 }

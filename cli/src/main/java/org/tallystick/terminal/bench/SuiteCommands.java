@@ -14,7 +14,7 @@ import org.tallystick.perf.suite.BenchSuite;
 import org.tallystick.perf.suite.Step;
 import org.tallystick.perf.suite.StepProcess;
 import org.tallystick.perf.suite.Suites;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ final class SuiteCommands {
         /** Runs the steps that are not complete, or all, and prints a verdict on each target. */
         final int run(List<Step> steps, Path folder, boolean isAgain) throws IOException {
             BenchSuite.Outcome outcome =
-                    new BenchSuite(steps, new StepProcess(Tally.class.getName()), err()).run(folder, isAgain);
+                    new BenchSuite(steps, new StepProcess(commands().mainClass()), err()).run(folder, isAgain);
             BenchReport report = BenchReport.read(folder);
             sayAll(TextTable.lines(report.verdicts(), List.of("target", "run", "verdict")));
             say("%s", report.summary());
@@ -41,7 +41,7 @@ final class SuiteCommands {
                     outcome.done(), steps.size(), outcome.skipped(), outcome.failed());
             say("page: %s", folder.resolve(BenchReport.PAGE));
             report.unread().forEach(line -> warn("not read: " + line));
-            return outcome.failed() == 0 && report.unread().isEmpty() ? Tally.DONE : Tally.FAILED;
+            return outcome.failed() == 0 && report.unread().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
     }
 
@@ -146,7 +146,7 @@ final class SuiteCommands {
             say("page: %s", folder.resolve(BenchReport.PAGE));
             report.missing().forEach(line -> warn("missing: " + line));
             report.unread().forEach(line -> warn("not read: " + line));
-            return report.unread().isEmpty() ? Tally.DONE : Tally.FAILED;
+            return report.unread().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
     }
 
@@ -191,7 +191,9 @@ final class SuiteCommands {
             if (json != null) {
                 WholeFile.write(json, comparison.json().toPrettyString() + "\n");
             }
-            return isFailing && (comparison.count(BenchComparison.Verdict.WORSE) > 0) ? Tally.FAILED : Tally.DONE;
+            return isFailing && (comparison.count(BenchComparison.Verdict.WORSE) > 0)
+                    ? ExitCodes.FAILED
+                    : ExitCodes.DONE;
         }
     }
 }

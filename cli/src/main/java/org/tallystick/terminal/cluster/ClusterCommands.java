@@ -16,8 +16,8 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotTaken;
 import org.tallystick.node.storage.Reseed;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.ArgGroup;
@@ -120,7 +120,7 @@ final class ClusterCommands {
             if (requiresKeys || settings.containsKey(NodeSettings.Key.REQUIRE_KEYS.text)) {
                 say(running, "ran before: a change holds only after 'tally cluster restart'");
             }
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
 
         private LocalCluster prepare() {
@@ -170,7 +170,7 @@ final class ClusterCommands {
                 say("nothing ran");
             }
             say(stopped, "stopped, after " + secondsSince(beganNs));
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 
@@ -199,7 +199,7 @@ final class ClusterCommands {
             cluster.awaitReady(limit(), ids);
             int leader = cluster.awaitLeader(limit());
             say("node %d leads, started nodes take part, after %s", leader, secondsSince(beganNs));
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 
@@ -246,7 +246,7 @@ final class ClusterCommands {
             }
             cluster.kill(running);
             say(running, which.isLeader ? "led, and was killed" : "killed");
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 
@@ -267,7 +267,7 @@ final class ClusterCommands {
                     taken.nodes(),
                     "took a snapshot at log position " + taken.logPosition() + ", in "
                             + Figures.seconds(taken.duration()));
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 
@@ -312,7 +312,7 @@ final class ClusterCommands {
             } else {
                 say(List.of(id), "emptied, what was there is in " + Reseed.moveAside(data, others));
             }
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 

@@ -21,7 +21,7 @@ import org.tallystick.flow.run.RunSummary;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalClusterException;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
@@ -144,7 +144,7 @@ final class ClusterTrialCommands {
                 progress = progress("starting", "bytes");
                 if (!torture.prepare()) {
                     say("verdict: nothing was tried, every fault was skipped");
-                    return Tally.FAILED;
+                    return ExitCodes.FAILED;
                 }
                 run(torture);
                 VerifyReport records = new RecordVerification(torture.folders(), false, progress).run();
@@ -161,7 +161,7 @@ final class ClusterTrialCommands {
                     doubts.isEmpty()
                             ? "nothing lost, nothing twice, all nodes say the same"
                             : "NOT as promised, " + doubts.size() + " doubts");
-            return doubts.isEmpty() ? Tally.DONE : Tally.FAILED;
+            return doubts.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
 
         private void run(ClusterTorture torture) {
@@ -292,7 +292,7 @@ final class ClusterTrialCommands {
                 return untilCtrlC(soak::stop, Duration.ofMinutes(5), () -> {
                     ClusterSoak.Outcome outcome = soak.run();
                     report(outcome);
-                    return outcome.doubts().isEmpty() ? Tally.DONE : Tally.FAILED;
+                    return outcome.doubts().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
                 });
             } catch (IllegalArgumentException e) {
                 throw new ParameterException(spec().commandLine(), e.getMessage(), e);

@@ -22,8 +22,8 @@ import org.tallystick.node.Member;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -118,7 +118,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         say(
                 "the exchange follows version %d of the rules %s",
                 VERSION, answer == RejectReason.NONE ? "from now on" : "already");
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     /** The answer that the status foretells, or null. Names nodes that are not ready, which the exchange cannot do. */

@@ -19,7 +19,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.storage.RecordsComparison;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
@@ -63,7 +63,9 @@ final class ClusterViewCommands {
             }
             ClusterStatus status = cluster.status();
             show(status);
-            return cluster.nodes().stream().allMatch(node -> status.takesPart(node.id())) ? Tally.DONE : Tally.FAILED;
+            return cluster.nodes().stream().allMatch(node -> status.takesPart(node.id()))
+                    ? ExitCodes.DONE
+                    : ExitCodes.FAILED;
         }
 
         private void show(ClusterStatus status) {
@@ -124,7 +126,7 @@ final class ClusterViewCommands {
                     reader.close();
                 }
             }
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
 
         private static BufferedReader openAtEnd(LocalCluster cluster, int id) throws IOException {
@@ -160,11 +162,11 @@ final class ClusterViewCommands {
             if (!result.isGood()) {
                 result.doubts().forEach(doubt -> say("doubt: %s", doubt));
                 say("the nodes do NOT have the same record");
-                return Tally.FAILED;
+                return ExitCodes.FAILED;
             }
             sayWhoHasLess(result);
             say("the nodes have the same record: %,d frames, up to position %,d", result.frames(), result.position());
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
 
         /** No doubt: a node that was stopped or killed earlier gets the rest when it runs again. */

@@ -2,8 +2,8 @@ package org.tallystick.terminal.cluster;
 
 import org.tallystick.node.NodeMain;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.CommandGroup;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
@@ -59,7 +59,7 @@ public final class NodeCommand extends CommandGroup {
                 table.row(key.text, key.unit, key.defaultValue, key.range, key.meaning);
             }
             sayAll(table.lines(headings));
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.tallystick.terminal.Tally;
 
 /**
  * Ends a long-running reader whose heap is too small, and says so. Java throws no error while each collection frees a
@@ -23,10 +22,10 @@ public final class HeapWatch {
     /** The gateway's is the code with which Java itself ends when the launcher asks it to. */
     private static final Map<String, Integer> EXIT_CODES = Map.of(
             "tally gateway", 3,
-            "tally book", Tally.FAILED,
-            "tally watch", Tally.FAILED,
-            "tally log export", Tally.FAILED,
-            "tally log tail", Tally.FAILED);
+            "tally book", ExitCodes.FAILED,
+            "tally watch", ExitCodes.FAILED,
+            "tally log export", ExitCodes.FAILED,
+            "tally log tail", ExitCodes.FAILED);
 
     private static final long WINDOW_MS = 3_000;
     private static final int WINDOWS = 3;

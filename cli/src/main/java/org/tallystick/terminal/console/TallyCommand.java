@@ -7,20 +7,26 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.tallystick.terminal.Tally;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** What all commands have in common: their help, their output, and checks of their options. */
-@Command(mixinStandardHelpOptions = true, versionProvider = Tally.Version.class, sortOptions = false)
+@Command(mixinStandardHelpOptions = true, versionProvider = TallyVersion.class, sortOptions = false)
 public abstract class TallyCommand implements Callable<Integer> {
+    public static final String NAME = "tally";
+
     @Spec
     private CommandSpec spec;
 
     protected final CommandSpec spec() {
         return spec;
+    }
+
+    /** The tree that this command belongs to. */
+    protected final CommandTree commands() {
+        return CommandTree.of(spec.commandLine());
     }
 
     protected final PrintWriter out() {

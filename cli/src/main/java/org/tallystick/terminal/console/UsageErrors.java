@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.terminal.Tally;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.MissingParameterException;
@@ -38,7 +37,7 @@ public final class UsageErrors implements IParameterExceptionHandler {
         if (command.getCommand() instanceof TallyCommand failed) {
             failed.onWrongUsage(failure.getMessage(), arguments);
         }
-        return Tally.WRONG_USAGE;
+        return ExitCodes.WRONG_USAGE;
     }
 
     /** Whether a command does nothing itself: who names it alone wants to see those below it. */
@@ -93,9 +92,9 @@ public final class UsageErrors implements IParameterExceptionHandler {
     private static Optional<String> neighbourWith(String option, CommandSpec command) {
         String name = command.qualifiedName();
         String parentName = name.substring(0, Math.max(0, name.lastIndexOf(' ')));
-        CommandLine parent = Tally.commandLine();
+        CommandLine parent = CommandTree.of(command.commandLine()).all();
         for (String word : parentName.split(" ")) {
-            parent = parent == null || word.equals(Tally.NAME)
+            parent = parent == null || word.equals(TallyCommand.NAME)
                     ? parent
                     : parent.getSubcommands().get(word);
         }

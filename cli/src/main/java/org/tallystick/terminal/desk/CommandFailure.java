@@ -3,7 +3,7 @@ package org.tallystick.terminal.desk;
 import java.util.Collection;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** Why a command ends without its result: a code for scripts, and a message for people. */
 public final class CommandFailure extends RuntimeException {
@@ -19,7 +19,7 @@ public final class CommandFailure extends RuntimeException {
     private final int exitCode;
 
     public CommandFailure(RejectReason reason, String message) {
-        this(reason.name(), Tally.FAILED, message);
+        this(reason.name(), ExitCodes.FAILED, message);
     }
 
     CommandFailure(String code, int exitCode, String message) {
@@ -33,7 +33,7 @@ public final class CommandFailure extends RuntimeException {
     }
 
     static CommandFailure unavailable(String message) {
-        return new CommandFailure("UNAVAILABLE", Tally.FAILED, message);
+        return new CommandFailure("UNAVAILABLE", ExitCodes.FAILED, message);
     }
 
     /** Names the command that finds out, which is given without its first word. */

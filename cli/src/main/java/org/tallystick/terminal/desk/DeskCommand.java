@@ -8,8 +8,9 @@ import org.jline.terminal.Terminal;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
@@ -83,10 +84,10 @@ public abstract class DeskCommand extends TallyCommand {
                     new JsonFields(),
                     new CommandFailure(
                             "OTHER_HISTORY",
-                            Tally.FAILED,
+                            ExitCodes.FAILED,
                             e.getMessage() + ". What was shown may be lost: run the command again."));
         } catch (IOException | RuntimeException e) {
-            return fail(new JsonFields(), new CommandFailure("FAILED", Tally.FAILED, Tally.messageOf(e)));
+            return fail(new JsonFields(), new CommandFailure("FAILED", ExitCodes.FAILED, Failures.messageOf(e)));
         }
     }
 
@@ -157,19 +158,19 @@ public abstract class DeskCommand extends TallyCommand {
 
     protected final int print(JsonFields fields) {
         say("%s", fields);
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     /** Prints sentences. */
     protected final int print(String text) {
         sayAll(Wording.wrapped(text));
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     /** Prints a table whose named columns begin at the left, or a sentence where it has no rows. */
     protected final int print(TextTable table, String none, String... left) {
         sayAll(table.isEmpty() ? List.of(none) : table.lines(left));
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     /** Whether the reader of the output has gone, as {@code head} does. */

@@ -28,7 +28,7 @@ import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.RunSummary;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
@@ -123,7 +123,7 @@ public final class DemoCommand extends TallyCommand {
         if (json != null) {
             write(measured, engine, agree);
         }
-        return agree ? Tally.DONE : Tally.FAILED;
+        return agree ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     private RunSummary embedded(FlowRun run, Durability level, long perSecond, String job) throws IOException {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.imports.FileCheck.Finding;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
@@ -62,7 +62,7 @@ public final class FlowCheckCommand extends TallyCommand {
         finding.problems().forEach(problem -> say("problem: %s", problem));
         long more = finding.problemCount() - finding.problems().size();
         say("%s", finding.problemCount() == 0 ? "nothing is wrong in it" : more > 0 ? more + " problems more" : "");
-        return finding.problemCount() == 0 ? Tally.DONE : Tally.FAILED;
+        return finding.problemCount() == 0 ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     /** The fields of a row that we wrote, as a reader understands them. */

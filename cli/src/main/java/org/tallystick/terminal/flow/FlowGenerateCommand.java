@@ -12,7 +12,7 @@ import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
@@ -90,6 +90,6 @@ public final class FlowGenerateCommand extends TallyCommand {
             figures.put("rows_per_second", (long) (count * 1e9 / Math.max(1, wallNs)));
             JsonFile.write(json, figures);
         }
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 }

@@ -22,7 +22,7 @@ import org.tallystick.flow.imports.Outcome;
 import org.tallystick.flow.imports.china.ChinaExchange;
 import org.tallystick.flow.imports.china.ChinaImporter;
 import org.tallystick.flow.run.FlowRun;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -158,7 +158,7 @@ public final class FlowImportCommand extends TallyCommand {
                 || (least == null
                         ? verification.reproduced() == verification.recorded()
                         : verification.percent().compareTo(least) >= 0);
-        return isEnough ? Tally.DONE : Tally.FAILED;
+        return isEnough ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     private Importer importer() {

@@ -28,8 +28,8 @@ import org.tallystick.flow.run.RunSummary;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalCluster;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
@@ -138,7 +138,7 @@ public final class FlowRunCommand extends TallyCommand {
             JsonFile.write(json, summary);
         }
         report(summary);
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     private void checkOptions() {

@@ -32,8 +32,8 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.EngineTimeConverter;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -164,7 +164,7 @@ public final class PaperCommand extends TallyCommand {
                 IoUtil.delete(folder.toFile(), true);
             }
         }
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     private void play(FlowPlayer player, MarketFeed feed, PaperScreen screen) throws IOException {

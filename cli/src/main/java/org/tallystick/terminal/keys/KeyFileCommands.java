@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.keys.VerifyingKey;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import picocli.CommandLine.Command;
@@ -76,7 +76,7 @@ final class KeyFileCommands {
             }
             key.write(file);
             sayAll(KeyFile.read(file).lines(isJson));
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 
@@ -107,7 +107,7 @@ final class KeyFileCommands {
                     isPem
                             ? VerifyingKey.read(file).pem().lines().toList()
                             : KeyFile.read(file).lines(isJson));
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 }

@@ -15,7 +15,7 @@ import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -107,7 +107,7 @@ final class LogDiffCommand extends TallyCommand {
                     PlaceDiff.compare(node, place(node, places.get(0)), place(node, places.get(1)), limit, progress);
             sayAll(result.lines());
             say(result.isSame() ? "the market is the same" : "the market is another");
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 
@@ -130,7 +130,7 @@ final class LogDiffCommand extends TallyCommand {
     private int print(List<String> lines, boolean isSame, String same) {
         sayAll(lines);
         say("verdict: %s", isSame ? same : "different");
-        return isSame ? Tally.DONE : Tally.FAILED;
+        return isSame ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     private long place(NodeSource node, String place) {

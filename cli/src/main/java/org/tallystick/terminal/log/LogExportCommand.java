@@ -17,8 +17,8 @@ import org.tallystick.archive.store.FileFormat;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.EngineTimeConverter;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
@@ -166,9 +166,9 @@ public final class LogExportCommand extends TallyCommand {
         }
         if (result.damage() != null) {
             warn("the recording ends before its time: " + result.damage());
-            return Tally.FAILED;
+            return ExitCodes.FAILED;
         }
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     private int intoFiles(Progress progress) {
@@ -193,7 +193,7 @@ public final class LogExportCommand extends TallyCommand {
         }
         progress.close();
         files.forEach(file -> say("%,14d rows  %s", file.rows(), file.path()));
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     /** {@code tally log export check}: a store held against the recording. */
@@ -229,7 +229,7 @@ public final class LogExportCommand extends TallyCommand {
                 report = new StoreCheck(node, RowStore.at(to), !isNotReplaying, progress).run();
             }
             print(report);
-            return report.isClean() ? Tally.DONE : Tally.FAILED;
+            return report.isClean() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
 
         private void print(CheckReport report) {

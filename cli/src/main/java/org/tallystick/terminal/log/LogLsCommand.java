@@ -9,7 +9,7 @@ import org.tallystick.archive.listing.NodeLister;
 import org.tallystick.archive.listing.NodeListing;
 import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.NodeSource;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
@@ -59,7 +59,7 @@ final class LogLsCommand extends TallyCommand {
         } finally {
             CloseHelper.quietCloseAll(nodes);
         }
-        return isGood ? Tally.DONE : Tally.FAILED;
+        return isGood ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     private NodeListing list(NodeSource node) {

@@ -24,8 +24,8 @@ import org.tallystick.archive.replay.BookCsv;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.schema.OrderNumber;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.EngineTimeConverter;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.ArgGroup;
@@ -128,7 +128,7 @@ final class LogQueryCommands {
                 show(place, state);
                 state.notes().forEach(this::warn);
             }
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
 
         /** A place of the log, named in one of these ways. */
@@ -212,7 +212,7 @@ final class LogQueryCommands {
             try (NodeSource node = sources.one()) {
                 print(explain(node), json, Explanation::print, out());
             }
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
 
         private Explanation explain(NodeSource node) {
@@ -283,10 +283,10 @@ final class LogQueryCommands {
                 print(found, json, OrderLives::print, out());
                 if (found.damage() != null) {
                     warn("not all events could be read: " + found.damage());
-                    return Tally.FAILED;
+                    return ExitCodes.FAILED;
                 }
             }
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
 
         private OrderLives search(NodeSource node) {
@@ -380,7 +380,7 @@ final class LogQueryCommands {
                 Past past = indexOptions.past(node, err());
                 new SessionHistory(past, name, job).print(range(), json, out, job);
             }
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
 
         private SessionHistory.Range range() {
@@ -450,7 +450,7 @@ final class LogQueryCommands {
                         index.storedBytes(),
                         index.builtEntries(),
                         index.builtTo());
-                return isSound ? Tally.DONE : Tally.FAILED;
+                return isSound ? ExitCodes.DONE : ExitCodes.FAILED;
             }
         }
 

@@ -10,7 +10,7 @@ import org.tallystick.archive.replay.live.PlayResult;
 import org.tallystick.archive.replay.live.Speed;
 import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.NodeSource;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -113,7 +113,7 @@ final class LogReplayCommand extends TallyCommand {
         }
         outcomes.forEach(this::print);
         out().flush();
-        return outcomes.stream().allMatch(ReplayRuns.Outcome::isGood) ? Tally.DONE : Tally.FAILED;
+        return outcomes.stream().allMatch(ReplayRuns.Outcome::isGood) ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     private int play(ReplayPlan plan) throws IOException {
@@ -127,7 +127,7 @@ final class LogReplayCommand extends TallyCommand {
         }
         new ReplayText(out()).print(result);
         out().flush();
-        return result.isSame() ? Tally.DONE : Tally.FAILED;
+        return result.isSame() ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     private ReplayPlan plan() {

@@ -16,7 +16,7 @@ import org.tallystick.archive.dump.EventTail;
 import org.tallystick.archive.dump.RowOutput;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.EventStreamListener;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -144,10 +144,10 @@ final class LogRowCommands {
         /** Says what is damaged, and returns the exit code. */
         final int end(DumpResult result, String problem) {
             if (result.damage() == null) {
-                return Tally.DONE;
+                return ExitCodes.DONE;
             }
             warn(problem + result.damage());
-            return Tally.FAILED;
+            return ExitCodes.FAILED;
         }
     }
 

@@ -9,7 +9,7 @@ import org.tallystick.archive.verify.ReportJson;
 import org.tallystick.archive.verify.ReportText;
 import org.tallystick.archive.verify.VerifyReport;
 import org.tallystick.node.storage.WholeFile;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -58,6 +58,6 @@ final class LogVerifyCommand extends TallyCommand {
         if (json != null) {
             WholeFile.write(json, ReportJson.of(report).toPrettyString() + "\n");
         }
-        return report.verdict() == VerifyReport.Verdict.CLEAN ? Tally.DONE : Tally.FAILED;
+        return report.verdict() == VerifyReport.Verdict.CLEAN ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 }

@@ -10,7 +10,7 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Side;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
@@ -132,7 +132,7 @@ final class ManyOrdersCommands {
                                 .filter(part -> !part.isEmpty())
                                 .collect(Collectors.joining(", ")));
             }
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
 
         /** The last column goes on below itself. */

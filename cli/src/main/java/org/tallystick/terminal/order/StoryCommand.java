@@ -10,7 +10,7 @@ import org.tallystick.client.EventStreamException;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.AlertNews;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
@@ -43,7 +43,7 @@ abstract class StoryCommand extends DeskCommand {
         stories.get(true).forEach(story -> print(story.text()));
         stories.get(false).forEach(story -> print("your " + story.text()));
         alerts.forEach(alert -> print("your " + alert.line()));
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     /** An answer with the reports that the session did not get, from the events of its transaction. */

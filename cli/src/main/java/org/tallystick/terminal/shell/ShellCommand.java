@@ -16,8 +16,9 @@ import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.view.LiveScreen;
@@ -58,7 +59,7 @@ public final class ShellCommand extends TallyCommand {
             option.originalStringValues().forEach(value -> defaults.put(option.longestName(), value));
         }
         try (Terminal terminal = LiveScreen.systemTerminal();
-                TradingShell shell = new TradingShell(defaults, isJson, terminal, out(), err())) {
+                TradingShell shell = new TradingShell(commands(), defaults, isJson, terminal, out(), err())) {
             // At the end of the process this thread may be reading, so the shell is closed for it.
             return untilCtrlC(
                     shell::close,
@@ -77,7 +78,7 @@ public final class ShellCommand extends TallyCommand {
         shell.actAs(connection.named());
         LineReader reader = LineReaderBuilder.builder()
                 .terminal(terminal)
-                .appName(Tally.NAME)
+                .appName(TallyCommand.NAME)
                 .completer(new ShellCompleter(shell))
                 .variable(LineReader.HISTORY_FILE, historyFile())
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
@@ -99,7 +100,7 @@ public final class ShellCommand extends TallyCommand {
                 break;
             }
         }
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     /** Orders are private, so a new file is for its owner alone. Null where there can be none. */
@@ -113,7 +114,7 @@ public final class ShellCommand extends TallyCommand {
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
         } catch (IOException | UnsupportedOperationException e) {
-            warn("the history is not saved: " + Tally.messageOf(e));
+            warn("the history is not saved: " + Failures.messageOf(e));
         }
         return Files.isRegularFile(file) && Files.isWritable(file) ? file : null;
     }

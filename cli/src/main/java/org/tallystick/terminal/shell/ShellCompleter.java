@@ -18,7 +18,6 @@ import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.OrderNews;
@@ -57,7 +56,7 @@ final class ShellCompleter implements Completer {
             return before.equals(List.of("as")) ? values("PARTICIPANT", List.of(), word) : List.of();
         }
         List<String> arguments = new ArrayList<>(before);
-        CommandSpec command = Tally.takeCommand(arguments).getCommandSpec();
+        CommandSpec command = shell.commands().take(arguments).getCommandSpec();
         if (word.startsWith("-")) {
             return plain(command.options().stream()
                     .flatMap(option -> Stream.of(option.names()))

@@ -20,9 +20,11 @@ import org.jline.reader.SyntaxError;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
+import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Desks;
@@ -66,6 +68,7 @@ final class TradingShell implements AutoCloseable {
     private final Desks desks = new Desks();
     private final ReentrantLock lock = new ReentrantLock();
     private final DefaultParser parser = new DefaultParser().eofOnUnclosedQuote(true);
+    private final CommandTree commands;
     private final Map<String, String> defaults;
     private final boolean isJson;
     private final Terminal terminal;
@@ -73,10 +76,17 @@ final class TradingShell implements AutoCloseable {
     private final PrintWriter err;
     private volatile Consumer<String> newsReader;
     private volatile boolean hasEnded;
-    private String participant = Tally.NAME;
+    private String participant = TallyCommand.NAME;
 
     /** The defaults are values of the connection's options, by their longest names. A script has no terminal. */
-    TradingShell(Map<String, String> defaults, boolean isJson, Terminal terminal, PrintWriter out, PrintWriter err) {
+    TradingShell(
+            CommandTree commands,
+            Map<String, String> defaults,
+            boolean isJson,
+            Terminal terminal,
+            PrintWriter out,
+            PrintWriter err) {
+        this.commands = commands;
         this.defaults = new HashMap<>(defaults);
         this.isJson = isJson;
         this.terminal = terminal;
@@ -107,16 +117,16 @@ final class TradingShell implements AutoCloseable {
 
     /** Returns the exit code of the first command that fails. */
     int runScript(BufferedReader script, boolean keepsGoing) {
-        int firstFailure = Tally.DONE;
+        int firstFailure = ExitCodes.DONE;
         Iterator<String> lines = script.lines().iterator();
         for (long number = 1; !hasEnded && lines.hasNext(); number++) {
             int exitCode = run(lines.next());
-            firstFailure = firstFailure == Tally.DONE ? exitCode : firstFailure;
-            if (exitCode != Tally.DONE && terminal == null && !hasEnded) {
+            firstFailure = firstFailure == ExitCodes.DONE ? exitCode : firstFailure;
+            if (exitCode != ExitCodes.DONE && terminal == null && !hasEnded) {
                 err.println("tally: line " + number + (keepsGoing ? " failed" : " failed; the script ends here"));
                 err.flush();
             }
-            if (exitCode != Tally.DONE && !keepsGoing) {
+            if (exitCode != ExitCodes.DONE && !keepsGoing) {
                 break;
             }
         }
@@ -130,7 +140,7 @@ final class TradingShell implements AutoCloseable {
 
     private int run(String line) {
         if (line.isBlank() || line.strip().startsWith("#")) {
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
         try {
             String command = line.strip();
@@ -148,7 +158,7 @@ final class TradingShell implements AutoCloseable {
     /** The words as the launcher takes them. */
     static List<String> expanded(List<String> typed) {
         List<String> words = new ArrayList<>(typed);
-        if (!words.isEmpty() && words.get(0).matches("(\\S*/)?" + Tally.NAME)) {
+        if (!words.isEmpty() && words.get(0).matches("(\\S*/)?" + TallyCommand.NAME)) {
             words.remove(0);
         }
         if (!words.isEmpty() && SHORT.contains(words.get(0))) {
@@ -181,18 +191,18 @@ final class TradingShell implements AutoCloseable {
                     return execute(words);
                 }
                 return wrongUsage(
-                        Tally.subcommand(Tally.class, first) != null
+                        commands.has(first)
                                 ? "Run 'tally " + first + "' outside this shell."
                                 : "Unknown command: '" + first + "'. " + Wording.didYouMean(first, FIRST_WORDS)
                                         + "See 'help'.");
             }
         }
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     private int execute(List<String> words) {
         List<String> arguments = new ArrayList<>(words);
-        CommandLine command = Tally.takeCommand(arguments);
+        CommandLine command = commands.take(arguments);
         command.setOut(PlainWriter.raw(out)).setErr(PlainWriter.raw(err)).setDefaultValueProvider(this::defaultOf);
         if (isJson && command.getCommandSpec().findOption("--json") != null && !arguments.contains("--json")) {
             arguments.add(0, "--json");
@@ -242,7 +252,7 @@ final class TradingShell implements AutoCloseable {
     }
 
     private int wrongUsage(String message) {
-        return fail(DeskCommand.USAGE, message, Tally.WRONG_USAGE);
+        return fail(DeskCommand.USAGE, message, ExitCodes.WRONG_USAGE);
     }
 
     private int fail(String code, String message, int exitCode) {
@@ -262,6 +272,10 @@ final class TradingShell implements AutoCloseable {
     /** Ends the command that runs; any thread may call it. */
     void interrupt() {
         desks.interrupt();
+    }
+
+    CommandTree commands() {
+        return commands;
     }
 
     String participant() {

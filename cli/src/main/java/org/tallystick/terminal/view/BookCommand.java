@@ -14,7 +14,7 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Wording;
@@ -128,7 +128,7 @@ public final class BookCommand extends DeskCommand {
             }
             shown = book;
             if (!isFollowing || isUnread()) {
-                return Tally.DONE;
+                return ExitCodes.DONE;
             }
             awaitFrame();
         }
@@ -160,7 +160,7 @@ public final class BookCommand extends DeskCommand {
             desks().checkInterrupt();
             throw e;
         }
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     private void awaitFrame() {

@@ -24,7 +24,7 @@ import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.AlertNews;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
@@ -97,7 +97,7 @@ public final class WatchCommand extends DeskCommand {
                     .fromSeq(firstSeq)
                     .toSeq(lastSeq));
         }
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     private void watchReports() {

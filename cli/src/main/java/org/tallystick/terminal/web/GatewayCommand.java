@@ -17,8 +17,8 @@ import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -185,7 +185,7 @@ public final class GatewayCommand extends TallyCommand {
             throw new IllegalStateException(e.getCause().getMessage(), e);
         }
         say("The gateway has stopped.%s", recorded == null ? " Orders stay in the market." : "");
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     private GatewayConfig configure(GatewayConfig.Builder config) {

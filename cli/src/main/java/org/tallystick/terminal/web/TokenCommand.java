@@ -10,8 +10,8 @@ import java.util.List;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.node.local.LocalCluster;
-import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.CommandGroup;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -47,7 +47,7 @@ final class TokenCommand extends CommandGroup {
 
         int print(JsonNode answer, List<String> lines) {
             sayAll(json ? List.of(answer.toString()) : lines);
-            return Tally.DONE;
+            return ExitCodes.DONE;
         }
     }
 

@@ -21,7 +21,7 @@ import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.Durability;
-import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally demo --web}: an exchange, a gateway and a crowd of traders in this process, in a temporary folder. */
 public final class WebDemo implements Callable<Integer> {
@@ -88,7 +88,7 @@ public final class WebDemo implements Callable<Integer> {
             IoUtil.delete(folder.toFile(), true);
         }
         out.accept(List.of("The demo has ended, and its data is deleted."));
-        return Tally.DONE;
+        return ExitCodes.DONE;
     }
 
     private void run(Path folder, String token) throws InterruptedException {

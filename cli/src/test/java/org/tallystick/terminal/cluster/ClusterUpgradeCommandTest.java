@@ -138,7 +138,8 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
     private static void upgrade(int exitCode, String says, String... arguments) {
         StringWriter said = new StringWriter();
         PrintWriter both = new PrintWriter(said, true);
-        int ended = Tally.commandLine(ClusterUpgradeCommand.class, "tally cluster upgrade")
+        int ended = Tally.COMMANDS
+                .build(ClusterUpgradeCommand.class, "tally cluster upgrade")
                 .setOut(both)
                 .setErr(both)
                 .execute(arguments);

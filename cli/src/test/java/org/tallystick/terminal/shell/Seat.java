@@ -15,6 +15,7 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.terminal.Tally;
 
 /** A node in a process of its own, and a shell at it. */
 final class Seat implements AutoCloseable {
@@ -31,6 +32,7 @@ final class Seat implements AutoCloseable {
                 .threading(Threading.QUIET)
                 .build());
         shell = new TradingShell(
+                Tally.COMMANDS,
                 Map.of("--cluster", dir.toString(), "--timeout", "60"),
                 false,
                 null,

@@ -24,7 +24,7 @@ record Typed(int exitCode, String out, String err) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine command =
-                Tally.takeCommand(words).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+                Tally.COMMANDS.take(words).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
         return new Typed(command.execute(words.toArray(String[]::new)), out.toString(), err.toString());
     }
 

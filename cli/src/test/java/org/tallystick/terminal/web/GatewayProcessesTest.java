@@ -154,7 +154,8 @@ class GatewayProcessesTest {
                 .toArray(String[]::new);
         assertEquals(
                 0,
-                Tally.commandLine(TokenCommand.class, "token")
+                Tally.COMMANDS
+                        .build(TokenCommand.class, "token")
                         .setOut(new PrintWriter(out))
                         .execute(line));
         return out.toString();

@@ -18,7 +18,6 @@ import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.events.OrderCancelledDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.flow.fault.Faults.Fault;
-import org.tallystick.flow.fault.SampleTaker.Sample;
 import org.tallystick.flow.run.AttachedReader;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;

@@ -9,8 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
-import org.tallystick.flow.fault.SampleTaker.Sample;
-import org.tallystick.flow.fault.Trend.Measure;
 
 /** Which series of samples count as flat, and which as growing. */
 final class TrendTest {
