@@ -80,6 +80,7 @@
     <source.plugin.version>3.4.0</source.plugin.version>
     <surefire.plugin.version>3.6.1</surefire.plugin.version>
     <palantir.format.version>2.103.0</palantir.format.version>
+    <pmd.version>7.17.0</pmd.version>
 
     <!-- Javadoc lint of hand-written main sources; a module may ask for more. -->
     <doclint>all,-missing</doclint>
@@ -532,6 +533,58 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- PMD on the Java files that .ci/lint-exempt.txt does not name. Its Ant task can read such a list; its Maven plugin cannot. -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>net.sourceforge.pmd</groupId>
+                <artifactId>pmd-ant</artifactId>
+                <version>${pmd.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>net.sourceforge.pmd</groupId>
+                <artifactId>pmd-java</artifactId>
+                <version>${pmd.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>pmd</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target xmlns:if="ant:if">
+                    <property name="module" location="${project.basedir}/src" relative="true" basedir="${tallystick.root}"/>
+                    <fileset id="new" dir="${tallystick.root}" includes="${module}/*/java/**/*.java" excludesfile="${tallystick.root}/.ci/lint-exempt.txt"/>
+                    <condition property="any">
+                      <resourcecount refid="new" when="greater" count="0"/>
+                    </condition>
+                    <taskdef name="pmd" classname="net.sourceforge.pmd.ant.PMDTask" if:set="any"/>
+                    <pmd rulesetfiles="${tallystick.root}/.ci/pmd.xml" encoding="UTF-8" threads="2" noCache="true" failOnError="true" failuresPropertyName="findings" if:set="any">
+                      <sourceLanguage name="java" version="${java.floor}"/>
+                      <auxclasspath refid="maven.test.classpath"/>
+                      <!-- Not to the console: PMD would close it. -->
+                      <formatter type="text" toFile="${project.build.directory}/pmd.txt"/>
+                      <fileset refid="new"/>
+                    </pmd>
+                    <loadfile property="report" srcFile="${project.build.directory}/pmd.txt" encoding="UTF-8" if:set="findings"/>
+                    <fail if="findings" message="PMD found:${line.separator}${report}"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>data-from-environment</id>
       <activation>
