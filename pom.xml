@@ -76,11 +76,11 @@
     <enforcer.plugin.version>3.7.0</enforcer.plugin.version>
     <jar.plugin.version>3.5.1</jar.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
+    <pmd.plugin.version>3.28.0</pmd.plugin.version>
     <resources.plugin.version>3.5.0</resources.plugin.version>
     <source.plugin.version>3.4.0</source.plugin.version>
     <surefire.plugin.version>3.6.1</surefire.plugin.version>
     <palantir.format.version>2.103.0</palantir.format.version>
-    <pmd.version>7.17.0</pmd.version>
 
     <!-- Javadoc lint of hand-written main sources; a module may ask for more. -->
     <doclint>all,-missing</doclint>
@@ -534,51 +534,62 @@
 
   <profiles>
     <profile>
-      <!-- PMD on the Java files that .ci/lint-exempt.txt does not name. Its Ant task can read such a list; its Maven plugin cannot. -->
+      <!-- PMD on the Java files that .ci/lint-exempt.txt does not name. -->
       <id>lint</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <dependencies>
-              <dependency>
-                <groupId>net.sourceforge.pmd</groupId>
-                <artifactId>pmd-ant</artifactId>
-                <version>${pmd.version}</version>
-              </dependency>
-              <dependency>
-                <groupId>net.sourceforge.pmd</groupId>
-                <artifactId>pmd-java</artifactId>
-                <version>${pmd.version}</version>
-              </dependency>
-            </dependencies>
             <executions>
               <execution>
-                <id>pmd</id>
+                <id>list-new-files</id>
                 <phase>process-test-classes</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
                 <configuration>
-                  <target xmlns:if="ant:if">
-                    <property name="module" location="${project.basedir}/src" relative="true" basedir="${tallystick.root}"/>
-                    <fileset id="new" dir="${tallystick.root}" includes="${module}/*/java/**/*.java" excludesfile="${tallystick.root}/.ci/lint-exempt.txt"/>
-                    <condition property="any">
-                      <resourcecount refid="new" when="greater" count="0"/>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <property name="lint.sources" location="${project.basedir}/src" relative="true" basedir="${tallystick.root}"/>
+                    <pathconvert property="lint.files" pathsep="," dirsep="/" setonempty="false">
+                      <fileset dir="${tallystick.root}" includes="${lint.sources}/*/java/**/*.java" excludesfile="${tallystick.root}/.ci/lint-exempt.txt"/>
+                      <regexpmapper from="^.*/src/[a-z]+/java/(.*)" to="\1" handledirsep="true"/>
+                    </pathconvert>
+                    <condition property="lint.nothing" value="false" else="true">
+                      <isset property="lint.files"/>
                     </condition>
-                    <taskdef name="pmd" classname="net.sourceforge.pmd.ant.PMDTask" if:set="any"/>
-                    <pmd rulesetfiles="${tallystick.root}/.ci/pmd.xml" encoding="UTF-8" threads="2" noCache="true" failOnError="true" failuresPropertyName="findings" if:set="any">
-                      <sourceLanguage name="java" version="${java.floor}"/>
-                      <auxclasspath refid="maven.test.classpath"/>
-                      <!-- Not to the console: PMD would close it. -->
-                      <formatter type="text" toFile="${project.build.directory}/pmd.txt"/>
-                      <fileset refid="new"/>
-                    </pmd>
-                    <loadfile property="report" srcFile="${project.build.directory}/pmd.txt" encoding="UTF-8" if:set="findings"/>
-                    <fail if="findings" message="PMD found:${line.separator}${report}"/>
                   </target>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-pmd-plugin</artifactId>
+            <version>${pmd.plugin.version}</version>
+            <configuration>
+              <skip>${lint.nothing}</skip>
+              <includes>
+                <include>${lint.files}</include>
+              </includes>
+              <includeTests>true</includeTests>
+              <rulesets>
+                <ruleset>${tallystick.root}/.ci/pmd.xml</ruleset>
+              </rulesets>
+              <targetJdk>${java.floor}</targetJdk>
+              <skipPmdError>false</skipPmdError>
+              <printFailingErrors>true</printFailingErrors>
+              <linkXRef>false</linkXRef>
+              <skipEmptyReport>true</skipEmptyReport>
+            </configuration>
+            <executions>
+              <execution>
+                <id>pmd</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>
