@@ -24,11 +24,12 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-embedded</artifactId>
+      <artifactId>tallystick-store</artifactId>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-archive-tools</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>

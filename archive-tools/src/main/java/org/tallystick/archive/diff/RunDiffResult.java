@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.EngineTime;
 
 /**
  * What two runs did differently: how many commands have the same events, and how many have others, by kind. {@code

@@ -1,6 +1,7 @@
 package org.tallystick.archive.export;
 
 import java.util.function.BooleanSupplier;
+import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;

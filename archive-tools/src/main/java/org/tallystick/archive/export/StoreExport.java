@@ -2,6 +2,7 @@ package org.tallystick.archive.export;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;

@@ -2,8 +2,8 @@ package org.tallystick.archive.query;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.CauseKind;

@@ -11,6 +11,7 @@ import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 

@@ -2,12 +2,12 @@ package org.tallystick.archive.query;
 
 import java.util.function.Predicate;
 import org.tallystick.archive.index.Checkpoint;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.CommandValidator;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.types.ClockMode;

@@ -3,9 +3,9 @@ package org.tallystick.archive.replay;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 
 /** The first place where the record differs from what the engine makes of the log, and both transactions from there. */

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.EngineTime;
 
 /** The result of a replay; the record is null if it was not compared, the damage if the log was whole. */
 public record ReplayResult(

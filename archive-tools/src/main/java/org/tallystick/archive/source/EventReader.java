@@ -2,6 +2,7 @@ package org.tallystick.archive.source;
 
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
@@ -14,7 +15,7 @@ import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
 /** Reads the recorded event stream of a node from any place. Checks event numbers and running hash as a client does. */
-public final class EventReader implements AutoCloseable {
+public final class EventReader implements RecordedStream.Reader {
     /** No frame was seen. */
     public static final long UNKNOWN = -1;
 
@@ -93,6 +94,7 @@ public final class EventReader implements AutoCloseable {
         return logPositionBehind;
     }
 
+    @Override
     public boolean next() {
         if (damage != null || !frames.next()) {
             return false;
@@ -124,6 +126,7 @@ public final class EventReader implements AutoCloseable {
         return reader.runningHash();
     }
 
+    @Override
     public Checkpoint place() {
         return new Checkpoint(position(), nextSeq(), runningHash());
     }
@@ -137,6 +140,7 @@ public final class EventReader implements AutoCloseable {
     }
 
     /** What ended the reading; null if nothing more was written. */
+    @Override
     public String damage() {
         return damage == null ? frames.damage() : damage;
     }

@@ -7,8 +7,8 @@ import static org.tallystick.archive.dump.DumpedDay.words;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;

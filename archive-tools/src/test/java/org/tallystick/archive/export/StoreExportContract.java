@@ -43,7 +43,7 @@ import org.tallystick.codecs.types.ClockMode;
 /** What holds for every store that is fed. */
 @Timeout(300)
 abstract class StoreExportContract {
-    static final Map<ExportTable, Integer> COLUMNS_OF_VERSION_1 = Map.of(
+    private static final Map<ExportTable, Integer> COLUMNS_OF_VERSION_1 = Map.of(
             ExportTable.ORDERS,
             17,
             ExportTable.ORDER_EVENTS,

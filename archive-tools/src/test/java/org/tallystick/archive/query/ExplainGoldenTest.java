@@ -30,6 +30,7 @@ import org.tallystick.archive.Golden;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.CancelReason;

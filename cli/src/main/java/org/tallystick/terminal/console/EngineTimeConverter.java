@@ -1,6 +1,6 @@
 package org.tallystick.terminal.console;
 
-import org.tallystick.archive.source.EngineTime;
+import org.tallystick.codecs.EngineTime;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -1,8 +1,8 @@
 package org.tallystick.terminal.desk;
 
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.CancelReason;

@@ -2,8 +2,8 @@ package org.tallystick.terminal.desk;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.tallystick.archive.query.Reasons;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.RejectReason;
 
 /** What the terminal knows of a request, to fill the sentences that {@code tally log explain} has for its reasons. */

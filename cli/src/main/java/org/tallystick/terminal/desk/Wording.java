@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.tallystick.archive.source.EngineTime;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.terminal.console.UsageErrors;
 
 /** How the terminal writes names of values, corrections and long sentences. */

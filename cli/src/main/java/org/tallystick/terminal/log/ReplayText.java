@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 import org.tallystick.archive.replay.ReplayResult;
 import org.tallystick.archive.replay.live.PlayResult;
-import org.tallystick.archive.source.EngineTime;
+import org.tallystick.codecs.EngineTime;
 
 /** What came of a replay, in lines. */
 record ReplayText(PrintWriter text) {

@@ -84,6 +84,7 @@ public record GatewayConfig(
         return new Builder(exchange, principal, null, folder);
     }
 
+    /** Plays a node's folder. This needs {@code tallystick-archive-tools} on the class path. */
     public static Builder ofRecorded(Path node, Path folder) {
         return new Builder(null, null, node, folder);
     }

@@ -10,8 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
-import org.tallystick.archive.source.NodeFolder;
-import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
@@ -137,10 +136,9 @@ final class MarketService implements AutoCloseable {
     }
 
     private Function<EventHandler, EventSource> play() {
-        NodeSource node = own(NodeFolder.open(config.recorded()));
-        day = own(
-                new RecordedDay(market, node, (seq, topic, templateId, buffer, offset, length) -> {}, this::onFailure));
-        return handler -> EventSource.of(node, handler);
+        RecordedStream stream = RecordedStream.open(config.recorded());
+        day = own(new RecordedDay(market, stream, config.recorded(), this::onFailure));
+        return handler -> EventSource.of(stream, handler);
     }
 
     private void onFailure(RuntimeException failure) {

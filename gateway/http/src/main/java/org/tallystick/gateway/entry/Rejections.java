@@ -1,6 +1,6 @@
 package org.tallystick.gateway.entry;
 
-import org.tallystick.archive.query.Reasons;
+import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;

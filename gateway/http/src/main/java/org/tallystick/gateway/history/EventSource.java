@@ -2,8 +2,7 @@ package org.tallystick.gateway.history;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import org.tallystick.archive.source.EventReader;
-import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 
@@ -13,8 +12,8 @@ public record EventSource(IntSupplier poll, BooleanSupplier isIdleAtEnd, Runnabl
         return new EventSource(reader::poll, reader::isCaughtUp, reader::close);
     }
 
-    public static EventSource of(NodeSource node, EventHandler handler) {
-        EventReader reader = new EventReader(node, handler);
+    public static EventSource of(RecordedStream stream, EventHandler handler) {
+        RecordedStream.Reader reader = stream.read(handler);
         return new EventSource(
                 () -> {
                     if (!reader.next()) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
-import org.tallystick.archive.export.ExportFeed;
+import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.ExportCheckpoint;

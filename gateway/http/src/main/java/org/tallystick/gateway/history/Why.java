@@ -2,8 +2,8 @@ package org.tallystick.gateway.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.stream.Stream;
-import org.tallystick.archive.query.Reasons;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.Sparse;

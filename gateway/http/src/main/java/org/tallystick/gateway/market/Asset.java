@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.EngineTime;
 
 /** An instrument. Sizes are in units of its decimals. */
 public record Asset(

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.Objects;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.OrdStatus;
 
 /**

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.tallystick.archive.export.EventRows;
+import org.tallystick.archive.feed.EventRows;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.events.FrameHeaderDecoder;

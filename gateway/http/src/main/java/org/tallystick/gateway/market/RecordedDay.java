@@ -3,20 +3,19 @@ package org.tallystick.gateway.market;
 import static org.tallystick.archive.table.TableRows.ABSENT;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.tallystick.archive.source.EngineTime;
-import org.tallystick.archive.source.EventReader;
-import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.node.storage.StorageException;
 
 /** Plays the event stream that a node recorded into a market, at the pace of engine time. */
 public final class RecordedDay implements AutoCloseable {
@@ -26,14 +25,14 @@ public final class RecordedDay implements AutoCloseable {
     private static final int EVENTS_A_STEP = 500;
 
     private final MarketState market;
-    private final NodeSource node;
+    private final RecordedStream stream;
     private final Worker worker;
     private final PendingEvents definitions = new PendingEvents();
     private long firstNs = ABSENT;
     private long lastNs;
     private long lastSeq;
 
-    private EventReader reader;
+    private RecordedStream.Reader reader;
     private PendingEvents next;
 
     private final AtomicLong soughtNs = new AtomicLong(ABSENT);
@@ -42,17 +41,17 @@ public final class RecordedDay implements AutoCloseable {
     private volatile double speed = 1;
     private volatile long nowNs;
 
-    /** Reads through the day, which the tap sees whole, and stands at its first order. */
-    public RecordedDay(MarketState market, NodeSource node, EventHandler tap, Consumer<RuntimeException> onFailure) {
+    /** Reads through the day and stands at its first order. */
+    public RecordedDay(MarketState market, RecordedStream stream, Path folder, Consumer<RuntimeException> onFailure) {
         this.market = market;
-        this.node = node;
+        this.stream = stream;
         worker = new Worker("gateway-player", this::run, onFailure);
-        try (EventReader survey = new EventReader(node, new Survey(tap))) {
+        try (RecordedStream.Reader survey = stream.read(new Survey())) {
             while (survey.next()) {
                 // The handler takes notes.
             }
             if (survey.damage() != null) {
-                throw new StorageException("the event stream of " + node.name() + " cannot be read: " + survey.damage()
+                throw new IllegalStateException("the event stream of " + folder + " cannot be read: " + survey.damage()
                         + ". tally log verify says what is wrong");
             }
         }
@@ -139,7 +138,7 @@ public final class RecordedDay implements AutoCloseable {
         if (isAnew) {
             CloseHelper.close(reader);
             next = new PendingEvents();
-            reader = new EventReader(node, next);
+            reader = stream.read(next);
             definitions.forEach(model::define);
         }
         while (hasNext(timeNs) && !worker.isClosed()) {
@@ -154,7 +153,7 @@ public final class RecordedDay implements AutoCloseable {
     }
 
     private boolean hasNext(long untilNs) {
-        while (!next.isWhole() && reader.nextSeq() <= lastSeq && reader.next()) {
+        while (!next.isWhole() && reader.place().nextSeq() <= lastSeq && reader.next()) {
             // A transaction may have several frames.
         }
         return next.isWhole() && next.last().timeNs() <= untilNs;
@@ -167,23 +166,16 @@ public final class RecordedDay implements AutoCloseable {
     }
 
     private final class Survey implements EventHandler {
-        private final EventHandler tap;
         private long timeNs;
-
-        Survey(EventHandler tap) {
-            this.tap = tap;
-        }
 
         @Override
         public void onBegin(FrameHeaderDecoder header) {
-            tap.onBegin(header);
             definitions.onBegin(header);
             timeNs = header.engineTime();
         }
 
         @Override
         public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-            tap.onEvent(seq, topic, templateId, buffer, offset, length);
             if (Names.isDefinition(templateId)) {
                 definitions.onEvent(seq, topic, templateId, buffer, offset, length);
             } else if (templateId == OrderAcceptedDecoder.TEMPLATE_ID && firstNs == ABSENT) {
@@ -193,7 +185,6 @@ public final class RecordedDay implements AutoCloseable {
 
         @Override
         public void onCommit(FrameHeaderDecoder header) {
-            tap.onCommit(header);
             lastNs = timeNs;
             lastSeq = header.firstSeq() + header.count() - 1;
         }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
-import org.tallystick.archive.source.EngineTime;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.EngineTime;
 
 /** The fields of a JSON object that leaves out what has no value. */
 public final class Sparse extends LinkedHashMap<String, JsonNode> {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.archive.source.EngineTime;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.market.Channel;
 import org.tallystick.gateway.market.HistoryLoss;

@@ -1,4 +1,4 @@
-package org.tallystick.archive.export;
+package org.tallystick.archive.feed;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.table.EventRow;

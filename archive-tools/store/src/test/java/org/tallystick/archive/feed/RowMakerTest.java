@@ -1,4 +1,4 @@
-package org.tallystick.archive.export;
+package org.tallystick.archive.feed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -76,6 +76,19 @@ import org.tallystick.codecs.types.TradingPhase;
 
 /** Every event is one row, and every field of it is in a column. */
 final class RowMakerTest {
+    /** How many columns an expected row always names. It names a later column only if that has a value. */
+    private static final Map<ExportTable, Integer> ALWAYS_SHOWN = Map.of(
+            ExportTable.ORDERS,
+            17,
+            ExportTable.ORDER_EVENTS,
+            21,
+            ExportTable.REJECTIONS,
+            27,
+            ExportTable.TRADES,
+            26,
+            ExportTable.CONTROLS,
+            15);
+
     private static final long ABSENT = Long.MIN_VALUE;
     private static final int NO_ID = Integer.MIN_VALUE;
     private static final String WHERE =
@@ -524,7 +537,7 @@ final class RowMakerTest {
         List<String> fields = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
             String value = of.shown(row, i);
-            if (value != null || i < StoreExportContract.COLUMNS_OF_VERSION_1.getOrDefault(table, columns.size())) {
+            if (value != null || i < ALWAYS_SHOWN.getOrDefault(table, columns.size())) {
                 fields.add(columns.get(i).name() + "=" + (value == null ? "-" : value));
             }
         }

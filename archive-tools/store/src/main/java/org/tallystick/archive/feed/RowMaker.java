@@ -1,4 +1,4 @@
-package org.tallystick.archive.export;
+package org.tallystick.archive.feed;
 
 import static org.tallystick.archive.table.TableRows.ABSENT;
 

@@ -1,4 +1,4 @@
-package org.tallystick.archive.query;
+package org.tallystick.codecs.schema;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,7 +73,7 @@ public final class Reasons {
     private Reasons() {}
 
     private static String read() {
-        try (InputStream in = Reasons.class.getResourceAsStream("explanations.txt")) {
+        try (InputStream in = Reasons.class.getResourceAsStream("/sbe/explanations.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -89,7 +89,8 @@ public final class Reasons {
                 .orElseGet(() -> new Reason(List.of(), event));
     }
 
-    static List<Rule> rules() {
+    /** All rules that the table names. */
+    public static List<Rule> rules() {
         return List.copyOf(RULES.values());
     }
 }

@@ -1,4 +1,4 @@
-package org.tallystick.archive.source;
+package org.tallystick.codecs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

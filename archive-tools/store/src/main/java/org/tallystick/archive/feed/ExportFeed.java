@@ -1,4 +1,4 @@
-package org.tallystick.archive.export;
+package org.tallystick.archive.feed;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -23,7 +23,7 @@ import org.tallystick.codecs.schema.Names;
  */
 public final class ExportFeed implements EventHandler, AutoCloseable {
     /** Events of a batch: a row group of DuckDB, about 30 MB. */
-    static final int BATCH_EVENTS = 122_880;
+    public static final int BATCH_EVENTS = 122_880;
 
     private final RowSink sink;
     private final RowMaker rows;
@@ -64,7 +64,7 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     }
 
     /** The place up to which the store was fed before. */
-    ExportCheckpoint fed() {
+    public ExportCheckpoint fed() {
         return from;
     }
 

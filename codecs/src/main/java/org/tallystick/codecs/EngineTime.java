@@ -1,4 +1,4 @@
-package org.tallystick.archive.source;
+package org.tallystick.codecs;
 
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,0 +1,2 @@
+/** Turns events into batches of rows, wherever the events come from. */
+package org.tallystick.archive.feed;
