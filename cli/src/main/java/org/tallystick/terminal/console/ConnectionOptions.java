@@ -6,15 +6,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.entry.GenesisAckDecoder;
-import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
@@ -144,47 +142,28 @@ public final class ConnectionOptions extends SharedOptions {
         if (hasGenesis()) {
             return false;
         }
-        GenesisAnswer answer = new GenesisAnswer();
         GenesisParameters genesis =
                 GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, OPERATOR);
-        IdleStrategy idle = exchange.idleStrategy();
-        try (ExchangeConnection connection = exchange.connect("", answer)) {
-            challenge = connection.challenge();
+        RejectReason answer;
+        try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
+                exchange.connect("", new ConnectionListener() {}),
+                exchange.idleStrategy()::idle,
+                timeout(),
+                why -> new IllegalStateException(
+                        "no answer to the genesis within " + timeout + " s; the command is safe to repeat"))) {
+            challenge = client.connection().challenge();
             if (hasGenesis()) {
                 return false;
             }
-            long beganNs = System.nanoTime();
-            boolean isSent = false;
-            while (answer.reason == null) {
-                if (System.nanoTime() - beganNs >= timeout().toNanos()) {
-                    throw new IllegalStateException(
-                            "no answer to the genesis within " + timeout + " s; the command is safe to repeat");
-                }
-                isSent = isSent || connection.sendGenesis(genesis) > 0;
-                idle.idle(connection.poll());
-            }
+            answer = client.sendGenesis(genesis);
         }
-        if (answer.reason != RejectReason.NONE && answer.reason != RejectReason.GENESIS_EXISTS) {
-            throw new IllegalStateException("the exchange refused its genesis: " + answer.reason);
+        if (answer != RejectReason.NONE && answer != RejectReason.GENESIS_EXISTS) {
+            throw new IllegalStateException("the exchange refused its genesis: " + answer);
         }
-        return answer.reason == RejectReason.NONE;
+        return answer == RejectReason.NONE;
     }
 
     private boolean hasGenesis() {
         return challenge != null && challenge.clusterId() != 0;
-    }
-
-    private static final class GenesisAnswer implements ConnectionListener {
-        private RejectReason reason;
-
-        @Override
-        public void onGenesisAck(GenesisAckDecoder ack) {
-            reason = RejectReason.NONE;
-        }
-
-        @Override
-        public void onConnectionMessageReject(MessageRejectDecoder reject) {
-            reason = reason == null ? reject.reason() : reason;
-        }
     }
 }

@@ -12,8 +12,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.entry.AlertReportDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -64,6 +70,27 @@ public final class DeskDirectory {
 
     DeskDirectory(TerminalSession desk) {
         this.desk = desk;
+    }
+
+    /** The entries of a page of a list. */
+    static List<?> entries(ListKind kind, RequestOutcome page) {
+        return switch (kind) {
+            case INSTRUMENTS ->
+                page.all(ListedInstrumentDecoder::new).stream()
+                        .map(each -> Tradable.of(each, ""))
+                        .toList();
+            case PARTICIPANTS ->
+                page.all(ListedParticipantDecoder::new).stream()
+                        .map(each -> new Firm(
+                                each.participantId(), each.name(), each.roles().getRaw()))
+                        .toList();
+            case ACCOUNTS ->
+                page.all(ListedAccountDecoder::new).stream()
+                        .map(each -> new FirmAccount(each.accountId(), each.participantId(), each.name()))
+                        .toList();
+            case ALERTS -> page.all(AlertReportDecoder::new);
+            default -> page.all(ExecutionReportDecoder::new);
+        };
     }
 
     /** By symbol, with their present phases. */
@@ -200,8 +227,8 @@ public final class DeskDirectory {
             all.forEach(each -> taken.set(idOf.applyAsInt(each)));
             int id = taken.nextClearBit(1);
             ReasonFacts facts = desk.facts().with("event.entityId", id);
-            Inbox.Answer answer = desk.request(() -> define.applyAsLong(id), () -> what + " list");
-            if (id == tried || !answer.isRefused(RejectReason.DUPLICATE_ID)) {
+            RequestOutcome answer = desk.request(() -> define.applyAsLong(id), () -> what + " list");
+            if (id == tried || answer.reason() != RejectReason.DUPLICATE_ID) {
                 facts.check(answer, "CommandRejected", "The " + what + " was not added.");
                 return id;
             }

@@ -2,6 +2,7 @@ package org.tallystick.terminal.desk;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.RejectReason;
@@ -40,11 +41,10 @@ public final class ReasonFacts {
     }
 
     /** Ends the command if the exchange refused its request. */
-    public void check(Inbox.Answer answer, String event, String lead) {
-        Inbox.Refused refused = answer.first(Inbox.Refused.class);
-        if (refused != null) {
-            with("event.rejectField", refused.field());
-            throw new CommandFailure(refused.reason(), lead + " " + sentence(event, refused.reason()));
+    public void check(RequestOutcome answer, String event, String lead) {
+        if (answer.status() == RequestOutcome.Status.REFUSED) {
+            with("event.rejectField", answer.rejectField());
+            throw new CommandFailure(answer.reason(), lead + " " + sentence(event, answer.reason()));
         }
     }
 }

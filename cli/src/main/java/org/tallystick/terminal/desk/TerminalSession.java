@@ -4,16 +4,19 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestClient;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
@@ -26,7 +29,6 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.Side;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.Progress;
@@ -48,6 +50,7 @@ public final class TerminalSession implements AutoCloseable {
     private SessionLease lease;
     private ExchangeConnection connection;
     private ExchangeSession session;
+    private RequestClient requests;
     private String participant;
     private Duration timeout;
     private boolean isClosed;
@@ -92,7 +95,9 @@ public final class TerminalSession implements AutoCloseable {
         inbox = new Inbox();
         connection = desks.interruptibly(() -> exchange.connect(name, inbox));
         session = connection.openSession(SessionConfig.of(name, lease.name()), inbox);
-        await(() -> session.isEstablished() || inbox.refusal != null);
+        // Each command has a time-out of its own, which read() keeps.
+        requests = new RequestClient(session, SessionConfig.UNLIMITED, SystemNanoClock.INSTANCE);
+        read(() -> 0, () -> 0, () -> session.isEstablished() || inbox.refusal != null);
         return session.isEstablished() ? null : inbox.refusal;
     }
 
@@ -125,18 +130,18 @@ public final class TerminalSession implements AutoCloseable {
     /** Asks a question that changes nothing. Reports come in order, so all of the requests before it are here then. */
     private void catchUp() {
         if (oldLists == null) {
-            Inbox.Answer answer = page(session.listing());
-            if (!answer.isRefused(RejectReason.UNSUPPORTED_RULES)) {
+            RequestOutcome answer = ask(session.listing()::requestPage);
+            if (answer.reason() != RejectReason.UNSUPPORTED_RULES) {
                 new ReasonFacts().check(answer, "CommandRejected", "The exchange gives no list.");
-                learn(answer.first(ListEndDecoder.class));
+                learn(answer.first(ListEndDecoder::new));
                 return;
             }
             oldLists = new ListsFromEvents(participant, bounds);
             session.transactTimeNs(0);
         }
-        ask(() -> session.indicative(1));
+        long logPosition = ask(() -> session.indicative(1)).logPosition();
         try (MarketFeed feed = oldLists.feed.connect(exchange.eventStreamConfig())) {
-            read(feed::poll, feed::seq, () -> feed.logPosition() >= inbox.logPosition);
+            read(feed::poll, feed::seq, () -> feed.logPosition() >= logPosition);
             eventSeq = feed.seq();
             timeNs = feed.timeNs();
         }
@@ -175,74 +180,61 @@ public final class TerminalSession implements AutoCloseable {
         List<T> entries = new ArrayList<>();
         Listing listing = session.listing().begin(kind);
         while (!listing.isComplete()) {
-            Inbox.Answer page = page(listing);
+            RequestOutcome page = ask(listing::requestPage);
             bounds.check(page, "CommandRejected", "The exchange gives no list.");
-            page.all(type).stream().filter(isWanted).forEach(entries::add);
-            listing.advance(page.first(ListEndDecoder.class));
+            DeskDirectory.entries(kind, page).stream()
+                    .map(type::cast)
+                    .filter(isWanted)
+                    .forEach(entries::add);
+            listing.advance(page.first(ListEndDecoder::new));
         }
         return entries;
     }
 
-    private Inbox.Answer page(Listing listing) {
-        while (true) {
-            long losses = inbox.losses;
-            long seq = send(listing::requestPage);
-            await(() -> inbox.losses > losses || has(seq, ListEndDecoder.class));
-            Inbox.Answer page = inbox.take(seq);
-            if (inbox.losses == losses) {
-                return page;
-            }
-        }
-    }
-
-    private boolean has(long seq, Class<?> last) {
-        return inbox.peek(seq).first(last) != null || inbox.peek(seq).first(Inbox.Refused.class) != null;
-    }
-
-    /** Sends a question that has one answer. */
-    public Inbox.Answer ask(LongSupplier question) {
-        long seq = send(question);
-        await(() -> has(seq, Object.class));
-        return inbox.take(seq);
+    /** Sends a question that changes nothing, and again if reports of its answer are lost. */
+    public RequestOutcome ask(LongSupplier question) {
+        RequestOutcome answer;
+        do {
+            answer = await(requests.submit(question));
+        } while (answer.hasLostReports());
+        return answer;
     }
 
     /**
-     * Sends a request and returns all reports of its transaction. If they do not come, the failure names the command that
-     * finds out, without its first word.
+     * Sends a request, and returns its outcome: applied or refused. If that stays unknown, the failure names the command
+     * that finds out, without its first word.
      */
-    public Inbox.Answer request(LongSupplier request, Supplier<String> findOut) {
-        return request(request, findOut, seq -> catchUp());
-    }
-
-    /** Cancels the orders of an account, and waits for the last step of it. */
-    public Inbox.Answer massCancel(int accountId, int instrumentId, Side side) {
-        return request(
-                () -> session.massCancel(accountId, session.nextClientSeq(), instrumentId, side),
-                () -> "order open",
-                seq -> await(() -> has(seq, Inbox.MassCancelled.class)));
-    }
-
-    private Inbox.Answer request(LongSupplier request, Supplier<String> findOut, LongConsumer wait) {
+    public RequestOutcome request(LongSupplier request, Supplier<String> findOut) {
         desks.checkInterrupt();
-        long seq = send(request);
+        CompletableFuture<RequestOutcome> pending = requests.submit(request);
         try {
-            wait.accept(seq);
+            catchUp();
+            await(pending);
         } catch (CommandFailure e) {
+            requests.abandon();
+            if (RequestClient.outcomeOf(pending).status() == RequestOutcome.Status.NOT_SENT) {
+                throw e;
+            }
             // Else a shell would send it again whenever the exchange comes back.
             close();
             throw CommandFailure.outcomeUnknown(e.getMessage(), findOut.get(), participant);
         }
-        return inbox.take(seq);
+        RequestOutcome outcome = RequestClient.outcomeOf(pending);
+        if (outcome.status() == RequestOutcome.Status.UNKNOWN) {
+            throw CommandFailure.outcomeUnknown("The session has lost its reports.", findOut.get(), participant);
+        }
+        return outcome;
     }
 
-    private long send(LongSupplier request) {
-        long[] seq = new long[1];
-        await(() -> (seq[0] = request.getAsLong()) > 0);
-        return seq[0];
-    }
-
-    private void await(BooleanSupplier isDone) {
-        read(() -> 0, () -> 0, isDone);
+    private RequestOutcome await(CompletableFuture<RequestOutcome> pending) {
+        try {
+            read(requests::work, () -> 0, pending::isDone);
+        } finally {
+            if (!pending.isDone()) {
+                requests.abandon();
+            }
+        }
+        return RequestClient.outcomeOf(pending);
     }
 
     /** Polls a reader until it is done. The time-out begins anew whenever its place moves. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.keys.KeyRole;
@@ -16,7 +17,6 @@ import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
-import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.keys.KeyFileCommands.KeyFile;
 import picocli.CommandLine.Command;
@@ -70,13 +70,12 @@ final class KeyRegistryCommands {
         }
 
         /** Sends a request; a refusal is thrown, with what to do about it. */
-        final Inbox.Answer request(LongSupplier request, String otherwise) {
-            Inbox.Answer answer = desk().request(request, () -> "keys list");
-            Inbox.Refused refused = answer.first(Inbox.Refused.class);
-            if (refused == null) {
+        final RequestOutcome request(LongSupplier request, String otherwise) {
+            RequestOutcome answer = desk().request(request, () -> "keys list");
+            if (answer.status() != RequestOutcome.Status.REFUSED) {
                 return answer;
             }
-            String why = switch (refused.reason()) {
+            String why = switch (answer.reason()) {
                 case KEY_REQUIRED -> "this needs a key with the role admin; give it with --key";
                 case MISSING_ROLE -> "your key needs the role admin, and every role that it gives";
                 case NOT_AUTHORIZED -> "only an operator's admin key may do this for another participant";
@@ -87,7 +86,7 @@ final class KeyRegistryCommands {
                 case UNSUPPORTED_RULES -> "keys need version 2 of the rules: 'tally cluster upgrade'";
                 default -> "the exchange refused";
             };
-            throw new CommandFailure(refused.reason(), otherwise + ": " + why + " (" + refused.reason() + ")");
+            throw new CommandFailure(answer.reason(), otherwise + ": " + why + " (" + answer.reason() + ")");
         }
 
         final KeyTable keys() {
@@ -95,7 +94,7 @@ final class KeyRegistryCommands {
             for (int next = 1; next > 0; ) {
                 int from = next;
                 List<KeyReportDecoder> page = request(() -> desk().session().listKeys(from), "no list of keys")
-                        .all(KeyReportDecoder.class);
+                        .all(KeyReportDecoder::new);
                 page.forEach(table::onKeyReport);
                 next = page.isEmpty() ? 0 : page.get(page.size() - 1).keyId() + 1;
             }

@@ -2,6 +2,7 @@ package org.tallystick.terminal.order;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.order.AlertBuilder;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
@@ -12,7 +13,6 @@ import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.desk.AlertNews;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReasonFacts;
 import org.tallystick.terminal.desk.Wording;
@@ -90,18 +90,18 @@ public final class AlertCommand extends CommandGroup {
                     .when(condition, Amounts.price(instrument, price))
                     .note(note)
                     .account(directory().ownAccount(account).id());
-            Inbox.Answer answer = desk().request(alert::send, () -> "alert list");
+            RequestOutcome answer = desk().request(alert::send, () -> "alert list");
             desk().facts()
                     .of(instrument)
                     .with("price", price)
                     .check(
                             answer,
                             "NewAlert",
-                            answer.isRefused(RejectReason.NO_REFERENCE_PRICE)
+                            answer.reason() == RejectReason.NO_REFERENCE_PRICE
                                     ? "Say 'above' or 'below'."
                                     : "The alert was not set.");
             // It may have triggered at once.
-            List<AlertReportDecoder> reports = answer.all(AlertReportDecoder.class);
+            List<AlertReportDecoder> reports = answer.all(AlertReportDecoder::new);
             return tell(reports.subList(reports.size() - 1, reports.size()));
         }
     }
@@ -123,9 +123,10 @@ public final class AlertCommand extends CommandGroup {
         protected int run() {
             long id = Amounts.whole("alert", number, Long.MAX_VALUE);
             ReasonFacts facts = desk().facts().with("command.alertId", id);
-            Inbox.Answer answer = desk().request(() -> desk().session().alert().cancel(id), () -> "alert list");
+            RequestOutcome answer =
+                    desk().request(() -> desk().session().alert().cancel(id), () -> "alert list");
             facts.check(answer, "CommandRejected", "Nothing was cancelled.");
-            return tell(answer.all(AlertReportDecoder.class));
+            return tell(answer.all(AlertReportDecoder::new));
         }
     }
 }

@@ -9,7 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.ExecType;
@@ -100,20 +102,27 @@ final class LiveOrderCommands {
                             + "If it has ended, 'tally order status " + name + "' tells how.");
         }
 
-        final Inbox.Answer change(OrderNews order, ReasonFacts facts, LongSupplier request) {
+        final RequestOutcome change(OrderNews order, ReasonFacts facts, LongSupplier request) {
             String number = OrderNews.number(order.report().orderId());
             // Whatever the answer needs is asked for first: nothing may fail between a change and its report.
             directory().account(order.report().accountId());
-            Inbox.Answer answer = desk().request(request, () -> "order status " + number);
-            if (answer.isRefused(RejectReason.UNKNOWN_ORDER)) {
+            RequestOutcome answer = desk().request(request, () -> "order status " + number);
+            if (answer.reason() == RejectReason.UNKNOWN_ORDER) {
                 throw notLive();
             }
             facts.of(order.instrument()).check(answer, "OrderChangeRejected", "Order " + number + " is unchanged.");
             return answer;
         }
 
-        final int tell(Inbox.Answer answer, OrderNews order) {
-            return tell(answer, report -> report.orderId() == order.report().orderId());
+        static Predicate<ExecutionReportDecoder> sameOrder(ExecutionReportDecoder order) {
+            return report -> report.orderId() == order.orderId();
+        }
+
+        final int tell(RequestOutcome answer, OrderNews order) {
+            return tell(
+                    answer.all(ExecutionReportDecoder::new),
+                    answer.all(AlertReportDecoder::new),
+                    sameOrder(order.report()));
         }
     }
 
@@ -222,8 +231,13 @@ final class LiveOrderCommands {
                     .with("quantity", total)
                     .with("quantity", open)
                     .with("event.clOrdText", text);
-            Inbox.Answer answer = change(order, facts, request(order));
-            return tell(withOtherSessions(answer, order.report().orderId()), order);
+            RequestOutcome answer = change(order, facts, request(order));
+            return tell(
+                    withOtherSessions(
+                            answer.all(ExecutionReportDecoder::new),
+                            order.report().orderId()),
+                    answer.all(AlertReportDecoder::new),
+                    sameOrder(order.report()));
         }
 
         private void readWords() {
@@ -274,17 +288,17 @@ final class LiveOrderCommands {
         }
 
         /** The fills of a replace go to the session that entered the order. If that is another one, the events have them. */
-        private Inbox.Answer withOtherSessions(Inbox.Answer answer, long orderId) {
-            List<ExecutionReportDecoder> own = answer.all(ExecutionReportDecoder.class).stream()
+        private List<ExecutionReportDecoder> withOtherSessions(List<ExecutionReportDecoder> reports, long orderId) {
+            List<ExecutionReportDecoder> own = reports.stream()
                     .filter(report -> report.orderId() == orderId)
                     .toList();
             if (own.stream().anyMatch(report -> report.execType() == ExecType.TRADE)
                     && own.get(0).execType() != ExecType.REPLACED) {
                 // There were more reports than the session keeps.
-                return completed(answer, OrderNews.number(orderId));
+                return completed(reports, OrderNews.number(orderId));
             }
             if (own.size() != 1 || own.get(0).leavesQty() == 0) {
-                return answer;
+                return reports;
             }
             ExecutionReportDecoder replaced = own.get(0);
             String state = new OrderNews(desk(), replaced).state();
@@ -296,13 +310,13 @@ final class LiveOrderCommands {
                                 now -> now.orderId() == orderId)
                         .stream()
                         .anyMatch(now -> new OrderNews(desk(), now).state().equals(state))) {
-                    return answer;
+                    return reports;
                 }
-                return completed(answer, OrderNews.number(orderId));
+                return completed(reports, OrderNews.number(orderId));
             } catch (CommandFailure e) {
                 warn("the order was replaced, and may have traded; see 'tally order status " + name + "'. "
                         + e.getMessage());
-                return answer;
+                return reports;
             }
         }
     }
@@ -322,7 +336,7 @@ final class LiveOrderCommands {
         protected int run() {
             OrderNews live = find();
             if (live != null && !wantsHistory) {
-                return tell(new Inbox.Answer(List.of(live.report())), live);
+                return tell(List.of(live.report()), List.of(), report -> true);
             }
             List<ExecutionReportDecoder> reports = lastOrder(live == null ? isNamed() : sameOrder(live.report()));
             if (reports.isEmpty()) {
@@ -334,11 +348,7 @@ final class LiveOrderCommands {
                 // It began under another name.
                 reports = lastOrder(sameOrder(reports.get(0)));
             }
-            return tell(new Inbox.Answer(List.copyOf(reports)), report -> true);
-        }
-
-        private static Predicate<ExecutionReportDecoder> sameOrder(ExecutionReportDecoder order) {
-            return report -> report.orderId() == order.orderId();
+            return tell(reports, List.of(), report -> true);
         }
 
         private List<ExecutionReportDecoder> lastOrder(Predicate<ExecutionReportDecoder> isNamed) {

@@ -6,15 +6,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
-import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OrderNews;
 import org.tallystick.terminal.desk.Wording;
@@ -68,14 +70,17 @@ final class ManyOrdersCommands {
             Side side = side();
             int instrumentId = instrumentId();
             int count = 0;
-            Inbox.Answer refused = null;
+            RequestOutcome refused = null;
+            ExchangeSession session = desk().session();
             for (int accountId : accountIds()) {
-                Inbox.Answer answer = desk().massCancel(accountId, instrumentId, side);
-                Inbox.MassCancelled done = answer.first(Inbox.MassCancelled.class);
-                if (done == null) {
+                RequestOutcome answer = desk().request(
+                                () -> session.massCancel(accountId, session.nextClientSeq(), instrumentId, side),
+                                () -> "order open");
+                if (answer.status() == RequestOutcome.Status.REFUSED) {
                     refused = answer;
                 } else {
-                    count += Math.toIntExact(done.orders());
+                    count += Math.toIntExact(
+                            answer.first(OrderMassCancelReportDecoder::new).totalAffectedOrders());
                 }
             }
             String text = Wording.count(count, "order") + " cancelled";

@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
-import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OrderNews;
 import org.tallystick.terminal.desk.Wording;
@@ -53,13 +54,13 @@ final class NewOrderCommands {
             check(
                     !phrase.needsNamedAccount() || !account.name().isEmpty(),
                     "The anonymous account has no self-trade prevention: add --self-trade-group 1, or use a named --account");
-            Inbox.Answer answer =
+            RequestOutcome answer =
                     desk().request(order.account(account.id())::send, () -> "order status cl=" + order.clOrdId());
-            desk().facts().check(answer, "CommandRejected", "The order was rejected.");
-            List<ExecutionReportDecoder> reports = answer.all(ExecutionReportDecoder.class);
+            List<ExecutionReportDecoder> reports = answer.all(ExecutionReportDecoder::new);
             if (reports.stream().anyMatch(report -> report.execType() == ExecType.REJECTED)) {
                 return reject(OrderStory.of(desk(), reports), instrument);
             }
+            desk().facts().check(answer, "CommandRejected", "The order was rejected.");
             Predicate<ExecutionReportDecoder> isNew = report -> report.accountId() == account.id()
                     && IntStream.range(0, phrase.orders()).anyMatch(leg -> order.clOrdId(leg) == report.clOrdId());
             if (reports.isEmpty()) {
@@ -70,7 +71,10 @@ final class NewOrderCommands {
             }
             // A sweep may cause more reports than the session keeps. The oldest go first.
             boolean isWhole = reports.stream().anyMatch(report -> report.execType() == ExecType.NEW);
-            return tell(isWhole ? answer : completed(answer, "cl=" + order.clOrdId()), isNew);
+            return tell(
+                    isWhole ? reports : completed(reports, "cl=" + order.clOrdId()),
+                    answer.all(AlertReportDecoder::new),
+                    isNew);
         }
 
         private int reject(List<OrderStory> orders, Tradable instrument) {

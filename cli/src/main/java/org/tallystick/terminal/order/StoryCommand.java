@@ -22,12 +22,14 @@ import picocli.CommandLine.Command;
 @Command
 abstract class StoryCommand extends DeskCommand {
     /** Tells of the orders that were meant, then of the other orders and the alerts of the session that they affected. */
-    final int tell(Inbox.Answer answer, Predicate<ExecutionReportDecoder> isMeant) {
-        Map<Boolean, List<OrderStory>> stories =
-                OrderStory.of(desk(), answer.all(ExecutionReportDecoder.class)).stream()
-                        .collect(Collectors.partitioningBy(
-                                story -> isMeant.test(story.last().report())));
-        List<AlertNews> alerts = answer.all(AlertReportDecoder.class).stream()
+    final int tell(
+            List<ExecutionReportDecoder> reports,
+            List<AlertReportDecoder> alertReports,
+            Predicate<ExecutionReportDecoder> isMeant) {
+        Map<Boolean, List<OrderStory>> stories = OrderStory.of(desk(), reports).stream()
+                .collect(Collectors.partitioningBy(
+                        story -> isMeant.test(story.last().report())));
+        List<AlertNews> alerts = alertReports.stream()
                 .map(report -> new AlertNews(desk(), report))
                 .toList();
         if (isJson()) {
@@ -46,20 +48,20 @@ abstract class StoryCommand extends DeskCommand {
         return ExitCodes.DONE;
     }
 
-    /** An answer with the reports that the session did not get, from the events of its transaction. */
-    final Inbox.Answer completed(Inbox.Answer answer, String orderName) {
-        ExecutionReportDecoder any = answer.first(ExecutionReportDecoder.class);
-        List<Object> reports = new ArrayList<>(answer.all(AlertReportDecoder.class));
+    /** All execution reports of a transaction, from its events, where the session got only some. */
+    final List<ExecutionReportDecoder> completed(List<ExecutionReportDecoder> some, String orderName) {
+        ExecutionReportDecoder any = some.get(0);
+        List<ExecutionReportDecoder> reports = new ArrayList<>();
         try {
             readReports(report -> {
                 if (report.header().logPosition() == any.header().logPosition()) {
                     reports.add(Inbox.copy(report));
                 }
             });
-            return new Inbox.Answer(reports);
+            return reports;
         } catch (CommandFailure | EventStreamException e) {
             warn("fills may be missing here; see 'tally order status " + orderName + "'. " + e.getMessage());
-            return answer;
+            return some;
         }
     }
 

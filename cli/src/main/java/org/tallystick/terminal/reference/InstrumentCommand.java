@@ -5,6 +5,7 @@ import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -202,8 +203,8 @@ public final class InstrumentCommand extends CommandGroup {
         @Override
         protected int run() {
             Tradable it = directory().instrument(symbol);
-            Inbox.Indication auction =
-                    desk().ask(() -> desk().session().indicative(it.id())).first(Inbox.Indication.class);
+            Inbox.Indication auction = Inbox.Indication.of(
+                    desk().ask(() -> desk().session().indicative(it.id())).first(AuctionIndicativeDecoder::new));
             if (isJson()) {
                 return print(json(it).put("indicative", auction == null ? null : auction.json(it)));
             }

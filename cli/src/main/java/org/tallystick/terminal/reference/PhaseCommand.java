@@ -7,6 +7,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -16,7 +17,6 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
-import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReasonFacts;
 import org.tallystick.terminal.desk.TerminalSession;
@@ -66,9 +66,9 @@ final class PhaseCommand extends DeskCommand {
     static void set(TerminalSession desk, Tradable instrument, TradingPhase phase) {
         String symbol = instrument.symbol();
         ReasonFacts facts = desk.facts();
-        Inbox.Answer answer = desk.request(
+        RequestOutcome answer = desk.request(
                 () -> desk.session().tradingPhase(instrument.id(), phase), () -> "instrument show " + symbol);
-        if (answer.isRefused(RejectReason.BOOK_CROSSED)) {
+        if (answer.reason() == RejectReason.BOOK_CROSSED) {
             throw new CommandFailure(
                     RejectReason.BOOK_CROSSED,
                     facts.sentence("CommandRejected", RejectReason.BOOK_CROSSED) + "\n  tally instrument phase "

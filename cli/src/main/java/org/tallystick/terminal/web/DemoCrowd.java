@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeCommands;
-import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
@@ -64,7 +64,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     private final List<Stock> stocks = new ArrayList<>();
     private final Random random;
     private final IdleStrategy idle;
-    private final ExchangeConnection connection;
+    private final BlockingClient<IllegalStateException> client;
     private final ExchangeSession operator;
     private final ExchangeSession crowd;
     private long nowMs = System.currentTimeMillis() - PAST.toMillis();
@@ -75,11 +75,13 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     DemoCrowd(ExchangeEndpoint exchange, long seed) {
         random = new Random(seed);
         idle = exchange.idleStrategy();
-        connection = exchange.connect(OPERATOR, new ConnectionListener() {});
-        while (connection.sendGenesis(GenesisParameters.of(System.currentTimeMillis(), ClockMode.FLOW, OPERATOR)) < 0) {
-            idle.idle(connection.poll());
-        }
-        operator = connection.openSession(SessionConfig.of(OPERATOR, "demo"), this);
+        client = new BlockingClient<>(
+                exchange.connect(OPERATOR, new ConnectionListener() {}),
+                idle::idle,
+                Duration.ofSeconds(30),
+                why -> new IllegalStateException("the demo's exchange takes no more commands"));
+        client.sendGenesis(GenesisParameters.of(System.currentTimeMillis(), ClockMode.FLOW, OPERATOR));
+        operator = client.attach(SessionConfig.of(OPERATOR, "demo"), this);
         for (String name : PARTICIPANTS) {
             int id = PARTICIPANTS.indexOf(name) + 1;
             if (id > 1) {
@@ -92,14 +94,12 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         list("XYZ", "XYZ Shipping", 0, new Stock(2, 5, 5, 182_50));
         list("GOLD", "Gold, in ounces", 3, new Stock(3, 50, 125, 2400_00));
         list("AUCT", "An auction every minute", 0, new Stock(4, 1, 10, 25_00));
-        crowd = connection.openSession(SessionConfig.of("CROWD", "demo"), this);
+        crowd = client.attach(SessionConfig.of("CROWD", "demo"), this);
         tradeThePast();
         for (int i = 0; i < QUOTES; i++) {
             stocks.forEach(this::quote);
         }
-        while (crowd.unacknowledged() > 0) {
-            idle.idle(connection.poll());
-        }
+        client.awaitAnswers();
     }
 
     private void list(String symbol, String name, int qtyDecimals, Stock stock) {
@@ -129,7 +129,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
 
     /** Does a tenth of a second of trading. Only the stock with the auctions ever has its phase set. */
     void step() {
-        while (connection.poll() > 0) {
+        while (client.connection().poll() > 0) {
             idle.reset();
         }
         nowMs = System.currentTimeMillis();
@@ -207,13 +207,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
 
     private void send(ExchangeSession session, ToLongFunction<ExchangeSession> message) {
         session.transactTimeNs(TimeUnit.MILLISECONDS.toNanos(nowMs));
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (message.applyAsLong(session) < 0) {
-            if (session.isEnded() || System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("the demo's exchange takes no more commands");
-            }
-            idle.idle(connection.poll());
-        }
+        client.send(() -> message.applyAsLong(session));
     }
 
     @Override
@@ -235,6 +229,6 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
 
     @Override
     public void close() {
-        connection.close();
+        client.close();
     }
 }

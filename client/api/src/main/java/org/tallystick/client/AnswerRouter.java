@@ -128,7 +128,7 @@ final class AnswerRouter {
                         .wrapAndApplyHeader(message, 0, header)
                         .rulesVersion());
             case GenesisAckDecoder.TEMPLATE_ID -> {
-                genesis.onAnswer();
+                genesis.onAnswer(RejectReason.NONE);
                 listener.onGenesisAck(genesisAck.wrapAndApplyHeader(message, 0, header));
             }
             default -> {
@@ -139,7 +139,7 @@ final class AnswerRouter {
 
     private void onMessageReject() {
         messageReject.wrapAndApplyHeader(message, 0, header);
-        if (messageReject.refTemplateId() == GenesisDecoder.TEMPLATE_ID && !genesis.onAnswer()) {
+        if (messageReject.refTemplateId() == GenesisDecoder.TEMPLATE_ID && !genesis.onAnswer(messageReject.reason())) {
             return;
         }
         SessionDialog dialog = sessions.bySessionId(messageReject.sessionId());

@@ -17,6 +17,7 @@ import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.keys.Handshake;
+import org.tallystick.codecs.types.RejectReason;
 
 /**
  * A connection to an exchange, which carries any number of sessions. It follows the leader of the cluster. Where it is
@@ -220,6 +221,14 @@ public final class ExchangeConnection implements AutoCloseable {
     /** {@return the refusal of its key or name that has ended the connection, or null} */
     public AccessRefusedException refusal() {
         return link.lastFailure() instanceof AccessRefusedException refusal ? refusal : null;
+    }
+
+    NanoClock clock() {
+        return clock;
+    }
+
+    RejectReason genesisAnswer() {
+        return pendingGenesis.answer();
     }
 
     /** Ends the connection. Sessions that should end with it are terminated before. */

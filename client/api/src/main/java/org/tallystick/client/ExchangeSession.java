@@ -83,6 +83,11 @@ public final class ExchangeSession extends ExchangeCommands {
         return dialog.isOver() || dialog.state() == SessionDialog.State.TERMINATING;
     }
 
+    /** {@return the {@code RejectReason} that refused the session, the {@code TerminationReason} that ended it, or null} */
+    public Enum<?> endReason() {
+        return dialog.endReason();
+    }
+
     /** {@return the number that the exchange gave the session, 0 before it is known} */
     public int sessionId() {
         return dialog.sessionId();

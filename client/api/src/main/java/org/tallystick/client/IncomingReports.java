@@ -37,6 +37,7 @@ final class IncomingReports {
     private final AlertReportDecoder alertReport = new AlertReportDecoder();
     private final RequestRepeatedDecoder requestRepeated = new RequestRepeatedDecoder();
     private long nextSeq;
+    private int losses;
     private boolean isMissing;
     private boolean isRequestDue;
 
@@ -55,6 +56,11 @@ final class IncomingReports {
         if (nextSeq == 0) {
             nextSeq = seq;
         }
+    }
+
+    /** How often reports were lost for good. */
+    int losses() {
+        return losses;
     }
 
     boolean isMissing() {
@@ -94,6 +100,7 @@ final class IncomingReports {
         if (oldestSeq > nextSeq) {
             long from = nextSeq;
             nextSeq = oldestSeq;
+            losses++;
             listener.onReportsLost(from, oldestSeq);
         }
     }

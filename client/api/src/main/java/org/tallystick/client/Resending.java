@@ -1,5 +1,6 @@
 package org.tallystick.client;
 
+import java.util.function.LongConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
@@ -43,6 +44,7 @@ final class Resending {
     private final UnacknowledgedMessages unacknowledged;
     private final SessionListener listener;
     private final long maxAgeNs;
+    private final LongConsumer onGivenUp;
     private final CommandHeaderEncoder command = new CommandHeaderEncoder();
     private long next;
     private long end;
@@ -53,12 +55,14 @@ final class Resending {
             SessionMessages messages,
             UnacknowledgedMessages unacknowledged,
             SessionListener listener,
-            long maxAgeNs) {
+            long maxAgeNs,
+            LongConsumer onGivenUp) {
         this.connection = connection;
         this.messages = messages;
         this.unacknowledged = unacknowledged;
         this.listener = listener;
         this.maxAgeNs = maxAgeNs;
+        this.onGivenUp = onGivenUp;
     }
 
     boolean isPending() {
@@ -152,6 +156,7 @@ final class Resending {
 
     private void giveUp(long seq, int sessionId) {
         unacknowledged.giveUp(seq);
+        onGivenUp.accept(seq);
         SentOrders orders = unacknowledged.orders(seq);
         if (unacknowledged.isUnsupported(seq)) {
             UnsafeBuffer reject = new UnsafeBuffer(new byte[MessageRejectEncoder.BLOCK_LENGTH]);

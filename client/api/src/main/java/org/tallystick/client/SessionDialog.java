@@ -44,7 +44,9 @@ final class SessionDialog {
     private final Resending resending;
     private final IncomingReports reports;
     private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
+    private RequestObserver observer = new RequestObserver() {};
     private State state = State.DETACHED;
+    private Enum<?> endReason;
     private long attachId;
     private long token;
     private int attachments;
@@ -52,6 +54,7 @@ final class SessionDialog {
     private boolean hasBeenEstablished;
     private boolean isConnectionLost;
     private boolean isProbeDue;
+    private boolean isAskingForEnd;
     private boolean isDue;
     private long deadlineNs;
 
@@ -71,7 +74,12 @@ final class SessionDialog {
         this.messages = new SessionMessages(connection);
         this.unacknowledged = new UnacknowledgedMessages(config.maxUnacknowledged(), config.bufferLength());
         this.resending = new Resending(
-                connection, messages, unacknowledged, listener, config.maxAge().toNanos());
+                connection,
+                messages,
+                unacknowledged,
+                listener,
+                config.maxAge().toNanos(),
+                seq -> observer.onGivenUp(seq, unacknowledged.isUnsupported(seq)));
         this.reports = new IncomingReports(config.fromReportSeq(), listener);
         this.deadlineNs = connection.nowNs() + retryAfterNs;
     }
@@ -83,6 +91,27 @@ final class SessionDialog {
     /** Whether nothing will come of it any more. */
     boolean isOver() {
         return state == State.REFUSED || state == State.TERMINATED;
+    }
+
+    Enum<?> endReason() {
+        return endReason;
+    }
+
+    int losses() {
+        return reports.losses();
+    }
+
+    void observe(RequestObserver next) {
+        observer = next;
+    }
+
+    /** Sends a {@code Sequence}, whose answer shows where the reports of the last transaction end. */
+    void askWhetherAllIsReported() {
+        if (!isAskingForEnd && state == State.ESTABLISHED) {
+            isAskingForEnd = true;
+            isDue = true;
+            workOrWake();
+        }
     }
 
     int sessionId() {
@@ -349,7 +378,13 @@ final class SessionDialog {
         }
         if (sequence.nextSeq() > reports.nextSeq()) {
             onReportsGivenBelow(sequence.nextSeq());
-        } else if (!unacknowledged.isEmpty()) {
+            return;
+        }
+        isAskingForEnd = false;
+        if (sequence.nextSeq() == reports.nextSeq()) {
+            observer.onReportedBelow(unacknowledged.firstSeq());
+        }
+        if (!unacknowledged.isEmpty()) {
             // All reports are here, and messages are unanswered: reports of theirs may have been lost for good.
             isProbeDue = true;
             workOrWake();
@@ -428,6 +463,8 @@ final class SessionDialog {
             acknowledgeBelow(clientSeq + 1);
         }
         progress();
+        observer.onReport(buffer, templateId, clientSeq);
+        listener.onReport(reportHeader);
         reports.deliver(buffer, offset, templateId);
     }
 
@@ -456,16 +493,19 @@ final class SessionDialog {
 
     private void refuse(RejectReason reason) {
         state = State.REFUSED;
+        endReason = reason;
         listener.onRefused(reason);
     }
 
     private void end(TerminationReason reason) {
         state = State.TERMINATED;
+        endReason = reason;
         listener.onTerminated(reason);
     }
 
     private void progress() {
-        boolean isIdle = state == State.ESTABLISHED && unacknowledged.isEmpty() && !reports.isMissing();
+        boolean isIdle =
+                state == State.ESTABLISHED && unacknowledged.isEmpty() && !reports.isMissing() && !isAskingForEnd;
         deadlineNs = connection.nowNs() + (isIdle ? idleIntervalNs : retryAfterNs);
     }
 }

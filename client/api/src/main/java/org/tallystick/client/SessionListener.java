@@ -15,6 +15,7 @@ import org.tallystick.codecs.entry.ListedSessionDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
@@ -66,6 +67,13 @@ public interface SessionListener {
      * @param reason why
      */
     default void onTerminated(TerminationReason reason) {}
+
+    /**
+     * A report of any type has come. The method of its type is called next.
+     *
+     * @param header its number and its cause
+     */
+    default void onReport(ReportHeaderDecoder header) {}
 
     /**
      * Something happened to an order.

@@ -118,6 +118,16 @@ final class LossyExchange implements ClusterLink, EgressSink {
         listener.onNewLeader(random.nextInt(3));
     }
 
+    void fireTimer() {
+        engine.onTimer(nowNs, ++position);
+    }
+
+    /** Applies all that the client has sent, and loses the answers. */
+    void applyAndDropAnswers() {
+        deliver(ingress.size());
+        egress.clear();
+    }
+
     boolean isWithoutLeader() {
         return isConnected && !hasLeader;
     }

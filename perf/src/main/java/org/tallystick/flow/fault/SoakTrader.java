@@ -119,13 +119,11 @@ final class SoakTrader extends RoundTrips {
 
     @Override
     public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
-        super.onOrderCancelReject(reject);
         doubt("a cancel was refused: " + reject.reason());
     }
 
     @Override
     public void onBusinessMessageReject(BusinessMessageRejectDecoder reject) {
-        super.onBusinessMessageReject(reject);
         doubt("a message was refused: " + reject.reason());
     }
 }

@@ -126,7 +126,7 @@ final class ExchangeClient implements Peer {
 
     @Override
     public int poll() {
-        if (!client.isOpen()) {
+        if (!client.connection().isOpen()) {
             throw new PeerLostException("the exchange's connection has ended");
         }
         return client.pollOnly();

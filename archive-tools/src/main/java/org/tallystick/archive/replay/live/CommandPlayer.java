@@ -151,7 +151,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         if (!isFlow) {
             renewExpiries(type, originalNs);
         }
-        session.sent(exchange.retry(() -> session.session.sendAgain(sent, 0, message.capacity())), acceptedId);
+        session.sent(session.client.send(() -> session.session.sendAgain(sent, 0, message.capacity())), acceptedId);
         clock.sent(dueNs);
         commands++;
         if (type.templateId() == ListRequestDecoder.TEMPLATE_ID) {

@@ -4,15 +4,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
-import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
-import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
@@ -30,17 +27,16 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
     /** Of the ring, so that the reports of all unanswered messages fit into it. */
     private static final long RING_BYTES_A_MESSAGE = 512;
 
-    final Map<String, ExchangeConnection> connections = new HashMap<>();
+    final Map<String, BlockingClient<StorageException>> connections = new HashMap<>();
     final Map<String, PlayedSession> sessions = new HashMap<>();
     private final EmbeddedExchange exchange;
     private final IdleStrategy idle;
     private final PlayedIds ids;
     private int mostUnanswered;
-    private boolean hasGenesis;
     private int upgradedTo;
     private boolean isUpgradeAsked;
     private String failure;
-    private PlayedSession last;
+    private BlockingClient<StorageException> last;
 
     PlayedExchange(Path folder, Speed speed, PlayedIds ids) {
         exchange = EmbeddedExchange.launch(
@@ -52,19 +48,18 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
     void open(GenesisParameters genesis) {
         long fitting = Math.min(MOST_UNANSWERED, genesis.ringBytesPerSession() / RING_BYTES_A_MESSAGE);
         mostUnanswered = Math.max(16, Integer.highestOneBit((int) fitting));
-        ExchangeConnection connection = connection(genesis.operator());
-        retry(() -> connection.sendGenesis(genesis));
-        await("the genesis is answered", () -> hasGenesis);
+        last = connection(genesis.operator());
+        last.sendGenesis(genesis);
     }
 
     /** Asks until the node has stated which rules it knows: it has only just started. */
     void upgrade(String operator, int version) {
         drain();
-        ExchangeConnection connection = connection(operator);
+        BlockingClient<StorageException> client = connection(operator);
         long[] dueNs = {System.nanoTime()};
-        await("the rules are upgraded", () -> {
+        client.await("the rules are upgraded", () -> {
             if (upgradedTo != version && !isUpgradeAsked && System.nanoTime() - dueNs[0] >= 0) {
-                isUpgradeAsked = connection.sendRulesUpgrade(version) > 0;
+                isUpgradeAsked = client.connection().sendRulesUpgrade(version) > 0;
                 dueNs[0] = System.nanoTime() + UPGRADE_PAUSE_NS;
             }
             return upgradedTo == version;
@@ -77,40 +72,23 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
         if (session == null) {
             // The participant may be defined by a message without an answer yet.
             drain();
-            ExchangeConnection connection = connection(participant);
             session = new PlayedSession(
-                    connection, SessionConfig.of(participant, name).maxUnacknowledged(mostUnanswered), ids);
+                    connection(participant),
+                    SessionConfig.of(participant, name).maxUnacknowledged(mostUnanswered),
+                    ids);
             sessions.put(participant + '/' + name, session);
-            if (!connection.awaitEstablished(session.session)) {
-                session.check();
-                throw new StorageException("session " + participant + '/' + name + " was not established");
-            }
         }
-        if (last != null && last.connection != session.connection) {
+        if (last != session.client) {
             drain();
         }
-        last = session;
+        last = session.client;
         return session;
     }
 
-    /** Sends until the exchange takes the message, and returns its number. */
-    long retry(LongSupplier sending) {
-        long result = sending.getAsLong();
-        long deadlineNs = result < 0 ? deadlineNs() : 0;
-        while (result < 0) {
-            idle();
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new StorageException("the exchange that is played into takes no more messages: result " + result);
-            }
-            result = sending.getAsLong();
-        }
-        return result;
-    }
-
     void drain() {
-        await(
-                "all commands are answered",
-                () -> sessions.values().stream().allMatch(session -> session.session.unacknowledged() == 0));
+        if (last != null) {
+            last.awaitAnswers();
+        }
     }
 
     /** Lets the exchange work, and reads its answers. */
@@ -132,11 +110,8 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
 
     private int pollConnections() {
         int work = 0;
-        for (ExchangeConnection connection : connections.values()) {
-            work += connection.poll();
-        }
-        if (last != null) {
-            last.check();
+        for (BlockingClient<StorageException> client : connections.values()) {
+            work += client.connection().poll();
         }
         if (failure != null) {
             throw new StorageException("the exchange that is played into " + failure);
@@ -144,39 +119,14 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
         return work;
     }
 
-    /** Gives up when no answer has come for a while. */
-    private void await(String what, BooleanSupplier condition) {
-        long answers = answers();
-        long deadlineNs = deadlineNs();
-        while (!condition.getAsBoolean()) {
-            idle();
-            if (answers() != answers) {
-                answers = answers();
-                deadlineNs = deadlineNs();
-            }
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new StorageException("waited in vain until " + what);
-            }
-        }
-    }
-
-    private long answers() {
-        return sessions.values().stream()
-                .mapToLong(session -> session.session.nextReportSeq())
-                .sum();
-    }
-
-    private static long deadlineNs() {
-        return System.nanoTime() + PATIENCE.toNanos();
-    }
-
-    private ExchangeConnection connection(String principal) {
-        return connections.computeIfAbsent(principal, name -> exchange.connect(name, this));
-    }
-
-    @Override
-    public void onGenesisAck(GenesisAckDecoder ack) {
-        hasGenesis = true;
+    private BlockingClient<StorageException> connection(String principal) {
+        return connections.computeIfAbsent(
+                principal,
+                name -> new BlockingClient<>(
+                        exchange.connect(name, this),
+                        work -> idle.idle(work + pollConnections()),
+                        PATIENCE,
+                        StorageException::new));
     }
 
     @Override

@@ -1,45 +1,33 @@
 package org.tallystick.archive.replay.live;
 
-import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.types.ExecType;
-import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.node.storage.StorageException;
 
 /** A session that sends the commands of an original session, under its own numbers. */
 final class PlayedSession implements SessionListener {
-    final ExchangeConnection connection;
+    final BlockingClient<StorageException> client;
     final ExchangeSession session;
-    private final String name;
     private final PlayedIds ids;
 
     /** By number of a message without an answer, the original's id of its order; 0 for none. */
     private final long[] originalIds;
 
-    private String end;
-
-    PlayedSession(ExchangeConnection connection, SessionConfig config, PlayedIds ids) {
-        this.connection = connection;
-        this.name = config.participant() + '/' + config.session();
+    PlayedSession(BlockingClient<StorageException> client, SessionConfig config, PlayedIds ids) {
+        this.client = client;
         this.ids = ids;
         this.originalIds = new long[config.maxUnacknowledged() * 2];
-        this.session = connection.openSession(config, this);
+        this.session = client.attach(config, this);
     }
 
     /** A message was sent, for which the original accepted an order; 0 for none. */
     void sent(long clientSeq, long originalId) {
         originalIds[(int) (clientSeq & originalIds.length - 1)] = originalId;
-    }
-
-    void check() {
-        if (end != null) {
-            throw new StorageException("the exchange that is played into has ended session " + name + ": " + end);
-        }
     }
 
     @Override
@@ -56,15 +44,5 @@ final class PlayedSession implements SessionListener {
         if (report.leavesQty() == 0 && report.orderId() != ExecutionReportDecoder.orderIdNullValue()) {
             ids.ended(report.orderId());
         }
-    }
-
-    @Override
-    public void onRefused(RejectReason reason) {
-        end = reason.name();
-    }
-
-    @Override
-    public void onTerminated(TerminationReason reason) {
-        end = reason.name();
     }
 }

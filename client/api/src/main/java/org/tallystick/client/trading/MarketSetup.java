@@ -1,34 +1,30 @@
 package org.tallystick.client.trading;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
-import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.entry.AdminReportDecoder;
-import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
-import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
-import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.ListKind;
@@ -46,15 +42,13 @@ import org.tallystick.codecs.types.TradingPhase;
  * }</pre>
  */
 public final class MarketSetup implements AutoCloseable {
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long MAX_QUANTITY = 1_000_000_000_000_000L;
     private static final int MAX_ATTEMPTS = 100;
     private static final int TRADER_ROLE = 1;
 
     private final ExchangeEndpoint exchange;
-    private final IdleStrategy idle;
-    private final Answers answers = new Answers();
-    private final ExchangeConnection connection;
+    private final BlockingClient<TradingException> client;
     private final List<Trader> traders = new ArrayList<>();
 
     /** The ids of the list that was read last, by name. */
@@ -62,13 +56,17 @@ public final class MarketSetup implements AutoCloseable {
 
     private ExchangeSession session;
     private SessionLease lease;
-    private Listing listing;
-    private RejectReason answer;
+
+    /** What is being waited for. */
+    private String subject = "the genesis";
 
     private MarketSetup(ExchangeEndpoint exchange, String operator) {
         this.exchange = exchange;
-        idle = exchange.idleStrategy();
-        connection = exchange.connect(operator, answers);
+        client = new BlockingClient<>(
+                exchange.connect(operator, new ConnectionListener() {}),
+                exchange.idleStrategy()::idle,
+                TIMEOUT,
+                why -> noAnswer());
     }
 
     /** An empty exchange gets a genesis with the default bounds and the operator that {@code tally} uses. */
@@ -92,14 +90,12 @@ public final class MarketSetup implements AutoCloseable {
     }
 
     private void begin(GenesisParameters genesis) {
-        boolean[] isSent = {false};
-        await("the genesis", () -> isSent[0] = isSent[0] || connection.sendGenesis(genesis) > 0);
+        check(client.sendGenesis(genesis));
         lease = exchange.leaseSession("setup");
-        session = connection.openSession(SessionConfig.of(genesis.operator(), lease.name()), answers);
+        subject = "the session of " + genesis.operator();
+        session = client.attach(SessionConfig.of(genesis.operator(), lease.name()), new SessionListener() {});
         // Ignored with the clock of the log; it leaves the clock of a flow where it is.
         session.transactTimeNs(0);
-        listing = session.listing();
-        await("the session of " + genesis.operator(), () -> {});
     }
 
     /** An instrument in continuous trading, with prices in cents and whole quantities. */
@@ -123,13 +119,15 @@ public final class MarketSetup implements AutoCloseable {
     /** Sets the phase of an instrument. */
     public MarketSetup phase(String symbol, TradingPhase phase) {
         int id = instrumentId(symbol);
-        return ask(phase + " for " + symbol, () -> session.tradingPhase(id, phase));
+        ask(phase + " for " + symbol, () -> session.tradingPhase(id, phase));
+        return this;
     }
 
     /** Runs the auction of an instrument. */
     public MarketSetup uncross(String symbol) {
         int id = instrumentId(symbol);
-        return ask("the uncross of " + symbol, () -> session.uncross(id, Dialog.ABSENT));
+        ask("the uncross of " + symbol, () -> session.uncross(id, Dialog.ABSENT));
+        return this;
     }
 
     /** A participant that may trade, with these accounts. Without any, a new participant gets the account "main". */
@@ -159,7 +157,7 @@ public final class MarketSetup implements AutoCloseable {
 
     @Override
     public void close() {
-        try (connection) {
+        try (client) {
             CloseHelper.closeAll(traders);
         } finally {
             CloseHelper.close(lease);
@@ -202,95 +200,38 @@ public final class MarketSetup implements AutoCloseable {
 
     private Map<String, Integer> read(ListKind kind) {
         ids.clear();
-        listing.begin(kind);
+        Listing listing = session.listing().begin(kind);
         while (!listing.isComplete()) {
-            ask("the list of " + kind, listing::requestPage);
+            RequestOutcome page = ask("the list of " + kind, listing::requestPage);
+            page.all(ListedInstrumentDecoder::new).forEach(each -> ids.put(each.symbol(), each.instrumentId()));
+            page.all(ListedParticipantDecoder::new).forEach(each -> ids.put(each.name(), each.participantId()));
+            page.all(ListedAccountDecoder::new)
+                    .forEach(each -> ids.put(each.participantId() + "/" + each.name(), each.accountId()));
+            if (!page.hasLostReports()) {
+                listing.advance(page.first(ListEndDecoder::new));
+            }
         }
         return ids;
     }
 
-    private MarketSetup ask(String what, LongSupplier request) {
-        long clientSeq = session.nextClientSeq();
-        await(what, () -> {
-            if (session.nextClientSeq() == clientSeq) {
-                request.getAsLong();
-            }
-        });
-        return this;
+    private RequestOutcome ask(String what, LongSupplier request) {
+        subject = what;
+        RequestOutcome outcome = client.request(request);
+        check(outcome.reason());
+        return outcome;
     }
 
-    private void await(String what, Runnable sending) {
-        long startNs = System.nanoTime();
-        answer = null;
-        while (answer == null) {
-            if (session != null && session.isEnded()) {
-                throw new TradingException("no answer about " + what + ": the session has ended");
-            }
-            if (System.nanoTime() - startNs > TIMEOUT_NS) {
-                throw new TradingException("no answer about " + what + ": is the exchange running?");
-            }
-            sending.run();
-            idle.idle(connection.poll());
-        }
+    private void check(RejectReason answer) {
         if (answer != RejectReason.NONE && answer != RejectReason.GENESIS_EXISTS) {
-            throw new TradingException("the exchange refused " + what, answer);
+            throw new TradingException("the exchange refused " + subject, answer);
         }
     }
 
-    private final class Answers implements ConnectionListener, SessionListener {
-        @Override
-        public void onGenesisAck(GenesisAckDecoder ack) {
-            answer = RejectReason.NONE;
-        }
-
-        @Override
-        public void onConnectionMessageReject(MessageRejectDecoder reject) {
-            answer = session == null ? reject.reason() : answer;
-        }
-
-        @Override
-        public void onEstablished(ExchangeSession established) {
-            answer = RejectReason.NONE;
-        }
-
-        @Override
-        public void onRefused(RejectReason reason) {
-            answer = reason;
-        }
-
-        @Override
-        public void onMessageReject(MessageRejectDecoder reject) {
-            answer = reject.reason();
-        }
-
-        @Override
-        public void onBusinessMessageReject(BusinessMessageRejectDecoder reject) {
-            answer = reject.reason();
-        }
-
-        @Override
-        public void onAdminReport(AdminReportDecoder report) {
-            answer = report.reason();
-        }
-
-        @Override
-        public void onListedInstrument(ListedInstrumentDecoder report) {
-            ids.put(report.symbol(), report.instrumentId());
-        }
-
-        @Override
-        public void onListedParticipant(ListedParticipantDecoder report) {
-            ids.put(report.name(), report.participantId());
-        }
-
-        @Override
-        public void onListedAccount(ListedAccountDecoder report) {
-            ids.put(report.participantId() + "/" + report.name(), report.accountId());
-        }
-
-        @Override
-        public void onListEnd(ListEndDecoder end) {
-            answer = listing.advance(end) ? RejectReason.NONE : answer;
-        }
+    private TradingException noAnswer() {
+        Enum<?> end = client.session() == null ? null : client.session().endReason();
+        return end instanceof RejectReason refusal
+                ? new TradingException("the exchange refused " + subject, refusal)
+                : new TradingException("no answer about " + subject
+                        + (end == null ? ": is the exchange running?" : ": the session has ended"));
     }
 }

@@ -11,14 +11,13 @@ import org.agrona.collections.IntArrayList;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.ClockMode;
-import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
@@ -40,7 +39,6 @@ public final class FlowPlayer implements AutoCloseable {
     private final PaperFlow flow;
     private final ClockMode clock;
     private final FlowPace pace = new FlowPace();
-    private final Answers answers = new Answers();
     private final IntArrayList flowAccounts = new IntArrayList();
     private final Map<String, Integer> paperAccounts = new HashMap<>();
     private final FlowRow next = new FlowRow();
@@ -83,7 +81,7 @@ public final class FlowPlayer implements AutoCloseable {
                         ? FlowGenesis.parameters(startNs)
                         : GenesisParameters.of(
                                 new SecureRandom().nextLong(1, Long.MAX_VALUE), clock, FlowGenesis.OPERATOR));
-        session = client.attach(SessionConfig.of(FlowGenesis.OPERATOR, "flow"), answers);
+        session = client.attach(SessionConfig.of(FlowGenesis.OPERATOR, "flow"), new SessionListener() {});
         session.transactTimeNs(startNs);
         sender = new RowSender(session) {
             @Override
@@ -139,11 +137,7 @@ public final class FlowPlayer implements AutoCloseable {
     }
 
     private RejectReason ask(LongSupplier request) throws IOException {
-        client.awaitAnswers();
-        answers.reason = RejectReason.NONE;
-        client.send(request);
-        client.awaitAnswers();
-        return answers.reason;
+        return client.request(request).reason();
     }
 
     private static void require(String what, RejectReason reason) throws IOException {
@@ -210,9 +204,12 @@ public final class FlowPlayer implements AutoCloseable {
 
     /** Waits until the exchange has applied all rows sent, and returns the number of its last event. */
     public long sync() throws IOException {
-        client.send(session.listing().begin(ListKind.NOTHING)::requestPage);
-        client.awaitAnswers();
-        return answers.eventSeq;
+        RequestOutcome page;
+        do {
+            page = client.request(session.listing()::requestPage);
+        } while (page.hasLostReports());
+        require("list", page.reason());
+        return page.first(ListEndDecoder::new).eventSeq();
     }
 
     /** Whether all rows have been sent. */
@@ -232,20 +229,5 @@ public final class FlowPlayer implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(client, flow);
-    }
-
-    private static final class Answers implements SessionListener {
-        private RejectReason reason;
-        private long eventSeq;
-
-        @Override
-        public void onAdminReport(AdminReportDecoder report) {
-            reason = report.reason();
-        }
-
-        @Override
-        public void onListEnd(ListEndDecoder end) {
-            eventSeq = end.eventSeq();
-        }
     }
 }

@@ -10,11 +10,11 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -88,33 +88,34 @@ final class FlowEntry implements AutoCloseable {
 
     private void connectAfterOthers(Instruments instruments, long startNs) throws IOException {
         earlier = new EarlierFlows();
-        Answers answers = new Answers();
         try (EventStreamReader events = exchange.events(earlier)) {
             readTo(1, events);
             earlier.checkGenesis();
-            ExchangeSession operator = client.attach(SessionConfig.of(FlowGenesis.OPERATOR, OPERATOR_SESSION), answers);
+            ExchangeSession operator =
+                    client.attach(SessionConfig.of(FlowGenesis.OPERATOR, OPERATOR_SESSION), new SessionListener() {});
             operator.transactTimeNs(0);
-            client.send(operator::hash);
-            client.await("the exchange has told its last event", () -> answers.lastEventSeq > 0);
-            readTo(answers.lastEventSeq, events);
+            HashReportDecoder hashes = client.request(operator::hash).first(HashReportDecoder::new);
+            if (hashes == null) {
+                throw new IOException("the exchange did not tell its last event");
+            }
+            readTo(hashes.eventSeq() + 1, events);
             numbers = earlier.numbersFor(instruments, startNs);
             if (numbers.participantId() == FlowNumbers.FIRST.participantId()) {
                 earlier = null;
             } else {
-                defineParticipant(operator, answers);
+                defineParticipant(operator);
             }
         }
         client.close();
         client = new MarketClient(exchange, participant);
     }
 
-    private void defineParticipant(ExchangeSession operator, Answers answers) throws IOException {
+    private void defineParticipant(ExchangeSession operator) throws IOException {
         participant = FlowGenesis.OPERATOR + "-" + numbers.participantId();
-        client.send(() -> operator.defineParticipant(
+        RequestOutcome definition = client.request(() -> operator.defineParticipant(
                 numbers.participantId(), participant, Participant.OPERATOR | Participant.TRADER));
-        client.await("the participant of the flow is defined", () -> answers.definition != null);
-        if (answers.definition != RejectReason.NONE) {
-            throw new IOException("the exchange refused the participant " + participant + ": " + answers.definition);
+        if (definition.status() != RequestOutcome.Status.APPLIED) {
+            throw new IOException("the exchange refused the participant " + participant + ": " + definition.reason());
         }
     }
 
@@ -153,21 +154,6 @@ final class FlowEntry implements AutoCloseable {
     public void close() {
         if (client != null) {
             client.close();
-        }
-    }
-
-    private static final class Answers implements SessionListener {
-        private RejectReason definition;
-        private long lastEventSeq;
-
-        @Override
-        public void onHashReport(HashReportDecoder report) {
-            lastEventSeq = report.eventSeq() + 1;
-        }
-
-        @Override
-        public void onAdminReport(AdminReportDecoder report) {
-            definition = report.reason();
         }
     }
 

@@ -6,12 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import org.HdrHistogram.Histogram;
 import org.tallystick.client.SessionListener;
-import org.tallystick.codecs.entry.AdminReportDecoder;
-import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
-import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
-import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.RejectReason;
@@ -42,7 +38,8 @@ public class RoundTrips implements SessionListener {
         lastSent.lazySet(clientSeq);
     }
 
-    private void answered(ReportHeaderDecoder report) {
+    @Override
+    public final void onReport(ReportHeaderDecoder report) {
         long clientSeq = report.clientSeq();
         if (clientSeq > lastAnswered.get()) {
             int slot = (int) clientSeq & CAPACITY - 1;
@@ -59,28 +56,7 @@ public class RoundTrips implements SessionListener {
 
     @Override
     public void onExecutionReport(ExecutionReportDecoder report) {
-        answered(report.header());
         fills += report.execType() == ExecType.TRADE ? 1 : 0;
-    }
-
-    @Override
-    public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
-        answered(reject.header());
-    }
-
-    @Override
-    public void onOrderMassCancelReport(OrderMassCancelReportDecoder report) {
-        answered(report.header());
-    }
-
-    @Override
-    public void onBusinessMessageReject(BusinessMessageRejectDecoder reject) {
-        answered(reject.header());
-    }
-
-    @Override
-    public void onAdminReport(AdminReportDecoder report) {
-        answered(report.header());
     }
 
     @Override

@@ -63,8 +63,7 @@ record ControlRoutes(OrderRequests requests) {
                             asset == null ? ExchangeCommands.NO_ID : asset.id(),
                             side));
             sum = sum.thenCombine(
-                    sent,
-                    (orders, receipt) -> Rejections.check(receipt).isRepeated() ? orders : orders + receipt.number());
+                    sent, (orders, receipt) -> receipt.checked().isRepeated() ? orders : orders + receipt.number());
         }
         return sum.thenApplyAsync(
                 orders -> Map.of("cancelled", orders), call.request().getContext());
@@ -96,7 +95,7 @@ record ControlRoutes(OrderRequests requests) {
                         0,
                         PendingCommand.Kind.PHASE,
                         session -> session.tradingPhase(asset.id(), phase))
-                .thenApply(Rejections::check)
+                .thenApply(PendingCommand.Receipt::checked)
                 .thenApplyAsync(
                         receipt -> asset.named().put("phase", phase.name()),
                         call.request().getContext());

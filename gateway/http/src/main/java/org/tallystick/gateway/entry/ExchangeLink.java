@@ -12,10 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestClient;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.SessionLease;
+import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.GatewayConfig;
@@ -40,8 +46,8 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
     private final ExchangeConnection connection;
     private final Thread thread = new Thread(this::run, "gateway-link");
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
-    private final Map<String, ParticipantLine> lines = new HashMap<>();
-    private final Set<ParticipantLine> busy = new HashSet<>();
+    private final Map<String, RequestClient> clients = new HashMap<>();
+    private final Set<RequestClient> busy = new HashSet<>();
     private final Map<String, DeadMansSwitch> switches = new HashMap<>();
     private final AtomicReference<CompletableFuture<Void>> nextBarrier = new AtomicReference<>();
     private CompletableFuture<Long> barrier;
@@ -56,6 +62,7 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
     private CompletableFuture<Void> historyCheck = CompletableFuture.completedFuture(null);
 
     private long historyCheckNs;
+    private boolean areCommandsHeld;
     private volatile boolean isRunning = true;
 
     /** {@code onOtherHistory} hears what shows that the exchange has lost events of the market. */
@@ -147,7 +154,7 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
                         throw new IllegalStateException(
                                 "a gateway needs version 2 of the rules: run tally cluster upgrade");
                     }
-                    long newest = Rejections.check(receipt).number();
+                    long newest = receipt.checked().number();
                     if (newest < knownSeq) {
                         onOtherHistory.accept(
                                 "the exchange has another history than the one that was read, as after a restore from a backup: its newest event is "
@@ -164,7 +171,7 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
                         participant,
                         PendingCommand.Kind.QUESTION,
                         RequestIdentity.of(signed, "").around(ExchangeLink::askNothing)))
-                .thenApply(receipt -> !Rejections.check(receipt).isRepeated());
+                .thenApply(receipt -> !receipt.checked().isRepeated());
     }
 
     private static long askNothing(ExchangeSession session) {
@@ -172,22 +179,53 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
     }
 
     /** {@return the receipt of a message, when the market has the events that its answer is made of} */
-    CompletableFuture<PendingCommand.Receipt> send(PendingCommand errand) {
-        errand.receipt.thenAccept(receipt -> eventsOf(errand, receipt).thenRun(() -> errand.done.complete(receipt)));
-        post(() -> {
-            ParticipantLine line = lines.computeIfAbsent(
-                    errand.participant, name -> new ParticipantLine(connection, name, lease.name(), timeout));
-            line.add(errand);
-            busy.add(line);
-        });
-        return errand.done;
+    CompletableFuture<PendingCommand.Receipt> send(PendingCommand command) {
+        return CompletableFuture.supplyAsync(() -> submit(command), this::post)
+                .thenCompose(Function.identity())
+                .thenCompose(receipt -> eventsOf(command, receipt).thenApply(seen -> receipt));
     }
 
-    private CompletableFuture<Void> eventsOf(PendingCommand errand, PendingCommand.Receipt receipt) {
-        if (!errand.kind.isAboutOrder() && errand.kind != PendingCommand.Kind.UNCROSS) {
+    private CompletableFuture<PendingCommand.Receipt> submit(PendingCommand command) {
+        RequestClient client = clients.compute(
+                command.participant,
+                (name, known) -> known == null || known.session().isEnded() ? open(name) : known);
+        busy.add(client);
+        return command.submit(client, () -> {
+            if (areCommandsHeld && command.kind != PendingCommand.Kind.QUESTION) {
+                return RequestClient.HELD;
+            }
+            command.sentNs = System.nanoTime();
+            client.session().transactTimeNs(trail.engineTimeNs());
+            return command.message.applyAsLong(client.session());
+        });
+    }
+
+    private RequestClient open(String participant) {
+        // An order is not sent again after its caller was told of the time-out, so that a look-up decides.
+        SessionConfig config = new SessionConfig(
+                participant,
+                lease.name(),
+                0,
+                CancelOnDisconnect.NEVER,
+                Duration.ZERO,
+                PendingCommand.MAX_UNDER_WAY,
+                256 << 10,
+                Duration.ofMillis(500),
+                Duration.ofMinutes(1),
+                timeout);
+        return new RequestClient(
+                connection.openSession(config, new SessionListener() {}), timeout, SystemNanoClock.INSTANCE);
+    }
+
+    private CompletableFuture<Void> eventsOf(PendingCommand command, PendingCommand.Receipt receipt) {
+        if (!command.kind.isAboutOrder() && command.kind != PendingCommand.Kind.UNCROSS) {
             return CompletableFuture.completedFuture(null);
         }
-        return receipt.isRepeated() ? market.reached(receipt.number()) : market.reachedPosition(receipt.logPosition());
+        return (receipt.isRepeated() ? market.reached(receipt.number()) : market.reachedPosition(receipt.logPosition()))
+                .orTimeout(command.sentNs + timeout.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS)
+                .exceptionally(failure -> {
+                    throw PendingCommand.statusUnknown();
+                });
     }
 
     CompletableFuture<Void> cancelAfter(String participant, Duration window) {
@@ -212,7 +250,7 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
             while (isRunning) {
                 if (work() > 0) {
                     workedNs = System.nanoTime();
-                } else if (switches.isEmpty() && busy.stream().noneMatch(ParticipantLine::awaitsExchange)) {
+                } else if (switches.isEmpty() && busy.isEmpty()) {
                     LockSupport.parkNanos(IDLE_PAUSE_NS);
                 } else {
                     LockSupport.parkNanos(Math.min(IDLE_PAUSE_NS, LEAST_PAUSE_NS + (System.nanoTime() - workedNs) / 8));
@@ -225,13 +263,13 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
         } finally {
             isRunning = false;
             inbox.forEach(Runnable::run);
-            busy.forEach(line -> line.giveUp(System.nanoTime()));
+            busy.forEach(RequestClient::abandon);
         }
     }
 
     private int work() {
         int work = connection.poll();
-        boolean areCommandsHeld = !checkHistory();
+        areCommandsHeld = !checkHistory();
         if (nextBarrier.get() != null && (barrier == null || barrier.isDone())) {
             CompletableFuture<Void> waiting = nextBarrier.getAndSet(null);
             barrier = newestEvent();
@@ -242,8 +280,8 @@ public final class ExchangeLink implements Door.Log, AutoCloseable {
             task.run();
             work++;
         }
-        busy.forEach(line -> line.work(trail.engineTimeNs(), areCommandsHeld));
-        busy.removeIf(ParticipantLine::isIdle);
+        busy.forEach(RequestClient::work);
+        busy.removeIf(client -> client.openRequests() == 0);
         switches.values().removeIf(DeadMansSwitch::work);
         return work;
     }

@@ -1,13 +1,25 @@
 package org.tallystick.gateway.entry;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestClient;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.RequestRepeatedDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 
 /** One message on its way through the exchange and back. */
 final class PendingCommand {
+    /** With so many requests of a participant under way, its orders are refused. */
+    static final int MAX_UNDER_WAY = 1024;
+
+    /** The bound for all other requests, so that a participant can still cancel. */
+    private static final int MAX_WITH_CANCELS = 64 * MAX_UNDER_WAY;
+
     /**
      * The first report about a message.
      *
@@ -16,7 +28,15 @@ final class PendingCommand {
      * @param number      of a list, the newest event; of a repetition, the first's first event; of a mass cancel, its orders
      * @param isRepeated  whether its key was known, so that nothing was done
      */
-    record Receipt(long logPosition, RejectReason reason, long number, boolean isRepeated) {}
+    record Receipt(long logPosition, RejectReason reason, long number, boolean isRepeated) {
+        /** {@return this, unless it is a refusal} */
+        Receipt checked() {
+            if (reason != RejectReason.NONE) {
+                throw Rejections.of(reason, null, null, null);
+            }
+            return this;
+        }
+    }
 
     enum Kind {
         ORDER,
@@ -35,18 +55,51 @@ final class PendingCommand {
     final String participant;
     final Kind kind;
     final ToLongFunction<ExchangeSession> message;
-    final CompletableFuture<Receipt> receipt = new CompletableFuture<>();
 
-    /** Completes once the gateway has also seen the events that the answer needs. */
-    final CompletableFuture<Receipt> done = new CompletableFuture<>();
-
-    long sinceNs = System.nanoTime();
-    long clientSeq;
+    /** When the message was last offered to its session. */
+    long sentNs;
 
     PendingCommand(String participant, Kind kind, ToLongFunction<ExchangeSession> message) {
         this.participant = participant;
         this.kind = kind;
         this.message = message;
+    }
+
+    /** {@return the receipt of the message that the writer sends; it fails with an {@link ApiException} if there is none} */
+    CompletableFuture<Receipt> submit(RequestClient client, LongSupplier writer) {
+        return client.submit(writer, kind == Kind.ORDER ? MAX_UNDER_WAY : MAX_WITH_CANCELS, kind.isAboutOrder())
+                .thenApply(this::receipt);
+    }
+
+    private Receipt receipt(RequestOutcome outcome) {
+        return switch (outcome.status()) {
+            case APPLIED, REFUSED -> new Receipt(outcome.logPosition(), outcome.reason(), number(outcome), false);
+            case REPEATED ->
+                new Receipt(
+                        0,
+                        outcome.reason(),
+                        outcome.first(RequestRepeatedDecoder::new).eventSeq(),
+                        true);
+            case OVERLOADED ->
+                throw new ApiException(
+                        503,
+                        "OVERLOADED",
+                        participant + " has " + MAX_UNDER_WAY + " requests under way; nothing was done");
+            case NOT_SENT ->
+                throw outcome.reason() == RejectReason.NONE
+                        ? notSent()
+                        : Rejections.ofSession(participant, outcome.reason());
+            case GIVEN_UP, UNKNOWN -> throw statusUnknown();
+        };
+    }
+
+    private static long number(RequestOutcome outcome) {
+        ListEndDecoder list = outcome.first(ListEndDecoder::new);
+        OrderMassCancelReportDecoder massCancel = outcome.first(OrderMassCancelReportDecoder::new);
+        if (list != null) {
+            return list.eventSeq();
+        }
+        return massCancel == null ? 0 : massCancel.totalAffectedOrders();
     }
 
     static ApiException statusUnknown() {

@@ -10,14 +10,6 @@ import org.tallystick.gateway.market.Asset;
 final class Rejections {
     private Rejections() {}
 
-    /** {@return the receipt, unless it is a refusal} */
-    static PendingCommand.Receipt check(PendingCommand.Receipt receipt) {
-        if (receipt.reason() != RejectReason.NONE) {
-            throw of(receipt.reason(), null, null, null);
-        }
-        return receipt;
-    }
-
     static ApiException ofSession(String participant, RejectReason reason) {
         return new ApiException(
                 status(reason) == 403 ? 403 : 503,

@@ -1,0 +1,195 @@
+package org.tallystick.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
+import org.tallystick.codecs.types.RejectReason;
+
+/**
+ * A connection for a caller that waits: for each {@linkplain #request request}, or only for room to {@linkplain #send
+ * send} the next message. A wait outlasts a failover. It fails when no report has come for the timeout, or when the
+ * connection or the newest session has ended. One thread at a time.
+ *
+ * @param <E> what a wait throws when it fails
+ */
+public class BlockingClient<E extends Exception> implements AutoCloseable {
+    private final ExchangeConnection connection;
+    private final IntConsumer idle;
+    private final Duration timeout;
+    private final Function<String, E> failure;
+    private final List<ExchangeSession> sessions = new ArrayList<>();
+    private RequestClient requests;
+
+    /**
+     * Takes over a connection, and closes it with itself.
+     *
+     * @param connection whose clock it uses
+     * @param idle       called after each poll with the work that was done, like {@code IdleStrategy::idle}
+     * @param timeout    of a wait; each report begins it anew
+     * @param failure    makes the exception from a text that says what was waited for, and what is in the way
+     */
+    public BlockingClient(
+            ExchangeConnection connection, IntConsumer idle, Duration timeout, Function<String, E> failure) {
+        this.connection = connection;
+        this.idle = idle;
+        this.timeout = timeout;
+        this.failure = failure;
+    }
+
+    /** {@return the connection} */
+    public final ExchangeConnection connection() {
+        return connection;
+    }
+
+    /** {@return the session that was attached last, or null} */
+    public final ExchangeSession session() {
+        return requests == null ? null : requests.session();
+    }
+
+    /**
+     * {@return the answer to a genesis: {@code NONE} if it was taken}
+     *
+     * @param genesis see {@link ExchangeConnection#sendGenesis}
+     * @throws E where no answer comes
+     */
+    public final RejectReason sendGenesis(GenesisParameters genesis) throws E {
+        send(() -> connection.sendGenesis(genesis));
+        await("the genesis is answered", () -> connection.genesisAnswer() != null);
+        return connection.genesisAnswer();
+    }
+
+    /**
+     * {@return a session, once it is established}
+     *
+     * @param config   which session, and how
+     * @param listener hears the session
+     * @throws E where it is refused, or not established in time
+     */
+    public final ExchangeSession attach(SessionConfig config, SessionListener listener) throws E {
+        ExchangeSession session = connection.openSession(config, listener);
+        sessions.add(session);
+        requests = new RequestClient(session, SessionConfig.UNLIMITED, connection.clock());
+        if (!pollUntil(session::isEstablished)) {
+            throw failure.apply(
+                    "the exchange did not establish the session " + config.participant() + "/" + config.session());
+        }
+        return session;
+    }
+
+    /**
+     * {@return the outcome of a request on the newest session}
+     *
+     * @param writer sends one message; called again after a negative result
+     * @throws E where the outcome is not known in time
+     */
+    public final RequestOutcome request(LongSupplier writer) throws E {
+        CompletableFuture<RequestOutcome> outcome = requests.submit(writer);
+        try {
+            await("a request is answered", () -> {
+                if (!session().isEnded()) {
+                    requests.work();
+                }
+                return outcome.isDone();
+            });
+        } finally {
+            requests.abandon();
+        }
+        return RequestClient.outcomeOf(outcome);
+    }
+
+    /**
+     * {@return the {@code clientSeq} of a message, as soon as it is sent} It allocates nothing unless it has to wait.
+     *
+     * @param writer sends one message; called again after a negative result
+     * @throws E where the exchange does not take it in time
+     */
+    public final long send(LongSupplier writer) throws E {
+        long first = writer.getAsLong();
+        if (first >= 0) {
+            return first;
+        }
+        long[] result = {first};
+        await("the exchange takes a message", () -> (result[0] = writer.getAsLong()) > 0);
+        return result[0];
+    }
+
+    /**
+     * Polls until everything that its sessions have sent is answered.
+     *
+     * @throws E where that does not happen in time
+     */
+    public final void awaitAnswers() throws E {
+        await("every message is answered", () -> sessions.stream().allMatch(each -> each.unacknowledged() == 0));
+    }
+
+    /**
+     * Polls until a condition holds.
+     *
+     * @param what      ends the sentence "waited in vain until"
+     * @param condition tested between polls
+     * @throws E where it does not hold in time
+     */
+    public final void await(String what, BooleanSupplier condition) throws E {
+        if (!pollUntil(condition)) {
+            throw failure.apply("waited in vain until " + what + ": " + obstacle());
+        }
+    }
+
+    /** {@return how much was read or sent} It idles if that is nothing. */
+    public final int poll() {
+        int work = connection.poll();
+        idle.accept(work);
+        return work;
+    }
+
+    private boolean pollUntil(BooleanSupplier condition) {
+        long reports = -1;
+        long sinceNs = 0;
+        while (!condition.getAsBoolean()) {
+            long nowNs = connection.clock().nanoTime();
+            if (reports != reportsSoFar()) {
+                reports = reportsSoFar();
+                sinceNs = nowNs;
+            }
+            if (!connection.isOpen()
+                    || requests != null && session().isEnded()
+                    || nowNs - sinceNs > timeout.toNanos()) {
+                return false;
+            }
+            poll();
+        }
+        return true;
+    }
+
+    private long reportsSoFar() {
+        long sum = 0;
+        for (ExchangeSession each : sessions) {
+            sum += each.nextReportSeq();
+        }
+        return sum;
+    }
+
+    private String obstacle() {
+        if (!connection.isOpen() || !connection.isConnected()) {
+            RuntimeException last = connection.lastFailure();
+            return (connection.isOpen() ? "no leader takes the connection" : "the connection has ended")
+                    + (last == null ? "" : "; the last failure was " + last.getMessage());
+        }
+        ExchangeSession session = session();
+        if (session != null && !session.isEstablished()) {
+            return session.isEnded() ? "the session has ended" : "the exchange does not establish the session";
+        }
+        return "the exchange is connected, but no report came for " + timeout.toSeconds() + " s"
+                + (session == null ? "" : "; unanswered messages: " + session.unacknowledged());
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

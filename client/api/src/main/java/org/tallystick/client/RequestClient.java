@@ -1,0 +1,252 @@
+package org.tallystick.client;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+import org.tallystick.client.RequestOutcome.Status;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
+import org.tallystick.codecs.types.RejectReason;
+
+/**
+ * Sends requests through a session, and gives each its {@link RequestOutcome}. A request is any function that sends one
+ * sequenced message. It waits under back pressure and during a failover, and the session applies it exactly once.
+ *
+ * <p>A request ends with the report that concludes it, such as a refusal or an {@code AdminReport}. Without one, it ends
+ * when all reports of its transaction have come. A mass cancel ends with its report, found by its {@code massCancelId}.
+ *
+ * <p>The session's listener still hears every report. Messages that are sent on the session directly cost nothing here.
+ * Call {@link #work} after each {@link ExchangeConnection#poll}, on the same thread; the futures complete in these two
+ * calls. {@link BlockingClient} does that for a caller that waits.
+ */
+public final class RequestClient {
+    /** Result of a request's function: it is held back for now, and later requests may be sent first. */
+    public static final long HELD = Long.MIN_VALUE;
+
+    private final ExchangeSession session;
+    private final long timeoutNs;
+    private final NanoClock clock;
+    private final Deque<Request> waiting = new ArrayDeque<>();
+    private final NavigableMap<Long, Request> sent = new TreeMap<>();
+
+    private static final class Request {
+        private final CompletableFuture<RequestOutcome> future = new CompletableFuture<>();
+        private final RequestOutcome outcome = new RequestOutcome();
+        private LongSupplier writer;
+        private boolean endsAtFirstReport;
+        private long sinceNs;
+        private long clientSeq;
+        private int lossesBefore;
+
+        /** Null unless it is a mass cancel. */
+        private Long massCancelId;
+    }
+
+    /**
+     * Takes over the requests of a session, which can have one such client.
+     *
+     * @param session that need not be established yet
+     * @param timeout how long a request may wait to be sent, and how long for its outcome after that
+     * @param clock   for these deadlines
+     */
+    public RequestClient(ExchangeSession session, Duration timeout, NanoClock clock) {
+        this.session = session;
+        this.timeoutNs = timeout.toNanos();
+        this.clock = clock;
+        session.dialog().observe(new Reports());
+    }
+
+    /** {@return the session that the requests are written to} */
+    public ExchangeSession session() {
+        return session;
+    }
+
+    /** {@return how many requests have no outcome yet} */
+    public int openRequests() {
+        return waiting.size() + sent.size();
+    }
+
+    /**
+     * {@return the outcome of a request, of which as many may be open as the session has messages under way}
+     *
+     * @param writer see {@link #submit(LongSupplier, int, boolean)}
+     */
+    public CompletableFuture<RequestOutcome> submit(LongSupplier writer) {
+        return submit(writer, session.config().maxUnacknowledged(), false);
+    }
+
+    /**
+     * {@return the outcome of a request, which is sent after those before it} The future fails only with the {@link
+     * IllegalArgumentException} or {@link IllegalStateException} of the writer.
+     *
+     * @param writer            sends one message and returns its {@code clientSeq}; called again after a negative result
+     * @param maxOpen           the request is {@code OVERLOADED} if so many are open
+     * @param endsAtFirstReport saves an order a round trip; its outcome then lacks the fills
+     */
+    public CompletableFuture<RequestOutcome> submit(LongSupplier writer, int maxOpen, boolean endsAtFirstReport) {
+        Request request = new Request();
+        request.writer = writer;
+        request.endsAtFirstReport = endsAtFirstReport;
+        request.sinceNs = clock.nanoTime();
+        if (openRequests() >= maxOpen) {
+            end(request, Status.OVERLOADED, RejectReason.NONE);
+        } else {
+            waiting.add(request);
+        }
+        return request.future;
+    }
+
+    /**
+     * {@return the outcome of a request that has ended} It throws what the writer has thrown.
+     *
+     * @param done a result of {@link #submit}
+     */
+    public static RequestOutcome outcomeOf(CompletableFuture<RequestOutcome> done) {
+        try {
+            return done.getNow(null);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** {@return how many requests it sent} It also ends those whose time has run out or whose session has ended. */
+    public int work() {
+        long nowNs = clock.nanoTime();
+        endOverdue(nowNs, session.isEnded() ? Long.MIN_VALUE : timeoutNs);
+        int count = 0;
+        while (session.isEstablished() && sendNext(nowNs)) {
+            count++;
+        }
+        if (session.unacknowledged() == 0
+                && !sent.isEmpty()
+                && sent.values().stream().anyMatch(request -> request.massCancelId == null)) {
+            session.dialog().askWhetherAllIsReported();
+        }
+        return count;
+    }
+
+    /** Ends all open requests as {@code NOT_SENT} or {@code UNKNOWN}. The session still resends those that it took. */
+    public void abandon() {
+        endOverdue(clock.nanoTime(), Long.MIN_VALUE);
+    }
+
+    private void endOverdue(long nowNs, long maxAgeNs) {
+        RejectReason refusal = session.endReason() instanceof RejectReason reason ? reason : RejectReason.NONE;
+        for (int left = waiting.size(); left > 0 && isOverdue(waiting.peek(), nowNs, maxAgeNs); left--) {
+            end(waiting.remove(), Status.NOT_SENT, refusal);
+        }
+        while (!sent.isEmpty() && isOverdue(sent.firstEntry().getValue(), nowNs, maxAgeNs)) {
+            end(sent.firstEntry().getValue(), Status.UNKNOWN, RejectReason.NONE);
+        }
+    }
+
+    private static boolean isOverdue(Request request, long nowNs, long maxAgeNs) {
+        return request != null && nowNs - request.sinceNs >= maxAgeNs;
+    }
+
+    /** Returns whether a request has left the queue. */
+    private boolean sendNext(long nowNs) {
+        for (Iterator<Request> queue = waiting.iterator(); queue.hasNext(); ) {
+            Request request = queue.next();
+            try {
+                request.clientSeq = request.writer.getAsLong();
+            } catch (IllegalArgumentException | IllegalStateException e) {
+                queue.remove();
+                request.future.completeExceptionally(e);
+                return true;
+            }
+            if (request.clientSeq > 0) {
+                queue.remove();
+                request.sinceNs = nowNs;
+                request.lossesBefore = session.dialog().losses();
+                request.massCancelId = massCancelId(request.clientSeq);
+                sent.put(request.clientSeq, request);
+            }
+            if (request.clientSeq != HELD) {
+                return request.clientSeq > 0;
+            }
+        }
+        return false;
+    }
+
+    private Long massCancelId(long clientSeq) {
+        UnacknowledgedMessages messages = session.dialog().unacknowledged();
+        return messages.orders(clientSeq).templateId() == OrderMassCancelRequestDecoder.TEMPLATE_ID
+                ? new OrderMassCancelRequestDecoder()
+                        .wrapAndApplyHeader(messages.buffer(), messages.offset(clientSeq), new MessageHeaderDecoder())
+                        .massCancelId()
+                : null;
+    }
+
+    private void end(Request request, Status status, RejectReason reason) {
+        request.outcome.set(status, reason);
+        end(request);
+    }
+
+    private void end(Request request) {
+        if (sent.remove(request.clientSeq) != null && session.dialog().losses() != request.lossesBefore) {
+            request.outcome.onReportsLost();
+        }
+        request.future.complete(request.outcome);
+    }
+
+    private final class Reports implements RequestObserver {
+        @Override
+        public void onReport(DirectBuffer report, int templateId, long clientSeq) {
+            onReportedBelow(clientSeq);
+            Request request = sent.isEmpty() ? null : requestOf(report, templateId, clientSeq);
+            if (request != null && (request.outcome.add(report, templateId) || request.endsAtFirstReport)) {
+                end(request);
+            }
+        }
+
+        private Request requestOf(DirectBuffer report, int templateId, long clientSeq) {
+            Request cause = sent.get(clientSeq);
+            if (templateId != OrderMassCancelReportDecoder.TEMPLATE_ID) {
+                // A mass cancel may end millions of orders.
+                boolean isSkipped =
+                        cause != null && cause.massCancelId != null && templateId == ExecutionReportDecoder.TEMPLATE_ID;
+                return isSkipped ? null : cause;
+            }
+            // The timer or a later request may complete a mass cancel. Only a refusal always comes at once.
+            OrderMassCancelReportDecoder done = RequestOutcome.decode(report, new OrderMassCancelReportDecoder());
+            Long id = done.massCancelId();
+            return done.reason() != RejectReason.NONE
+                    ? cause
+                    : sent.values().stream()
+                            .filter(request -> id.equals(request.massCancelId))
+                            .findFirst()
+                            .orElse(null);
+        }
+
+        @Override
+        public void onGivenUp(long clientSeq, boolean isUnsupported) {
+            Request request = sent.get(clientSeq);
+            if (request != null && isUnsupported) {
+                end(request, Status.REFUSED, RejectReason.UNSUPPORTED_RULES);
+            } else if (request != null) {
+                end(request, Status.GIVEN_UP, RejectReason.NONE);
+            }
+        }
+
+        @Override
+        public void onReportedBelow(long clientSeq) {
+            if (!sent.isEmpty() && sent.firstKey() < clientSeq) {
+                List.copyOf(sent.headMap(clientSeq).values()).stream()
+                        .filter(request -> request.massCancelId == null)
+                        .forEach(RequestClient.this::end);
+            }
+        }
+    }
+}

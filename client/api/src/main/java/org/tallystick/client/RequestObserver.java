@@ -1,0 +1,15 @@
+package org.tallystick.client;
+
+import org.agrona.DirectBuffer;
+
+/** What a session tells the one who matches its reports with its requests. */
+interface RequestObserver {
+    /** The next report, alone in its buffer. */
+    default void onReport(DirectBuffer report, int templateId, long clientSeq) {}
+
+    /** The message was not applied and never will be. */
+    default void onGivenUp(long clientSeq, boolean isUnsupported) {}
+
+    /** No further report will carry a lower number. */
+    default void onReportedBelow(long clientSeq) {}
+}
