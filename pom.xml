@@ -20,6 +20,7 @@
     <module>codecs</module>
     <module>cluster-node</module>
     <module>client</module>
+    <module>test-support</module>
     <module>archive-tools/store</module>
     <module>archive-tools</module>
     <module>gateway</module>
@@ -114,15 +115,8 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-node</artifactId>
+        <artifactId>tallystick-test-support</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-gateway</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
 
       <dependency>

@@ -81,6 +81,11 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -138,23 +143,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- Test code of other modules is there only where tests are built: scripts/tally builds without. -->
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.tallystick</groupId>
-          <artifactId>tallystick-gateway</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
     <profile>
       <!-- The archive that runs without the checkout. scripts/tally builds without it. -->
       <id>archive</id>

@@ -31,18 +31,33 @@
 
   <build>
     <plugins>
-      <!-- System tests damage the data of nodes with classes of this module's tests. -->
+      <!-- test-support depends on this module, and Maven allows no cycle even in test scope. So its sources are compiled here. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>tests</id>
+            <id>test-support</id>
             <goals>
-              <goal>test-jar</goal>
+              <goal>add-test-source</goal>
             </goals>
+            <configuration>
+              <sources>
+                <source>../../test-support/src/main/java</source>
+              </sources>
+            </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <testExcludes>
+            <!-- It needs Jackson. -->
+            <testExclude>org/tallystick/testing/WebClient.java</testExclude>
+          </testExcludes>
+        </configuration>
       </plugin>
     </plugins>
   </build>

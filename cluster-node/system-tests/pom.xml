@@ -29,8 +29,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-node</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

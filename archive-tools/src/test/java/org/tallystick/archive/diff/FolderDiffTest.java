@@ -12,13 +12,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.replay.EventFrame;
+import org.tallystick.archive.replay.EventFrames;
 import org.tallystick.archive.replay.RecordedMarket;
-import org.tallystick.archive.replay.StoredNode;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 /** The records of two nodes, byte for byte. */
 class FolderDiffTest {
@@ -42,12 +44,12 @@ class FolderDiffTest {
 
     private NodeFolder copied() {
         copy = stored.copyTo(folder.resolve("copy"));
-        return copy.open();
+        return NodeFolder.open(copy.path);
     }
 
     private FolderDiffResult compare() {
-        try (NodeFolder first = stored.open();
-                NodeFolder second = copy.open()) {
+        try (NodeFolder first = NodeFolder.open(stored.path);
+                NodeFolder second = NodeFolder.open(copy.path)) {
             return FolderDiff.compare(first, second, JobProgress.NONE);
         }
     }
@@ -69,7 +71,8 @@ class FolderDiffTest {
         assertTrue(part(result, "log").same() > 500);
         assertTrue(part(result, "events").same() > 500);
         assertEquals(
-                stored.open().events().stopPosition(), part(result, "events").sameEnd());
+                NodeFolder.open(stored.path).events().stopPosition(),
+                part(result, "events").sameEnd());
         assertEquals(3, result.parts().size());
         assertNull(result.parts().get(2).difference());
         assertEquals(List.of(), result.notes());
@@ -78,9 +81,9 @@ class FolderDiffTest {
     @Test
     void shouldTellTheFirstEventThatDiffers() {
         NodeFolder node = copied();
-        long at = StoredNode.find(
-                node, node.events(), StoredNode.event(event -> event.templateId() == TradeDecoder.TEMPLATE_ID));
-        StoredNode.forge(node.events(), at, data -> {
+        long at = StoredRecording.find(
+                node.events(), EventFrames.holding(event -> event.templateId() == TradeDecoder.TEMPLATE_ID));
+        StoredRecording.forge(node.events(), at, data -> {
             EventFrame frame = new EventFrame().wrap(data, 0, data.capacity());
             while (frame.next() && frame.templateId() != TradeDecoder.TEMPLATE_ID) {
                 // To the trade.
@@ -106,8 +109,8 @@ class FolderDiffTest {
     void shouldTellTheFirstEntryThatDiffers() {
         NodeFolder node = copied();
         int[] entry = new int[1];
-        long at = StoredNode.find(node, node.log(), data -> ++entry[0] == 60);
-        StoredNode.forge(node.log(), at, data -> data.putByte(50, (byte) (data.getByte(50) ^ 1)));
+        long at = StoredRecording.find(node.log(), data -> ++entry[0] == 60);
+        StoredRecording.forge(node.log(), at, data -> data.putByte(50, (byte) (data.getByte(50) ^ 1)));
 
         FolderDiffResult.Part log = part(compare(), "log");
 
@@ -121,8 +124,8 @@ class FolderDiffTest {
     @Test
     void shouldTellWhatOneHasMoreThanTheOther() {
         NodeFolder node = copied();
-        long at = StoredNode.find(node, node.events(), StoredNode.event(event -> event.seq() > 300));
-        StoredNode.cut(node.events(), at);
+        long at = StoredRecording.find(node.events(), EventFrames.holding(event -> event.seq() > 300));
+        StoredRecording.cut(node.events(), at);
 
         FolderDiffResult result = compare();
 
@@ -140,8 +143,8 @@ class FolderDiffTest {
         Recording snapshot = node.recording(node.snapshots().get(0).serviceRecordingId());
         long[] last = new long[1];
         int[] messages = new int[1];
-        last[0] = StoredNode.find(node, snapshot, data -> ++messages[0] == 3);
-        StoredNode.forge(snapshot, last[0], data -> data.putByte(20, (byte) (data.getByte(20) ^ 1)));
+        last[0] = StoredRecording.find(snapshot, data -> ++messages[0] == 3);
+        StoredRecording.forge(snapshot, last[0], data -> data.putByte(20, (byte) (data.getByte(20) ^ 1)));
 
         FolderDiffResult result = compare();
 
@@ -153,7 +156,7 @@ class FolderDiffTest {
     @Test
     void shouldSayThatARecordIsDamaged() {
         NodeFolder node = copied();
-        StoredNode.damage(node.log(), StoredNode.find(node, node.log(), data -> true) + 40);
+        StoredRecording.flip(node.log(), StoredRecording.find(node.log(), data -> true) + 40, 0);
 
         FolderDiffResult result = compare();
 

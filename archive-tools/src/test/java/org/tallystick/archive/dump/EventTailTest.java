@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -31,6 +30,7 @@ import org.tallystick.archive.source.RunningNode;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 
 @Timeout(180)
 @Order(1)
@@ -154,13 +154,8 @@ final class EventTailTest {
     }
 
     private void await(String last) {
-        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        List<String> now = lines();
-        while (now.isEmpty() || !now.get(now.size() - 1).endsWith(last)) {
-            assertTrue(System.nanoTime() < deadlineNs, () -> last + " after " + lines());
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-            now = lines();
-        }
+        Polling.until(
+                this::lines, now -> !now.isEmpty() && now.get(now.size() - 1).endsWith(last));
     }
 
     /** Each once, from the first shown on, with its name. */

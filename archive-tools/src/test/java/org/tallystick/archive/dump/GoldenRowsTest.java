@@ -14,7 +14,6 @@ import java.util.Locale;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tallystick.archive.Golden;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.codecs.events.AccountDefinedEncoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -28,6 +27,7 @@ import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.CauseKind;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.testing.Golden;
 
 /** Every event and every command in every format, as it stands in the golden files. */
 final class GoldenRowsTest {

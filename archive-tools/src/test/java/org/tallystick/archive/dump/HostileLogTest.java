@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.cluster.client.AeronCluster;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -19,11 +18,11 @@ import org.tallystick.archive.replay.RecordedMarket;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.node.RunningFile;
+import org.tallystick.testing.Polling;
 
 /** A client that sends what no client library sends, to a real node. */
 @Timeout(60)
 final class HostileLogTest {
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int LONGEST = 1_500_000;
 
     @TempDir
@@ -75,10 +74,6 @@ final class HostileLogTest {
     }
 
     private static void until(RecordedMarket market, BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (!condition.getAsBoolean()) {
-            market.exchange().poll();
-            assertTrue(System.nanoTime() < deadlineNs, "in time");
-        }
+        Polling.await(condition, () -> market.exchange().poll());
     }
 }

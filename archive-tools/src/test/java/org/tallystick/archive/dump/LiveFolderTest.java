@@ -19,6 +19,7 @@ import org.tallystick.archive.replay.RecordedMarket;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.Polling;
 
 /** A node's folder read again and again while the node is under load. */
 @Timeout(120)
@@ -85,17 +86,13 @@ final class LiveFolderTest {
     }
 
     private void awaitEvents() {
-        long deadlineNs = System.nanoTime() + 30_000_000_000L;
-        while (true) {
+        Polling.await("the node records events", () -> {
             try (NodeFolder node = NodeFolder.open(folder)) {
-                if (node.events() != null && node.log() != null && node.committed() > 10_000) {
-                    return;
-                }
+                return node.events() != null && node.log() != null && node.committed() > 10_000;
             } catch (IllegalStateException e) {
                 // It is being made.
+                return false;
             }
-            assertTrue(System.nanoTime() < deadlineNs, "in time");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
+        });
     }
 }

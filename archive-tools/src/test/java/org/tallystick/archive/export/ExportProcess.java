@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.source.JobProgress;
@@ -14,6 +13,7 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.RowSink;
+import org.tallystick.testing.TestJvm;
 
 /** An export in a process of its own, which can be killed. */
 final class ExportProcess implements AutoCloseable {
@@ -31,24 +31,18 @@ final class ExportProcess implements AutoCloseable {
 
     /** Feeds a store in batches of so many events, and returns when the process is about to begin. */
     static ExportProcess start(Path folder, String address, ExportOptions options, int batchEvents) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--add-opens",
-                "java.base/jdk.internal.misc=ALL-UNNAMED",
-                "--add-opens",
-                "java.base/java.util.zip=ALL-UNNAMED",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                // A process that is killed while DuckDB's driver unpacks its library leaves 57 MB there.
-                "-Djava.io.tmpdir=" + folder.getParent(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                ExportProcess.class.getName(),
-                folder.toString(),
-                address,
-                options.asText(),
-                Integer.toString(batchEvents)));
-        Process process = new ProcessBuilder(command)
+        Process process = TestJvm.of(
+                        List.of(
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                // A process that is killed while DuckDB's driver unpacks its library leaves 57 MB
+                                // there.
+                                "-Djava.io.tmpdir=" + folder.getParent()),
+                        ExportProcess.class,
+                        folder.toString(),
+                        address,
+                        options.asText(),
+                        Integer.toString(batchEvents))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         BufferedReader out =

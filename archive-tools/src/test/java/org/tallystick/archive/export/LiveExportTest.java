@@ -41,6 +41,7 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 
 /** Following a node that is a process of its own. */
 @Timeout(240)

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +31,7 @@ import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedConfig.Threading;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Polling;
 
 /**
  * The folder of a node that recorded two days of a small market: two instruments of different decimals, two participants,
@@ -43,7 +43,6 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
     public static final long BEGIN_NS =
             TimeUnit.SECONDS.toNanos(Instant.parse("2026-01-05T08:00:00Z").getEpochSecond());
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String OPERATOR = "operator";
     private static final String TRADER = "alice";
     private static final int TRADER_ROLE = 1;
@@ -285,14 +284,10 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
     }
 
     private void await(ExchangeConnection connection, BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
+        Polling.await(condition, () -> {
             exchange.poll();
             connection.poll();
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("waited in vain");
-            }
-        }
+        });
     }
 
     @Override

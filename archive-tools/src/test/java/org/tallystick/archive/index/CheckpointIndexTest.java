@@ -27,6 +27,7 @@ import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.PurgedNode;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -377,7 +378,7 @@ class CheckpointIndexTest {
         trade(500);
         CheckpointIndex whole = built();
 
-        PurgedNode purged = new PurgedNode(node, kept);
+        PurgedNode purged = new PurgedNode(node, kept, 0);
         CheckpointIndex index =
                 CheckpointIndex.open(purged, temp.resolve("purged.index"), purged.committed(), false, EVERY_100);
         assertTrue(index.build(JobProgress.NONE));
@@ -398,9 +399,8 @@ class CheckpointIndexTest {
 
     @Test
     void shouldEndWhereTheEventsEnd() {
-        PurgedNode cut = new PurgedNode(node, 0);
         Checkpoint third = built().checkpoints().get(2);
-        cut.endEventsAt(third.eventPosition());
+        PurgedNode cut = new PurgedNode(node, 0, 0, third.eventPosition());
 
         CheckpointIndex index =
                 CheckpointIndex.open(cut, temp.resolve("cut.index"), node.committed(), false, EVERY_100);

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.replay.RecordedMarket;
-import org.tallystick.archive.replay.StoredNode;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeFolder;
@@ -24,6 +23,8 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 @Timeout(120)
 final class NodeListerTest {
@@ -51,7 +52,7 @@ final class NodeListerTest {
         Path copy = folder.resolve("node");
         node = Files.exists(copy)
                 ? NodeFolder.open(copy)
-                : new StoredNode(recorded.resolve("node")).copyTo(copy).open();
+                : NodeFolder.open(new StoredNode(recorded.resolve("node")).copyTo(copy).path);
     }
 
     private NodeListing list(boolean isEverything) {
@@ -103,7 +104,7 @@ final class NodeListerTest {
     @Test
     void shouldFindDamageInTheMiddleWhenItReadsEverything() {
         long early = frameAfter(node.events(), 0);
-        StoredNode.damage(node.events(), early + 40);
+        StoredRecording.flip(node.events(), early + 40, 0);
 
         String health = list(true).health();
         assertTrue(health.startsWith("the event stream is damaged behind " + early + ": "), health);
@@ -112,7 +113,7 @@ final class NodeListerTest {
     @Test
     void shouldSayThatTheEndIsMissing() {
         long cut = frameAfter(node.log(), node.log().stopPosition() - 2000);
-        StoredNode.cut(node.log(), cut);
+        StoredRecording.cut(node.log(), cut);
 
         NodeListing listing = list(false);
 
@@ -145,7 +146,7 @@ final class NodeListerTest {
     void shouldSayThatASnapshotIsDamaged() {
         LogEntries.Snapshot snapshot = node.snapshots().get(0);
         Recording recording = node.recording(snapshot.serviceRecordingId());
-        StoredNode.damage(recording, frameAfter(recording, 300) + 40);
+        StoredRecording.flip(recording, frameAfter(recording, 300) + 40, 0);
 
         NodeListing listing = list(false);
 

@@ -2,7 +2,6 @@ package org.tallystick.archive.query;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -35,11 +34,10 @@ import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.ShanghaiDay;
 
 /** The book at a time is that of the engine alone after all rows of the flow up to that time. */
 class BookAtFlowTest {
-    private static final Path DAY =
-            Path.of(System.getProperty("tallystick.data", "../shared/data")).resolve("sse-600519-20230207");
     private static final long TIME_STEP_NS = 20_000_000;
 
     @TempDir
@@ -142,13 +140,13 @@ class BookAtFlowTest {
 
     @Test
     void shouldAgreeInTheMiddleOfTheShanghaiDay() throws IOException {
-        assumeTrue(Files.isDirectory(DAY), () -> "skipped, there is no " + DAY + " (see TALLYSTICK_DATA)");
-        instruments = DAY.resolve("instruments.csv");
+        instruments = ShanghaiDay.file("instruments.csv");
         try (BufferedReader day = new BufferedReader(new InputStreamReader(
-                new GZIPInputStream(Files.newInputStream(DAY.resolve("flow.csv.gz"))), StandardCharsets.US_ASCII))) {
+                new GZIPInputStream(Files.newInputStream(ShanghaiDay.file("flow.csv.gz"))),
+                StandardCharsets.US_ASCII))) {
             day.lines().forEach(lines::add);
         }
-        Path folder = run(DAY.resolve("flow.csv.gz"));
+        Path folder = run(ShanghaiDay.file("flow.csv.gz"));
         try (NodeFolder node = NodeFolder.open(folder)) {
             Place place = Place.time(EngineTime.parse("2023-02-07T10:30:00+08:00"));
             byte[] expected = engineBookOf(1 + 27_814);

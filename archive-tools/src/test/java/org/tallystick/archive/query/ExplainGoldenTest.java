@@ -26,7 +26,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.tallystick.archive.Golden;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
@@ -36,6 +35,7 @@ import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.testing.Golden;
 
 /** Every kind of event and every reason, explained. */
 class ExplainGoldenTest {

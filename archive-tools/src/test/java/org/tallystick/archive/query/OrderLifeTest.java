@@ -11,7 +11,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.archive.Golden;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.source.JobProgress;
@@ -22,6 +21,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.node.storage.StorageException;
+import org.tallystick.testing.Golden;
 
 /** The life of an order, from the events alone. */
 class OrderLifeTest {

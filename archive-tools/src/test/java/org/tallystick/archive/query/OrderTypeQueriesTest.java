@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.archive.Golden;
 import org.tallystick.archive.replay.BookCsv;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.Golden;
 
 /** Orders with terms in the answers to questions. */
 final class OrderTypeQueriesTest {

@@ -16,7 +16,6 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.archive.Golden;
 import org.tallystick.archive.index.CheckpointIndex;
 import org.tallystick.archive.query.SessionHistory.SessionLine;
 import org.tallystick.archive.scenario.Scenario;
@@ -27,6 +26,7 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Golden;
 
 /** All of a session in both directions. */
 class SessionHistoryTest {

@@ -25,6 +25,7 @@ import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedConfig.Threading;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Polling;
 
 /**
  * An exchange of one node with the participants ALPHA, the operator, and BETA, each with an account and a session, and one
@@ -180,11 +181,7 @@ public final class RecordedMarket implements ConnectionListener, AutoCloseable {
     }
 
     private void until(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            idle.idle(alphas.poll() + (betas == null ? 0 : betas.poll()));
-            assertTrue(System.nanoTime() - deadlineNs < 0, "in time");
-        }
+        Polling.await(condition, () -> idle.idle(alphas.poll() + (betas == null ? 0 : betas.poll())));
     }
 
     private static final class Hashes implements SessionListener {

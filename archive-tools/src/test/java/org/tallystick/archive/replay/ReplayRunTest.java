@@ -24,6 +24,7 @@ import org.tallystick.archive.replay.ReplayDifference.Kind;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.source.PurgedNode;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -33,6 +34,8 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.StorageException;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 /** A log run through an engine again, and held against what the node recorded. */
 class ReplayRunTest {
@@ -58,7 +61,7 @@ class ReplayRunTest {
     }
 
     private static ReplayResult run(StoredNode node, ReplayPlan plan) {
-        try (NodeFolder opened = node.open()) {
+        try (NodeFolder opened = NodeFolder.open(node.path)) {
             return new ReplayRun(opened, plan, JobProgress.NONE).run();
         } catch (IOException e) {
             throw new AssertionError(e);
@@ -88,7 +91,7 @@ class ReplayRunTest {
     @Test
     void shouldBeginWithASnapshotAndComeToTheSameEnd() {
         ReplayResult all = run(ReplayPlan.all());
-        LogEntries.Snapshot snapshot = stored.open().snapshots().get(0);
+        LogEntries.Snapshot snapshot = NodeFolder.open(stored.path).snapshots().get(0);
 
         ReplayResult latest = run(ReplayPlan.all().fromLatestSnapshot());
         ReplayResult named = run(ReplayPlan.all().fromSnapshot(snapshot.logPosition()));
@@ -109,7 +112,7 @@ class ReplayRunTest {
         StorageException failure =
                 assertThrows(StorageException.class, () -> run(ReplayPlan.all().fromSnapshot(17)));
 
-        long position = stored.open().snapshots().get(0).logPosition();
+        long position = NodeFolder.open(stored.path).snapshots().get(0).logPosition();
         assertEquals(stored.path + " has no snapshot at log position 17; it has " + position, failure.getMessage());
     }
 
@@ -151,7 +154,7 @@ class ReplayRunTest {
 
     private static long lastEventUpTo(long timeNs) {
         long last = 0;
-        try (NodeFolder node = stored.open();
+        try (NodeFolder node = NodeFolder.open(stored.path);
                 Frames frames = node.frames(node.events(), 0, Long.MAX_VALUE)) {
             EventFrame frame = new EventFrame();
             while (frames.next()) {
@@ -201,12 +204,12 @@ class ReplayRunTest {
     @Test
     void shouldTellADifferenceInAnEvent() {
         StoredNode copy = stored.copyTo(folder.resolve("copy"));
-        NodeFolder node = copy.open();
+        NodeFolder node = NodeFolder.open(copy.path);
         TradeDecoder trade = new TradeDecoder();
-        long at = StoredNode.find(
-                node, node.events(), StoredNode.event(event -> event.templateId() == TradeDecoder.TEMPLATE_ID));
+        long at = StoredRecording.find(
+                node.events(), EventFrames.holding(event -> event.templateId() == TradeDecoder.TEMPLATE_ID));
         int[] seq = new int[1];
-        StoredNode.forge(node.events(), at, data -> {
+        StoredRecording.forge(node.events(), at, data -> {
             EventFrame frame = new EventFrame().wrap(data, 0, data.capacity());
             while (frame.next()) {
                 if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
@@ -241,10 +244,10 @@ class ReplayRunTest {
     @Test
     void shouldTellADifferenceInAFramesHeader() {
         StoredNode copy = stored.copyTo(folder.resolve("copy"));
-        NodeFolder node = copy.open();
-        long at = StoredNode.find(
-                node, node.events(), StoredNode.event(event -> event.templateId() == TradeDecoder.TEMPLATE_ID));
-        StoredNode.forge(
+        NodeFolder node = NodeFolder.open(copy.path);
+        long at = StoredRecording.find(
+                node.events(), EventFrames.holding(event -> event.templateId() == TradeDecoder.TEMPLATE_ID));
+        StoredRecording.forge(
                 node.events(),
                 at,
                 data -> data.putLong(
@@ -265,9 +268,9 @@ class ReplayRunTest {
     @Test
     void shouldTellADifferenceInTheLog() {
         StoredNode copy = stored.copyTo(folder.resolve("copy"));
-        NodeFolder node = copy.open();
-        long at = StoredNode.find(node, node.log(), data -> isOrder(data, Side.BUY));
-        StoredNode.forge(
+        NodeFolder node = NodeFolder.open(copy.path);
+        long at = StoredRecording.find(node.log(), data -> isOrder(data, Side.BUY));
+        StoredRecording.forge(
                 node.log(),
                 at,
                 data -> data.putLong(
@@ -294,10 +297,10 @@ class ReplayRunTest {
     @Test
     void shouldTellEventsThatTheLogDoesNotGive() {
         StoredNode copy = stored.copyTo(folder.resolve("copy"));
-        NodeFolder node = copy.open();
-        long at = StoredNode.find(node, node.log(), data -> isOrder(data, Side.BUY));
+        NodeFolder node = NodeFolder.open(copy.path);
+        long at = StoredRecording.find(node.log(), data -> isOrder(data, Side.BUY));
         // An order of a number that was used before leaves no trace.
-        StoredNode.forge(
+        StoredRecording.forge(
                 node.log(),
                 at,
                 data -> data.putLong(
@@ -315,20 +318,20 @@ class ReplayRunTest {
     @Test
     void shouldTellEventsThatWereNotRecorded() {
         StoredNode copy = stored.copyTo(folder.resolve("copy"));
-        NodeFolder node = copy.open();
+        NodeFolder node = NodeFolder.open(copy.path);
         // A frame gets the content of the one behind it, as if its command had not been recorded.
         long[] seq = new long[1];
-        long at = StoredNode.find(node, node.events(), data -> {
+        long at = StoredRecording.find(node.events(), data -> {
             seq[0] = frame(data).header().firstSeq();
             return seq[0] >= 40;
         });
         byte[][] next = new byte[1][];
-        StoredNode.find(node, node.events(), data -> {
+        StoredRecording.find(node.events(), data -> {
             boolean isNext = frame(data).header().firstSeq() > seq[0];
-            next[0] = isNext ? StoredNode.bytes(data, 0, data.capacity()) : null;
+            next[0] = isNext ? data.byteArray() : null;
             return isNext;
         });
-        StoredNode.forge(
+        StoredRecording.forge(
                 node.events(), at, data -> data.putBytes(0, next[0], 0, Math.min(next[0].length, data.capacity())));
 
         ReplayDifference difference = run(copy, ReplayPlan.all()).record().difference();
@@ -343,10 +346,10 @@ class ReplayRunTest {
     void shouldTellARecordThatEndsEarlierApartFromADifference() {
         StoredNode copy = stored.copyTo(folder.resolve("copy")).withoutMark();
         long at;
-        try (NodeFolder node = copy.open()) {
-            at = StoredNode.find(
-                    node, node.events(), data -> frame(data).header().firstSeq() > 500);
-            StoredNode.cut(node.events(), at);
+        try (NodeFolder node = NodeFolder.open(copy.path)) {
+            at = StoredRecording.find(
+                    node.events(), data -> frame(data).header().firstSeq() > 500);
+            StoredRecording.cut(node.events(), at);
         }
 
         ReplayResult result = run(copy, ReplayPlan.all().withUncommitted());
@@ -362,11 +365,11 @@ class ReplayRunTest {
     @Test
     void shouldSayThatARecordIsShorterThanTheNodeHadNoted() {
         StoredNode copy = stored.copyTo(folder.resolve("copy"));
-        try (NodeFolder node = copy.open()) {
-            StoredNode.cut(
+        try (NodeFolder node = NodeFolder.open(copy.path)) {
+            StoredRecording.cut(
                     node.events(),
-                    StoredNode.find(
-                            node, node.events(), data -> frame(data).header().firstSeq() > 500));
+                    StoredRecording.find(
+                            node.events(), data -> frame(data).header().firstSeq() > 500));
         }
 
         ReplayResult result = run(copy, ReplayPlan.all());
@@ -380,14 +383,13 @@ class ReplayRunTest {
     @Test
     void shouldSayThatARecordIsTorn() {
         StoredNode copy = stored.copyTo(folder.resolve("copy")).withoutMark();
-        try (NodeFolder node = copy.open()) {
-            StoredNode.damage(
+        try (NodeFolder node = NodeFolder.open(copy.path)) {
+            StoredRecording.flip(
                     node.events(),
-                    StoredNode.find(
-                                    node,
-                                    node.events(),
-                                    data -> frame(data).header().firstSeq() > 500)
-                            + 100);
+                    StoredRecording.find(
+                                    node.events(), data -> frame(data).header().firstSeq() > 500)
+                            + 100,
+                    0);
         }
 
         ReplayResult result = run(copy, ReplayPlan.all().withUncommitted());
@@ -399,11 +401,11 @@ class ReplayRunTest {
     @Test
     void shouldStopWhereTheLogIsKnownToBeCommittedAndTellTheTail() {
         StoredNode copy = stored.copyTo(folder.resolve("copy")).withoutMark();
-        try (NodeFolder node = copy.open()) {
-            StoredNode.cut(
+        try (NodeFolder node = NodeFolder.open(copy.path)) {
+            StoredRecording.cut(
                     node.events(),
-                    StoredNode.find(
-                            node, node.events(), data -> frame(data).header().firstSeq() > 900));
+                    StoredRecording.find(
+                            node.events(), data -> frame(data).header().firstSeq() > 900));
         }
         ReplayResult all = run(copy, ReplayPlan.all().withUncommitted());
 
@@ -424,9 +426,9 @@ class ReplayRunTest {
     @Test
     void shouldSayThatTheLogEndsBeforeWhatWasCommitted() {
         StoredNode copy = stored.copyTo(folder.resolve("copy"));
-        try (NodeFolder node = copy.open()) {
+        try (NodeFolder node = NodeFolder.open(copy.path)) {
             long position = node.committed() / 2;
-            StoredNode.cut(node.log(), StoredNode.find(node, node.log(), new Predicate<>() {
+            StoredRecording.cut(node.log(), StoredRecording.find(node.log(), new Predicate<>() {
                 private long bytes;
 
                 @Override
@@ -447,9 +449,9 @@ class ReplayRunTest {
 
     @Test
     void shouldTellWhatLiesBeforeTheBeginOfTheRecord() throws IOException {
-        try (NodeFolder node = stored.open()) {
-            long at = StoredNode.find(
-                    node, node.events(), data -> frame(data).header().firstSeq() > 500);
+        try (NodeFolder node = NodeFolder.open(stored.path)) {
+            long at = StoredRecording.find(
+                    node.events(), data -> frame(data).header().firstSeq() > 500);
 
             ReplayResult result = new ReplayRun(new PurgedNode(node, 0, at), ReplayPlan.all(), JobProgress.NONE).run();
 
@@ -462,7 +464,7 @@ class ReplayRunTest {
 
     @Test
     void shouldBeginWithTheOldestSnapshotWhereTheLogWasPurged() throws IOException {
-        try (NodeFolder node = stored.open()) {
+        try (NodeFolder node = NodeFolder.open(stored.path)) {
             long snapshot = node.snapshots().get(0).logPosition();
 
             ReplayResult result =
@@ -487,8 +489,8 @@ class ReplayRunTest {
             assertTrue(done <= total, () -> done + " of " + total);
             greatest[0] = Math.max(greatest[0], done);
         };
-        try (NodeFolder good = stored.open();
-                NodeFolder other = copy.open()) {
+        try (NodeFolder good = NodeFolder.open(stored.path);
+                NodeFolder other = NodeFolder.open(copy.path)) {
             NodeSource without = new PurgedNode(other, Long.MAX_VALUE, 0);
 
             List<ReplayRuns.Outcome> outcomes =
@@ -523,8 +525,8 @@ class ReplayRunTest {
     @Test
     void shouldLeaveTheRecordAloneWhereItIsTold() {
         StoredNode copy = stored.copyTo(folder.resolve("copy"));
-        try (NodeFolder node = copy.open()) {
-            StoredNode.forge(node.events(), 0, data -> data.putByte(40, (byte) 1));
+        try (NodeFolder node = NodeFolder.open(copy.path)) {
+            StoredRecording.forge(node.events(), 0, data -> data.putByte(40, (byte) 1));
         }
 
         ReplayResult result = run(copy, ReplayPlan.all().withoutComparison());
@@ -540,7 +542,7 @@ class ReplayRunTest {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         int windows = 0;
         int withoutAllocation = 0;
-        try (NodeFolder node = stored.open();
+        try (NodeFolder node = NodeFolder.open(stored.path);
                 RecordedComparison comparison = new RecordedComparison(node, 0);
                 LogReplay replay = LogReplay.fromBeginning(node, node.committed(), comparison)) {
             while (replay.entries() < 1_000) {

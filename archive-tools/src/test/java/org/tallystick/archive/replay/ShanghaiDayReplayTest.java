@@ -2,7 +2,6 @@ package org.tallystick.archive.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,23 +20,23 @@ import org.tallystick.flow.run.EmbeddedAccess;
 import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.ShanghaiDay;
 
 /** A recorded day of a real exchange through a node, and its log through an engine again. */
 @Timeout(120)
 class ShanghaiDayReplayTest {
-    private static final Path DAY =
-            Path.of(System.getProperty("tallystick.data", "../shared/data")).resolve("sse-600519-20230207");
-
     @TempDir
     private Path folder;
 
     @Test
     void shouldGiveTheTradesOfTheDay() throws IOException {
-        assumeTrue(Files.isDirectory(DAY), () -> "skipped, there is no " + DAY + " (see TALLYSTICK_DATA)");
         Path data = folder.resolve("node");
         new SessionRunner(
                         new FlowRun(
-                                DAY.resolve("flow.csv.gz"), DAY.resolve("instruments.csv"), folder.resolve("ran"), 0),
+                                ShanghaiDay.file("flow.csv.gz"),
+                                ShanghaiDay.file("instruments.csv"),
+                                folder.resolve("ran"),
+                                0),
                         () -> new EmbeddedAccess(
                                 EmbeddedConfig.defaults().folder(data).durability(Durability.MEMORY)),
                         0,
@@ -54,7 +53,7 @@ class ShanghaiDayReplayTest {
         assertEquals(18_685, result.work().trades());
         assertTrue(result.areHashesAsRecorded());
         try (BufferedReader expected = new BufferedReader(new InputStreamReader(
-                        new GZIPInputStream(Files.newInputStream(DAY.resolve("trades.csv.gz"))),
+                        new GZIPInputStream(Files.newInputStream(ShanghaiDay.file("trades.csv.gz"))),
                         StandardCharsets.US_ASCII));
                 BufferedReader found = Files.newBufferedReader(folder.resolve("replayed/trades.csv"))) {
             for (String line = expected.readLine(); line != null; line = expected.readLine()) {

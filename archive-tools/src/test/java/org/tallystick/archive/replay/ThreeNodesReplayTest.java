@@ -36,6 +36,7 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.node.storage.HighWaterMarkFile;
+import org.tallystick.testing.Polling;
 
 /** A day through three node processes: each node's own log gives each node's own record. */
 @Timeout(240)
@@ -102,11 +103,9 @@ class ThreeNodesReplayTest {
                 .mapToLong(NodeStatus::commitPosition)
                 .max()
                 .orElseThrow();
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (cluster.nodes().stream().anyMatch(node -> markOf(node.folder()) < end)) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "a node has not noted " + end + " as committed");
-            Thread.sleep(20);
-        }
+        Polling.await(
+                "all nodes note " + end + " as committed",
+                () -> cluster.nodes().stream().noneMatch(node -> markOf(node.folder()) < end));
     }
 
     private static long markOf(Path node) {

@@ -17,10 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.replay.RecordedMarket;
-import org.tallystick.archive.replay.StoredNode;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 /** What is just being written to files, and what is truly damaged. */
 @Timeout(60)
@@ -47,9 +48,7 @@ final class LiveFramesTest {
 
     @BeforeEach
     void copy() {
-        NodeFolder node = new StoredNode(recorded.resolve("node"))
-                .copyTo(folder.resolve("node"))
-                .open();
+        NodeFolder node = NodeFolder.open(new StoredNode(recorded.resolve("node")).copyTo(folder.resolve("node")).path);
         recording = node.events();
         try (Frames frames = node.frames(recording, 0, Long.MAX_VALUE)) {
             while (frames.next()) {
@@ -69,12 +68,12 @@ final class LiveFramesTest {
 
     @Test
     void shouldWaitForAFrameThatIsBeingWritten() throws InterruptedException {
-        StoredNode.damage(recording, last + FIRST_BYTE_OF_DATA);
+        StoredRecording.flip(recording, last + FIRST_BYTE_OF_DATA, 0);
         try (LiveFrames frames = new LiveFrames(recording, 0, Long.MAX_VALUE)) {
             for (long i = 1; i < count; i++) {
                 assertTrue(frames.next());
             }
-            Thread writer = new Thread(() -> StoredNode.damage(recording, last + FIRST_BYTE_OF_DATA));
+            Thread writer = new Thread(() -> StoredRecording.flip(recording, last + FIRST_BYTE_OF_DATA, 0));
             writer.start();
 
             assertTrue(frames.next());
@@ -87,7 +86,7 @@ final class LiveFramesTest {
 
     @Test
     void shouldCallDamagedWhatStaysSo() {
-        StoredNode.damage(recording, last + FIRST_BYTE_OF_DATA);
+        StoredRecording.flip(recording, last + FIRST_BYTE_OF_DATA, 0);
         long beginNs = System.nanoTime();
         try (LiveFrames frames = new LiveFrames(recording, 0, Long.MAX_VALUE)) {
             assertEquals(count - 1, readAll(frames));
@@ -99,7 +98,7 @@ final class LiveFramesTest {
 
     @Test
     void shouldGoOnWhenAskedAgainAtTheEnd() throws IOException {
-        StoredNode.cut(recording, last);
+        StoredRecording.cut(recording, last);
         try (LiveFrames frames = new LiveFrames(recording, 0, Long.MAX_VALUE)) {
             assertEquals(count - 1, readAll(frames));
             assertNull(frames.damage());

@@ -27,13 +27,13 @@ import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.ClientDriver;
-import org.tallystick.node.StoredFolder;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredRecording;
 
 /** A running node read over its archive, held against its folder. */
 @Timeout(180)
@@ -104,7 +104,7 @@ final class NodeArchiveTest {
             NodeFolder files = NodeFolder.open(other);
             Recording older = files.recording(files.snapshots().get(1).serviceRecordingId());
             ArchiveCatalog.read(NodeFolder.archive(other))
-                    .writeStopPosition(older, StoredFolder.frameBefore(older, older.stopPosition()));
+                    .writeStopPosition(older, StoredRecording.frameBefore(older, older.stopPosition()));
             node.start();
 
             try (NodeArchive archive = NodeArchive.connect(node.archive())) {

@@ -1,10 +1,8 @@
 package org.tallystick.archive.source;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -30,24 +28,19 @@ import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.NodeThread;
+import org.tallystick.testing.Polling;
 
 /** A node of one member that is reached over UDP, on a thread of its own, and the operator as its client. */
 public final class RunningNode implements ConnectionListener, SessionListener, AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
     private final Path folder;
     private final Member member;
     private final IdleStrategy idle = new BackoffIdleStrategy(10, 10, 1_000, 1_000_000);
-    private Thread thread;
+    private NodeThread thread;
     private ExchangeNode node;
     private ExchangeConnection connection;
     private ExchangeSession session;
     private boolean hasGenesis;
-    private volatile boolean isStopping;
-    private volatile boolean isReady;
-    private volatile boolean isSnapshotWanted;
-    private volatile long snapshots;
-    private volatile Throwable thrown;
 
     /** A node that runs, with an exchange that is open. */
     public RunningNode(Path folder) {
@@ -81,25 +74,21 @@ public final class RunningNode implements ConnectionListener, SessionListener, A
 
     /** Takes a snapshot, and waits for it. */
     public RunningNode snapshot() {
-        long before = snapshots;
-        isSnapshotWanted = true;
-        until(() -> snapshots > before);
+        long before = thread.snapshots();
+        until(thread::requestSnapshot);
+        until(() -> thread.snapshots() > before);
         return this;
     }
 
     /** Starts the node. */
     public void start() {
-        isStopping = false;
-        isReady = false;
         node = new ExchangeNode(NodeConfig.builder(folder)
                 .member(0, List.of(member))
                 .durability(Durability.MEMORY)
                 .threading(Threading.QUIET, List.of())
                 .build());
-        thread = new Thread(this::drive, "node-under-test");
-        thread.setDaemon(true);
-        thread.start();
-        until(() -> isReady);
+        thread = new NodeThread(node).start();
+        until(thread::isReady);
     }
 
     /** Connects the operator again after a start. */
@@ -114,14 +103,8 @@ public final class RunningNode implements ConnectionListener, SessionListener, A
             connection.close();
             connection = null;
         }
-        isStopping = true;
-        try {
-            thread.join(TIMEOUT.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        assertTrue(!thread.isAlive(), "the node has ended");
-        assertNull(thrown, () -> thrown.toString());
+        thread.stop();
+        thread.assertNoFailure();
     }
 
     @Override
@@ -131,7 +114,7 @@ public final class RunningNode implements ConnectionListener, SessionListener, A
 
     @Override
     public void close() {
-        if (thread.isAlive()) {
+        if (thread.isRunning()) {
             stop();
         }
     }
@@ -151,30 +134,9 @@ public final class RunningNode implements ConnectionListener, SessionListener, A
     }
 
     private void until(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
+        Polling.await(condition, () -> {
             idle.idle(connection == null ? 0 : connection.poll());
-            assertNull(thrown, () -> thrown.toString());
-            assertTrue(System.nanoTime() - deadlineNs < 0, "in time");
-        }
-    }
-
-    private void drive() {
-        IdleStrategy waiting = Threading.QUIET.newIdleStrategy();
-        try {
-            node.startAndLead();
-            isReady = true;
-            while (!isStopping) {
-                waiting.idle(node.doWork());
-                if (isSnapshotWanted && node.requestSnapshot()) {
-                    isSnapshotWanted = false;
-                }
-                snapshots = node.snapshots();
-            }
-        } catch (Throwable e) {
-            thrown = e;
-        } finally {
-            node.onClose();
-        }
+            thread.assertNoFailure();
+        });
     }
 }

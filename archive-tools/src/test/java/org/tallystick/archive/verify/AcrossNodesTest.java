@@ -16,8 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.source.JobProgress;
-import org.tallystick.archive.verify.StoredNode.Frame;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.StoredRecording.Frame;
+import org.tallystick.testing.TestFiles;
 
 /** Nodes against each other: who differs is named, and what a node's own records say about it is not told again. */
 @Timeout(300)
@@ -62,7 +65,7 @@ class AcrossNodesTest {
 
     @Test
     void shouldNameTheNodeWhoseLogDiffersInWhatMakesNoEvents() {
-        Frame open = StoredNode.frame(
+        Frame open = StoredRecording.frame(
                 nodes.get(1).log(),
                 0,
                 frame -> ByteBuffer.wrap(frame.data())
@@ -70,7 +73,7 @@ class AcrossNodesTest {
                                 .getShort(2)
                         == SessionOpenEventDecoder.TEMPLATE_ID);
         // The last letter of the channel that answers go to.
-        StoredNode.forge(nodes.get(1).log(), open, 8 + SessionOpenEventDecoder.BLOCK_LENGTH + 4 + 20);
+        StoredRecording.forge(nodes.get(1).log(), open.position(), 8 + SessionOpenEventDecoder.BLOCK_LENGTH + 4 + 20);
 
         Finding found = only(verify(false, 0, 1, 2));
 
@@ -175,9 +178,9 @@ class AcrossNodesTest {
     void shouldFindTheEventStreamOfAnotherClusterInAFolder() {
         StoredNode other = new StoredNode(OtherCluster.record(folder.resolve("other"), 712));
         StoredNode node = nodes.get(1);
-        StoredNode.replace(node.events().segment(0), other.events().segment(0));
-        StoredNode.setLength(node.events().segment(0), node.events().segmentLength());
-        StoredNode.delete(node.events().segment(node.events().segmentLength()));
+        TestFiles.replace(node.events().segment(0), other.events().segment(0));
+        TestFiles.setLength(node.events().segment(0), node.events().segmentLength());
+        TestFiles.delete(node.events().segment(node.events().segmentLength()));
         node.catalog().writeStopPosition(node.events(), other.events().stopPosition());
 
         Finding found = only(verify(false, 1));
@@ -223,8 +226,8 @@ class AcrossNodesTest {
 
     /** Changes a time in the header of a frame, which is under no hash. */
     private static long editTime(StoredNode node) {
-        Frame frame = StoredNode.frame(node.events(), 3_000_000);
-        StoredNode.forge(node.events(), frame, 8 + FrameHeaderDecoder.logTimeEncodingOffset());
+        Frame frame = StoredRecording.frame(node.events(), 3_000_000);
+        StoredRecording.forge(node.events(), frame.position(), 8 + FrameHeaderDecoder.logTimeEncodingOffset());
         return frame.position();
     }
 

@@ -1,6 +1,7 @@
 package org.tallystick.archive.verify;
 
 import java.util.stream.Stream;
+import org.tallystick.testing.StoredNode;
 
 /**
  * One of the catalogue of damages: what it does to the folder of a node that was stopped, and as what it must be found.

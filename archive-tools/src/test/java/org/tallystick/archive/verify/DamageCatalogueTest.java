@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.testing.StoredNode;
 
 /** Each damage of the catalogue, planted into the folder of a node: found, named, placed, and told once. */
 @Timeout(300)

@@ -6,7 +6,7 @@ import static org.tallystick.archive.verify.Planting.editEntry;
 import static org.tallystick.archive.verify.Planting.forEachEntry;
 import static org.tallystick.archive.verify.Planting.rename;
 import static org.tallystick.archive.verify.Planting.writeMark;
-import static org.tallystick.archive.verify.StoredNode.frame;
+import static org.tallystick.testing.StoredRecording.frame;
 
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
@@ -15,18 +15,21 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
-import org.tallystick.archive.verify.StoredNode.Frame;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.HighWaterMarkFormat;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.StoredRecording.Frame;
+import org.tallystick.testing.TestFiles;
 
 /** Damages of a folder's small files and of snapshots. Places are in the middle of what was recorded, between the two snapshots, unless the damage says otherwise. */
 enum FolderDamage implements Damage {
     CATALOG_LOST(Problem.CATALOG_MISSING, "catalog") {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.delete(node.catalogFile());
+            TestFiles.delete(node.catalogFile());
             return NO_PLACE;
         }
     },
@@ -34,7 +37,7 @@ enum FolderDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             // The stop position of the log.
-            StoredNode.flipFile(node.catalogFile(), node.log().descriptorOffset() + STOP_POSITION + 1, 3);
+            TestFiles.flipFile(node.catalogFile(), node.log().descriptorOffset() + STOP_POSITION + 1, 3);
             return NO_PLACE;
         }
     },
@@ -65,21 +68,21 @@ enum FolderDamage implements Damage {
     RECORDING_LOG_LOST(Problem.RECORDING_LOG_MISSING, "recording.log") {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.delete(node.recordingLog());
+            TestFiles.delete(node.recordingLog());
             return NO_PLACE;
         }
     },
     RECORDING_LOG_TYPE(Problem.RECORDING_LOG_DAMAGED, "recording.log") {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.writeFile(node.recordingLog(), RecordingLog.ENTRY_TYPE_OFFSET, new byte[] {9});
+            TestFiles.writeFile(node.recordingLog(), RecordingLog.ENTRY_TYPE_OFFSET, new byte[] {9});
             return NO_PLACE;
         }
     },
     RECORDING_LOG_CUT_OFF(Problem.RECORDING_LOG_DAMAGED, "recording.log") {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.io(() -> {
+            TestFiles.io(() -> {
                 byte[] bytes = Files.readAllBytes(node.recordingLog());
                 Files.write(node.recordingLog(), Arrays.copyOf(bytes, bytes.length - 20));
             });
@@ -99,7 +102,7 @@ enum FolderDamage implements Damage {
             List<LogEntries.Entry> terms = node.terms();
             LogEntries.Entry newest = terms.get(terms.size() - 1);
             long offset = newest.number() * 64L + RecordingLog.ENTRY_TYPE_OFFSET;
-            StoredNode.writeFile(node.recordingLog(), offset + 3, new byte[] {(byte) 0x80});
+            TestFiles.writeFile(node.recordingLog(), offset + 3, new byte[] {(byte) 0x80});
             return NO_PLACE;
         }
     },
@@ -140,7 +143,7 @@ enum FolderDamage implements Damage {
         public long plant(StoredNode node) {
             Recording recording = node.recording(node.snapshots().get(0).serviceRecordingId());
             Frame frame = frame(recording, recording.stopPosition() / 2);
-            StoredNode.flip(recording, frame.position() + HEADER + 9, 1);
+            StoredRecording.flip(recording, frame.position() + HEADER + 9, 1);
             return frame.position();
         }
     },
@@ -149,7 +152,7 @@ enum FolderDamage implements Damage {
         public long plant(StoredNode node) {
             Recording recording = node.recording(node.snapshots().get(1).serviceRecordingId());
             Frame frame = frame(recording, recording.stopPosition() / 2);
-            StoredNode.forge(recording, frame, frame.data().length - 4);
+            StoredRecording.forge(recording, frame.position(), frame.data().length - 4);
             return 0;
         }
     },
@@ -171,7 +174,7 @@ enum FolderDamage implements Damage {
                                     .order(ByteOrder.LITTLE_ENDIAN)
                                     .getShort(2)
                             == 103);
-            StoredNode.forge(recording, session, 8 + 1);
+            StoredRecording.forge(recording, session.position(), 8 + 1);
             return 0;
         }
     },
@@ -203,7 +206,7 @@ enum FolderDamage implements Damage {
     FILE_OF_NO_RECORDING(Problem.FILE_UNKNOWN, "archive") {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.io(() -> Files.write(node.archive().resolve("99-0.rec"), new byte[1_000]));
+            TestFiles.io(() -> Files.write(node.archive().resolve("99-0.rec"), new byte[1_000]));
             return NO_PLACE;
         }
     },
@@ -211,8 +214,8 @@ enum FolderDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             node.writeMark(node.mark());
-            StoredNode.writeFile(node.markFile(), 40, new byte[] {77});
-            StoredNode.writeFile(node.markFile(), HighWaterMarkFormat.SLOT_LENGTH + 40, new byte[] {77});
+            TestFiles.writeFile(node.markFile(), 40, new byte[] {77});
+            TestFiles.writeFile(node.markFile(), HighWaterMarkFormat.SLOT_LENGTH + 40, new byte[] {77});
             return NO_PLACE;
         }
     },
@@ -221,21 +224,21 @@ enum FolderDamage implements Damage {
         public long plant(StoredNode node) {
             node.writeMark(node.mark());
             node.writeMark(node.mark());
-            StoredNode.writeFile(node.markFile(), 40, new byte[] {77});
+            TestFiles.writeFile(node.markFile(), 40, new byte[] {77});
             return NO_PLACE;
         }
     },
     MARK_LOST(Problem.MARK_MISSING, Parts.MARK) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.delete(node.markFile());
+            TestFiles.delete(node.markFile());
             return NO_PLACE;
         }
     },
     MARK_OF_ANOTHER_MEMBER(Problem.MARK_FOREIGN, Parts.MARK) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.replace(
+            TestFiles.replace(
                     node.markFile(), new StoredNode(RecordedCluster.get().node(2)).markFile());
             return NO_PLACE;
         }
@@ -275,7 +278,7 @@ enum FolderDamage implements Damage {
     VOTE_OLD(Problem.VOTE_OLD, Parts.VOTE) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.io(() -> {
+            TestFiles.io(() -> {
                 try (NodeStateFile state = new NodeStateFile(node.cluster().toFile(), false, 0)) {
                     state.updateCandidateTermId(node.mark().candidateTermId() - 1, 0, 0);
                 }
@@ -286,15 +289,14 @@ enum FolderDamage implements Damage {
     VOTE_LOST(Problem.VOTE_MISSING, Parts.VOTE) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.delete(node.cluster().resolve(NodeStateFile.FILENAME));
+            TestFiles.delete(node.cluster().resolve(NodeStateFile.FILENAME));
             return NO_PLACE;
         }
     },
     VOTE_OVERWRITTEN(Problem.VOTE_DAMAGED, Parts.VOTE) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.writeFile(
-                    node.cluster().resolve(NodeStateFile.FILENAME), 8, new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
+            TestFiles.writeFile(node.cluster().resolve(NodeStateFile.FILENAME), 8, new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
             return NO_PLACE;
         }
     };

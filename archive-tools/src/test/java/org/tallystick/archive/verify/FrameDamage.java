@@ -4,14 +4,17 @@ import static org.tallystick.archive.verify.Planting.HEADER;
 import static org.tallystick.archive.verify.Planting.cut;
 import static org.tallystick.archive.verify.Planting.flipHeader;
 import static org.tallystick.archive.verify.Planting.middle;
-import static org.tallystick.archive.verify.StoredNode.frame;
+import static org.tallystick.testing.StoredRecording.frame;
 
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import java.util.Arrays;
 import java.util.List;
-import org.tallystick.archive.verify.StoredNode.Frame;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.StoredRecording.Frame;
+import org.tallystick.testing.TestFiles;
 
 /** Damages of files and of the frames in them, as disks and hands make them. Places are in the middle of what was recorded, between the two snapshots, unless the damage says otherwise. */
 enum FrameDamage implements Damage {
@@ -19,7 +22,7 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.log());
-            StoredNode.flip(node.log(), frame.position() + HEADER + 40, 3);
+            StoredRecording.flip(node.log(), frame.position() + HEADER + 40, 3);
             return frame.position();
         }
     },
@@ -27,23 +30,23 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.events());
-            StoredNode.flip(node.events(), frame.position() + HEADER + 77, 7);
+            StoredRecording.flip(node.events(), frame.position() + HEADER + 77, 7);
             return frame.position();
         }
     },
     FIRST_FRAME_BIT(Problem.PAYLOAD_CHANGED, Parts.EVENTS) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.flip(node.events(), HEADER + 60, 0);
+            StoredRecording.flip(node.events(), HEADER + 60, 0);
             return 0;
         }
     },
     LAST_FRAME_BIT(Problem.PAYLOAD_CHANGED, Parts.LOG) {
         @Override
         public long plant(StoredNode node) {
-            List<Frame> frames = StoredNode.frames(node.log(), node.log().stopPosition() - 1_000);
+            List<Frame> frames = StoredRecording.frames(node.log(), node.log().stopPosition() - 1_000);
             Frame last = frames.get(frames.size() - 1);
-            StoredNode.flip(node.log(), last.position() + HEADER + 1, 0);
+            StoredRecording.flip(node.log(), last.position() + HEADER + 1, 0);
             return last.position();
         }
     },
@@ -51,7 +54,7 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.log());
-            StoredNode.write(node.log(), frame.position() + HEADER + 4, new byte[] {1, 2, 3, 4, 5, 6, 7});
+            StoredRecording.write(node.log(), frame.position() + HEADER + 4, new byte[] {1, 2, 3, 4, 5, 6, 7});
             return frame.position();
         }
     },
@@ -95,7 +98,7 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.log());
-            StoredNode.write(node.log(), frame.position(), new byte[Integer.BYTES]);
+            StoredRecording.write(node.log(), frame.position(), new byte[Integer.BYTES]);
             return frame.position();
         }
     },
@@ -133,7 +136,7 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.log());
-            StoredNode.zero(node.log(), frame.position(), frame.end());
+            StoredRecording.zero(node.log(), frame.position(), frame.end());
             return frame.position();
         }
     },
@@ -142,7 +145,7 @@ enum FrameDamage implements Damage {
         public long plant(StoredNode node) {
             long block = middle(node.events()).position() / 4096 * 4096;
             Frame cut = frame(node.events(), 0, frame -> frame.end() > block && frame.position() != block);
-            StoredNode.zero(node.events(), block, block + 4096);
+            StoredRecording.zero(node.events(), block, block + 4096);
             return cut.position();
         }
     },
@@ -151,7 +154,7 @@ enum FrameDamage implements Damage {
         public long plant(StoredNode node) {
             Recording log = node.log();
             Frame frame = frame(log, log.segmentLength() - 20_000);
-            StoredNode.zero(log, frame.position(), log.segmentLength());
+            StoredRecording.zero(log, frame.position(), log.segmentLength());
             return frame.position();
         }
     },
@@ -161,7 +164,7 @@ enum FrameDamage implements Damage {
             Frame frame = middle(node.log());
             byte[] noise = new byte[1_000];
             Arrays.fill(noise, (byte) 0xA7);
-            StoredNode.write(node.log(), frame.position(), noise);
+            StoredRecording.write(node.log(), frame.position(), noise);
             return frame.position();
         }
     },
@@ -193,7 +196,7 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             long end = node.log().stopPosition();
-            StoredNode.write(node.log(), end, new byte[] {96, 0, 0, 0, 0, (byte) 0xC0, 1, 0, 5, 5, 5});
+            StoredRecording.write(node.log(), end, new byte[] {96, 0, 0, 0, 0, (byte) 0xC0, 1, 0, 5, 5, 5});
             node.killed();
             return end;
         }
@@ -202,14 +205,14 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             long end = node.events().stopPosition();
-            StoredNode.write(node.events(), end + 500, new byte[] {7});
+            StoredRecording.write(node.events(), end + 500, new byte[] {7});
             return end;
         }
     },
     LOG_SEGMENT_LOST(Problem.SEGMENT_MISSING, Parts.LOG) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.delete(node.log().segment(0));
+            TestFiles.delete(node.log().segment(0));
             return 0;
         }
     },
@@ -218,7 +221,7 @@ enum FrameDamage implements Damage {
         public long plant(StoredNode node) {
             Recording events = node.events();
             long begin = events.segmentBegin(events.stopPosition() - 1);
-            StoredNode.delete(events.segment(begin));
+            TestFiles.delete(events.segment(begin));
             return begin;
         }
     },
@@ -227,21 +230,21 @@ enum FrameDamage implements Damage {
         public long plant(StoredNode node) {
             Recording events = node.events();
             Frame frame = middle(events);
-            StoredNode.setLength(events.segment(0), frame.position());
+            TestFiles.setLength(events.segment(0), frame.position());
             return frame.position();
         }
     },
     LOG_SEGMENTS_SWAPPED(Problem.SEGMENTS_SWAPPED, Parts.LOG) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.swap(node.log().segment(0), node.log().segment(node.log().segmentLength()));
+            TestFiles.swap(node.log().segment(0), node.log().segment(node.log().segmentLength()));
             return 0;
         }
     },
     LOG_AND_EVENTS_SWAPPED(Problem.SEGMENTS_SWAPPED, null) {
         @Override
         public long plant(StoredNode node) {
-            StoredNode.swap(node.log().segment(0), node.events().segment(0));
+            TestFiles.swap(node.log().segment(0), node.events().segment(0));
             return 0;
         }
     },
@@ -249,7 +252,7 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Recording events = node.events();
-            StoredNode.replace(events.segment(events.segmentLength()), events.segment(0));
+            TestFiles.replace(events.segment(events.segmentLength()), events.segment(0));
             return events.segmentLength();
         }
     },
@@ -258,7 +261,7 @@ enum FrameDamage implements Damage {
         public long plant(StoredNode node) {
             Recording newer = node.recording(node.snapshots().get(0).serviceRecordingId());
             Recording older = node.recording(node.snapshots().get(1).serviceRecordingId());
-            StoredNode.replace(newer.segment(0), older.segment(0));
+            TestFiles.replace(newer.segment(0), older.segment(0));
             return 0;
         }
     },
@@ -267,8 +270,9 @@ enum FrameDamage implements Damage {
         public long plant(StoredNode node) {
             Frame event = middle(node.events());
             Frame entry = frame(node.log(), 2_000_000);
-            byte[] whole = StoredNode.read(node.events(), event.position(), (int) (event.end() - event.position()));
-            StoredNode.write(node.log(), entry.position(), whole);
+            byte[] whole =
+                    StoredRecording.read(node.events(), event.position(), (int) (event.end() - event.position()));
+            StoredRecording.write(node.log(), entry.position(), whole);
             return entry.position();
         }
     },
@@ -277,7 +281,8 @@ enum FrameDamage implements Damage {
         public long plant(StoredNode node) {
             Frame earlier = frame(node.log(), 1_000_000);
             Frame entry = middle(node.log());
-            StoredNode.write(node.log(), entry.position(), StoredNode.read(node.log(), earlier.position(), 8_192));
+            StoredRecording.write(
+                    node.log(), entry.position(), StoredRecording.read(node.log(), earlier.position(), 8_192));
             return entry.position();
         }
     };

@@ -5,7 +5,6 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.archive.verify.StoredNode.Frame;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -19,6 +18,9 @@ import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
 import org.tallystick.node.storage.RecordedMessages;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordingFrames;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.StoredRecording.Frame;
 
 /** Looks into frames that tests forge. */
 final class Frames {
@@ -32,7 +34,7 @@ final class Frames {
     /** Number of the last event before a frame, and the running hash there. */
     static long[] before(Recording events, long position) {
         long[] last = new long[2];
-        List<Frame> all = StoredNode.frames(events, 0);
+        List<Frame> all = StoredRecording.frames(events, 0);
         for (Frame frame : all) {
             if (frame.position() < position) {
                 FrameHeaderDecoder header = new FrameHeaderDecoder()
@@ -52,7 +54,7 @@ final class Frames {
     /** Has the last transaction of a stream say that a member differs. */
     static void insertDivergence(StoredNode node, int member) {
         Recording events = node.events();
-        List<Frame> frames = StoredNode.frames(events, events.stopPosition() - 2_000);
+        List<Frame> frames = StoredRecording.frames(events, events.stopPosition() - 2_000);
         Frame last = frames.get(frames.size() - 1);
         int length = EventStreamFormat.EVENT_PREFIX_LENGTH + BODY + NodeDivergedEncoder.BLOCK_LENGTH;
         byte[] data = Arrays.copyOf(last.data(), FIRST_EVENT + length);
@@ -67,8 +69,8 @@ final class Frames {
                 .majorityHash(2)
                 .memberId((short) member);
         long[] before = before(events, last.position());
-        StoredNode.zero(events, last.position(), last.end());
-        long end = StoredNode.rechain(
+        StoredRecording.zero(events, last.position(), last.end());
+        long end = StoredRecording.rechain(
                 events, List.of(new Frame(last.position(), data)), last.position(), before[0], before[1]);
         node.catalog().writeStopPosition(events, end);
     }
@@ -79,16 +81,16 @@ final class Frames {
         ByteBuffer.wrap(header.data())
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(BODY + SnapshotHeaderDecoder.nextTradeIdEncodingOffset(), 1_000_000);
-        StoredNode.writeFrame(recording, header);
+        StoredRecording.writeFrame(recording, header);
         Frame footer = ofTemplate(recording, SnapshotFooterDecoder.TEMPLATE_ID);
         ByteBuffer.wrap(footer.data())
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(BODY + SnapshotFooterDecoder.hashEncodingOffset(), hash(recording));
-        StoredNode.writeFrame(recording, footer);
+        StoredRecording.writeFrame(recording, footer);
     }
 
     private static Frame ofTemplate(Recording recording, int templateId) {
-        return StoredNode.frame(recording, 0, frame -> {
+        return StoredRecording.frame(recording, 0, frame -> {
             ByteBuffer data = ByteBuffer.wrap(frame.data()).order(ByteOrder.LITTLE_ENDIAN);
             return data.getShort(4) == SnapshotHeaderDecoder.SCHEMA_ID && data.getShort(2) == templateId;
         });

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
@@ -25,13 +24,13 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Polling;
 
 /** An exchange of one node with a trader who enters bids, on a folder of its own. */
 final class OtherCluster implements ConnectionListener, SessionListener, AutoCloseable {
     private static final String OPERATOR = "operator";
     private static final int ACCOUNT = 1;
     private static final int INSTRUMENT = 1;
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int BIDS = 500;
 
     private final EmbeddedExchange exchange;
@@ -123,10 +122,6 @@ final class OtherCluster implements ConnectionListener, SessionListener, AutoClo
     }
 
     private void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (!condition.getAsBoolean()) {
-            idle.idle(connection.poll());
-            assertTrue(System.nanoTime() - deadlineNs < 0, "in time");
-        }
+        Polling.await(condition, () -> idle.idle(connection.poll()));
     }
 }

@@ -12,17 +12,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.tallystick.archive.verify.StoredNode.Frame;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.StoredRecording.Frame;
+import org.tallystick.testing.TestFiles;
 
 /** What several damages of the catalogue have in common. */
 final class Planting {
-    static final int HEADER = StoredNode.HEADER_LENGTH;
+    static final int HEADER = StoredRecording.HEADER_LENGTH;
 
     /** Where the description of a recording states its end. */
     static final int STOP_POSITION =
@@ -41,36 +44,36 @@ final class Planting {
         int description = recording.descriptorOffset() + RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
         ByteBuffer field = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         int stopTimestamp = description + RecordingDescriptorDecoder.stopTimestampEncodingOffset();
-        StoredNode.writeFile(
+        TestFiles.writeFile(
                 node.catalogFile(),
                 stopTimestamp,
                 field.putLong(0, AeronArchive.NULL_TIMESTAMP).array());
         node.catalog().writeStopPosition(recording, AeronArchive.NULL_POSITION);
-        StoredNode.writeFile(
+        TestFiles.writeFile(
                 node.catalogFile(),
                 stopTimestamp,
                 field.putLong(0, 1_700_000_000_000L).array());
-        StoredNode.writeFile(
+        TestFiles.writeFile(
                 node.catalogFile(),
                 recording.descriptorOffset() + STOP_POSITION,
                 field.putLong(0, end).array());
     }
 
     static Frame middle(Recording recording) {
-        return StoredNode.frame(
+        return StoredRecording.frame(
                 recording, recording.streamId() == Parts.LOG_STREAM ? 2_000_000 : 3_000_000, frame -> true);
     }
 
     static long flipHeader(Recording recording, int field, int bit) {
         Frame frame = middle(recording);
-        StoredNode.flip(recording, frame.position() + field, bit);
+        StoredRecording.flip(recording, frame.position() + field, bit);
         return frame.position();
     }
 
     static long cut(Recording recording) {
         long end = recording.isStopped() ? recording.stopPosition() : 4_000_000;
-        long position = StoredNode.frame(recording, end - 20_000).position();
-        StoredNode.cut(recording, position);
+        long position = StoredRecording.frame(recording, end - 20_000).position();
+        StoredRecording.cut(recording, position);
         return position;
     }
 
@@ -79,7 +82,7 @@ final class Planting {
     }
 
     static Frame newOrder(Recording log, long from) {
-        return StoredNode.frame(log, from, entry -> isCommand(entry, NewOrderSingleDecoder.TEMPLATE_ID));
+        return StoredRecording.frame(log, from, entry -> isCommand(entry, NewOrderSingleDecoder.TEMPLATE_ID));
     }
 
     static boolean isCommand(Frame entry, int templateId) {
@@ -91,7 +94,7 @@ final class Planting {
     /** What members reported of each block of which all did, up to a position of the log. */
     static List<List<Frame>> wholeReports(StoredNode node, long before) {
         Map<Long, List<Frame>> reports = new TreeMap<>();
-        for (Frame entry : StoredNode.frames(node.log(), 0)) {
+        for (Frame entry : StoredRecording.frames(node.log(), 0)) {
             if (entry.position() < before && isCommand(entry, BlockHashDecoder.TEMPLATE_ID)) {
                 long block = ByteBuffer.wrap(entry.data())
                         .order(ByteOrder.LITTLE_ENDIAN)
@@ -106,8 +109,8 @@ final class Planting {
 
     /** With all of them alike, no member differs from the majority, and no event says so. */
     static void alterReports(StoredNode node, List<Frame> ofBlock) {
-        ofBlock.forEach(
-                entry -> StoredNode.forge(node.log(), entry, MESSAGE + 8 + BlockHashDecoder.hashEncodingOffset()));
+        ofBlock.forEach(entry -> StoredRecording.forge(
+                node.log(), entry.position(), MESSAGE + 8 + BlockHashDecoder.hashEncodingOffset()));
     }
 
     static void writeMark(StoredNode node, long clusterId, long logPosition, long candidateTermId, long runningHash) {
@@ -132,7 +135,7 @@ final class Planting {
     }
 
     static void forEachEntry(StoredNode node, EntryEditor editor) {
-        StoredNode.io(() -> {
+        TestFiles.io(() -> {
             byte[] bytes = Files.readAllBytes(node.recordingLog());
             ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
             for (int offset = 0; offset < bytes.length; offset += 64) {

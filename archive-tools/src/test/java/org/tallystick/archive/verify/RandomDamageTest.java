@@ -13,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordingBytes;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 /**
  * One bit that is turned anywhere in what was recorded is found, and told as one thing. {@code -Dtallystick.damage.flips}
@@ -35,7 +37,7 @@ class RandomDamageTest {
             Recording recording = recordings.get(random.nextInt(recordings.size()));
             long position = place(recording, random);
             int bit = random.nextInt(Byte.SIZE);
-            StoredNode.flip(recording, position, bit);
+            StoredRecording.flip(recording, position, bit);
 
             VerifyReport report = new RecordVerification(List.of(node.path), false, JobProgress.NONE).run();
 
@@ -49,7 +51,7 @@ class RandomDamageTest {
             // Where only the replay shows it, the place is that in the event stream.
             boolean isPlaced = !bad.get(0).place().part().equals(Parts.EVENTS) || recording.equals(node.events());
             assertTrue(!isPlaced || bad.get(0).place().position() <= position, what);
-            StoredNode.flip(recording, position, bit);
+            StoredRecording.flip(recording, position, bit);
         }
         assertEquals(
                 VerifyReport.Verdict.CLEAN,
@@ -68,12 +70,12 @@ class RandomDamageTest {
             long from = random.nextLong(recording.startPosition(), recording.stopPosition());
             long fileEnd = recording.segmentBegin(from) + recording.segmentLength();
             long end = Math.min(Math.min(fileEnd, recording.stopPosition()), from + 1 + random.nextInt(100_000));
-            byte[] before = StoredNode.read(recording, from, (int) (end - from));
+            byte[] before = StoredRecording.read(recording, from, (int) (end - from));
             byte[] instead = new byte[before.length];
             if (random.nextBoolean()) {
                 new java.util.Random(random.nextLong()).nextBytes(instead);
             }
-            StoredNode.write(recording, from, instead);
+            StoredRecording.write(recording, from, instead);
 
             VerifyReport report = new RecordVerification(List.of(node.path), false, JobProgress.NONE).run();
 
@@ -83,14 +85,14 @@ class RandomDamageTest {
             boolean isSame = Arrays.equals(before, instead);
             assertEquals(isSame, report.verdict() == VerifyReport.Verdict.CLEAN, what);
             assertTrue(report.count(Severity.DAMAGE) <= 1, what);
-            StoredNode.write(recording, from, before);
+            StoredRecording.write(recording, from, before);
         }
     }
 
     /** A byte of a frame: of its header as often as of its data. */
     private static long place(Recording recording, SplittableRandom random) {
         long from = random.nextLong(recording.startPosition(), recording.stopPosition());
-        StoredNode.Frame frame = StoredNode.frame(recording, Math.max(0, from - recording.mtuLength()));
+        StoredRecording.Frame frame = StoredRecording.frame(recording, Math.max(0, from - recording.mtuLength()));
         int length = random.nextBoolean() ? RecordingBytes.HEADER_LENGTH : (int) (frame.end() - frame.position());
         return frame.position() + random.nextInt(length);
     }

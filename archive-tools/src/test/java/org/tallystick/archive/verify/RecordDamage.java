@@ -8,16 +8,18 @@ import static org.tallystick.archive.verify.Planting.middle;
 import static org.tallystick.archive.verify.Planting.newOrder;
 import static org.tallystick.archive.verify.Planting.template;
 import static org.tallystick.archive.verify.Planting.wholeReports;
-import static org.tallystick.archive.verify.StoredNode.frame;
+import static org.tallystick.testing.StoredRecording.frame;
 
 import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import java.util.List;
-import org.tallystick.archive.verify.StoredNode.Frame;
 import org.tallystick.codecs.entry.HashRequestDecoder;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.events.BlockEndedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.StoredRecording.Frame;
 
 /** Damages of what is recorded, with frames and checksums that are right: forgeries. Places are in the middle of what was recorded, between the two snapshots, unless the damage says otherwise. */
 enum RecordDamage implements Damage {
@@ -25,7 +27,7 @@ enum RecordDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.log());
-            StoredNode.forge(node.log(), frame, 2);
+            StoredRecording.forge(node.log(), frame.position(), 2);
             return frame.position();
         }
     },
@@ -37,7 +39,7 @@ enum RecordDamage implements Damage {
                     frame(node.log(), first.end(), frame -> template(frame) == SessionOpenEventDecoder.TEMPLATE_ID);
             int at = 8 + SessionOpenEventDecoder.clusterSessionIdEncodingOffset();
             second.data()[at] = first.data()[at];
-            StoredNode.writeFrame(node.log(), second);
+            StoredRecording.writeFrame(node.log(), second);
             return NO_PLACE;
         }
     },
@@ -45,7 +47,8 @@ enum RecordDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame order = newOrder(node.log(), 2_000_000);
-            StoredNode.forge(node.log(), order, MESSAGE + 8 + NewOrderSingleDecoder.orderQtyEncodingOffset());
+            StoredRecording.forge(
+                    node.log(), order.position(), MESSAGE + 8 + NewOrderSingleDecoder.orderQtyEncodingOffset());
             return NO_PLACE;
         }
     },
@@ -54,7 +57,7 @@ enum RecordDamage implements Damage {
         public long plant(StoredNode node) {
             Frame order = newOrder(node.log(), 2_000_000);
             Frame next = newOrder(node.log(), order.end());
-            StoredNode.writeFrame(node.log(), new Frame(order.position(), next.data()));
+            StoredRecording.writeFrame(node.log(), new Frame(order.position(), next.data()));
             return NO_PLACE;
         }
     },
@@ -69,7 +72,7 @@ enum RecordDamage implements Damage {
     ALL_REPORTED_ANOTHER_HASH_BEFORE_THAT_OF_THE_STATE(Problem.BLOCK_REPORT_DIFFERS, Parts.LOG) {
         @Override
         public long plant(StoredNode node) {
-            long asked = StoredNode.frames(node.log(), 0).stream()
+            long asked = StoredRecording.frames(node.log(), 0).stream()
                     .filter(entry -> isCommand(entry, HashRequestDecoder.TEMPLATE_ID))
                     .mapToLong(Frame::position)
                     .max()
@@ -83,7 +86,7 @@ enum RecordDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.events());
-            StoredNode.forge(node.events(), frame, frame.data().length - 12);
+            StoredRecording.forge(node.events(), frame.position(), frame.data().length - 12);
             return frame.position();
         }
     },
@@ -91,7 +94,7 @@ enum RecordDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.events());
-            StoredNode.forge(node.events(), frame, 8 + FrameHeaderDecoder.runningHashEncodingOffset());
+            StoredRecording.forge(node.events(), frame.position(), 8 + FrameHeaderDecoder.runningHashEncodingOffset());
             return frame.position();
         }
     },
@@ -99,7 +102,7 @@ enum RecordDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             Frame frame = middle(node.events());
-            StoredNode.forge(node.events(), frame, 8 + FrameHeaderDecoder.logTimeEncodingOffset());
+            StoredRecording.forge(node.events(), frame.position(), 8 + FrameHeaderDecoder.logTimeEncodingOffset());
             return frame.position();
         }
     },
@@ -108,10 +111,10 @@ enum RecordDamage implements Damage {
         public long plant(StoredNode node) {
             Recording events = node.events();
             long place = middle(events).position();
-            List<Frame> frames = StoredNode.frames(events, place);
+            List<Frame> frames = StoredRecording.frames(events, place);
             long[] before = Frames.before(events, place);
             frames.get(0).data()[frames.get(0).data().length - 12] ^= 1;
-            StoredNode.rechain(events, frames, place, before[0], before[1]);
+            StoredRecording.rechain(events, frames, place, before[0], before[1]);
             return place;
         }
     },
@@ -121,10 +124,10 @@ enum RecordDamage implements Damage {
             Recording events = node.events();
             Frame block =
                     frame(events, 1_000_000, frame -> Frames.firstTemplate(frame) == BlockEndedDecoder.TEMPLATE_ID);
-            List<Frame> frames = StoredNode.frames(events, block.position());
+            List<Frame> frames = StoredRecording.frames(events, block.position());
             long[] before = Frames.before(events, block.position());
             frames.get(0).data()[Frames.FIRST_EVENT + 12 + BlockEndedDecoder.runningHashEncodingOffset()] ^= 1;
-            StoredNode.rechain(events, frames, block.position(), before[0], before[1]);
+            StoredRecording.rechain(events, frames, block.position(), before[0], before[1]);
             return block.position();
         }
     },
@@ -133,9 +136,9 @@ enum RecordDamage implements Damage {
         public long plant(StoredNode node) {
             Recording events = node.events();
             Frame gone = middle(events);
-            List<Frame> rest = StoredNode.frames(events, gone.end());
-            long end = StoredNode.append(events, rest, gone.position());
-            StoredNode.zero(events, end, events.stopPosition());
+            List<Frame> rest = StoredRecording.frames(events, gone.end());
+            long end = StoredRecording.append(events, rest, gone.position());
+            StoredRecording.zero(events, end, events.stopPosition());
             node.catalog().writeStopPosition(events, end);
             return gone.position();
         }
@@ -145,10 +148,10 @@ enum RecordDamage implements Damage {
         public long plant(StoredNode node) {
             Recording events = node.events();
             Frame gone = middle(events);
-            List<Frame> rest = StoredNode.frames(events, gone.end());
+            List<Frame> rest = StoredRecording.frames(events, gone.end());
             long[] before = Frames.before(events, gone.position());
-            long end = StoredNode.rechain(events, rest, gone.position(), before[0], before[1]);
-            StoredNode.zero(events, end, events.stopPosition());
+            long end = StoredRecording.rechain(events, rest, gone.position(), before[0], before[1]);
+            StoredRecording.zero(events, end, events.stopPosition());
             node.catalog().writeStopPosition(events, end);
             return gone.position();
         }
@@ -158,7 +161,7 @@ enum RecordDamage implements Damage {
         public long plant(StoredNode node) {
             Frame frame = frame(node.events(), 3_000_000, each -> each.data()[FLAGS] == 3);
             frame.data()[FLAGS] = 2;
-            StoredNode.writeFrame(node.events(), frame);
+            StoredRecording.writeFrame(node.events(), frame);
             return frame.position();
         }
     };

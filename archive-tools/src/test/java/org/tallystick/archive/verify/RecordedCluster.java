@@ -1,12 +1,12 @@
 package org.tallystick.archive.verify;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowWriter;
 import org.tallystick.flow.InstrumentsFile;
@@ -33,6 +32,10 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.NodeThread;
+import org.tallystick.testing.Polling;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 /**
  * The folders of three nodes of this process through which a flow went, with two snapshots and two changes of the leader on
@@ -44,13 +47,13 @@ final class RecordedCluster {
     private static final int ROWS = 30_000;
     private static final long SEED = 5;
 
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static RecordedCluster made;
 
     private final Path folder;
     private final LocalCluster local;
-    private final List<Run> runs = new ArrayList<>();
+    private final List<NodeThread> runs = new ArrayList<>();
     private volatile double share;
     private volatile double heldAt;
 
@@ -90,9 +93,9 @@ final class RecordedCluster {
     }
 
     private void record() throws IOException {
-        local.nodes().forEach(node -> runs.add(new Run(node)));
+        local.nodes().forEach(node -> runs.add(start(node)));
         try {
-            await("all nodes take part", () -> runs.stream().allMatch(run -> run.isReady));
+            await("all nodes take part", () -> runs.stream().allMatch(NodeThread::isReady));
             Thread sender = send(writeFlow());
             sendUpTo(0.2);
             snapshot();
@@ -100,7 +103,7 @@ final class RecordedCluster {
             snapshot();
             sendUpTo(0.8);
             awaitBlocks();
-            Run leader = awaitLeader();
+            NodeThread leader = awaitLeader();
             leader.stop();
             share = 1;
             replaceLeader(leader);
@@ -111,10 +114,10 @@ final class RecordedCluster {
             awaitBlocks();
             await("all nodes have it", () -> recorded(0) == recorded(1) && recorded(1) == recorded(2));
         } finally {
-            runs.forEach(run -> run.isStopping = true);
-            runs.forEach(Run::stop);
+            runs.forEach(NodeThread::requestStop);
+            runs.forEach(NodeThread::stop);
         }
-        runs.forEach(run -> assertNull(run.thrown, () -> "a node ended: " + run.thrown));
+        runs.forEach(NodeThread::assertNoFailure);
         local.nodes().forEach(node -> dropTail(new StoredNode(node.folder())));
     }
 
@@ -123,7 +126,7 @@ final class RecordedCluster {
         Recording log = node.log();
         long committed = node.mark().logPosition();
         if (log.stopPosition() > committed) {
-            StoredNode.cut(log, committed);
+            StoredRecording.cut(log, committed);
             node.catalog().writeStopPosition(log, committed);
         }
     }
@@ -181,8 +184,8 @@ final class RecordedCluster {
 
     private void snapshot() {
         int before = snapshots();
-        Run leader = awaitLeader();
-        leader.isSnapshotWanted = true;
+        NodeThread leader = awaitLeader();
+        await("the leader takes the request", leader::requestSnapshot);
         await("all nodes have a snapshot", () -> snapshots() == before + 1);
     }
 
@@ -196,16 +199,16 @@ final class RecordedCluster {
                 .orElse(0);
     }
 
-    private void replaceLeader(Run stopped) {
-        await("another leads", () -> runs.stream().anyMatch(run -> run != stopped && run.isLeader));
-        Run again = new Run(stopped.local);
+    private void replaceLeader(NodeThread stopped) {
+        await("another leads", () -> runs.stream().anyMatch(run -> run != stopped && run.isLeader()));
+        NodeThread again = start(local.nodes().get(runs.indexOf(stopped)));
         runs.set(runs.indexOf(stopped), again);
-        await("it takes part again", () -> again.isReady);
+        await("it takes part again", again::isReady);
     }
 
-    private Run awaitLeader() {
-        await("there is a leader", () -> runs.stream().anyMatch(run -> run.isLeader));
-        return runs.stream().filter(run -> run.isLeader).findFirst().orElseThrow();
+    private NodeThread awaitLeader() {
+        await("there is a leader", () -> runs.stream().anyMatch(NodeThread::isLeader));
+        return runs.stream().filter(NodeThread::isLeader).findFirst().orElseThrow();
     }
 
     /** Position of the event stream that a node's mark tells. */
@@ -215,62 +218,15 @@ final class RecordedCluster {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (!condition.getAsBoolean()) {
-            runs.forEach(run -> assertNull(run.thrown, () -> what + "; a node ended: " + run.thrown));
-            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "in time: " + what);
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        assertTrue(
+                Polling.within(TIMEOUT, condition, () -> {
+                    runs.forEach(NodeThread::assertNoFailure);
+                    Polling.pause();
+                }),
+                () -> "in time: " + what);
     }
 
-    /** One start of a node, to its end. What other threads want to know, its own thread looks up. */
-    private static final class Run {
-        private final LocalNode local;
-        private final ExchangeNode node;
-        private final Thread thread;
-        private volatile boolean isStopping;
-        private volatile boolean isReady;
-        private volatile boolean isLeader;
-        private volatile boolean isSnapshotWanted;
-        private volatile Throwable thrown;
-
-        private Run(LocalNode local) {
-            this.local = local;
-            this.node = new ExchangeNode(NodeSettings.read(local.settings(), Map.of(), new Properties()));
-            this.thread = new Thread(this::run, "node-" + local.id());
-            thread.setDaemon(true);
-            thread.start();
-        }
-
-        private void run() {
-            try {
-                node.onStart();
-                IdleStrategy idle = Threading.QUIET.newIdleStrategy();
-                while (!isStopping) {
-                    idle.idle(node.doWork());
-                    isReady = node.isReady();
-                    isLeader = isReady && node.isLeader();
-                    if (isSnapshotWanted) {
-                        isSnapshotWanted = !node.requestSnapshot();
-                    }
-                }
-            } catch (Throwable e) {
-                thrown = e;
-            } finally {
-                isReady = false;
-                isLeader = false;
-                node.onClose();
-            }
-        }
-
-        private void stop() {
-            isStopping = true;
-            try {
-                thread.join(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            assertTrue(!thread.isAlive(), "the node has ended");
-        }
+    private static NodeThread start(LocalNode node) {
+        return new NodeThread(new ExchangeNode(NodeSettings.read(node.settings(), Map.of(), new Properties()))).start();
     }
 }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.node.RunningFile;
-import org.tallystick.node.StoredFolder;
-import org.tallystick.node.TestNode;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.TestNode;
 
 /** A large snapshot is written while the node goes on. Until it is whole, it is neither damage nor a snapshot. */
 @Timeout(180)
@@ -23,7 +23,7 @@ class UnfinishedSnapshotTest {
 
     @Test
     void shouldPassItOverUntilItIsWhole() {
-        StoredFolder running = new StoredFolder(folder.resolve("running"));
+        StoredNode running = new StoredNode(folder.resolve("running"));
         Path dead = folder.resolve("dead");
         try (TestNode node = TestNode.start(running.path)) {
             node.open().bid(1, ORDERS).await(node.node::requestSnapshot);

@@ -27,6 +27,8 @@ import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.ReseedNote;
 import org.tallystick.node.storage.StorageException;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 /** Folders that are whole are found to be so, and what cannot be checked of them is said. */
 @Timeout(300)
@@ -77,9 +79,9 @@ class VerificationTest {
     void shouldNoteATailThatIsNotKnownToBeCommitted() {
         StoredNode node = copy(1);
         Recording log = node.log();
-        StoredNode.Frame entry = StoredNode.frame(log, log.stopPosition() - 2_000);
-        StoredNode.Frame tail = new StoredNode.Frame(log.stopPosition(), entry.data());
-        StoredNode.writeFrame(log, tail);
+        StoredRecording.Frame entry = StoredRecording.frame(log, log.stopPosition() - 2_000);
+        StoredRecording.Frame tail = new StoredRecording.Frame(log.stopPosition(), entry.data());
+        StoredRecording.writeFrame(log, tail);
         node.catalog().writeStopPosition(log, tail.end());
 
         VerifyReport report = verify(false, node);
@@ -92,11 +94,11 @@ class VerificationTest {
     void shouldNoteEventsThatAKilledNodeHadNotRecordedYet() {
         StoredNode node = copy(1).killed();
         Recording events = node.events();
-        List<StoredNode.Frame> frames =
-                StoredNode.frames(events, StoredNode.frame(events, 6_300_000).position());
-        StoredNode.Frame last = frames.get(frames.size() - 3);
+        List<StoredRecording.Frame> frames = StoredRecording.frames(
+                events, StoredRecording.frame(events, 6_300_000).position());
+        StoredRecording.Frame last = frames.get(frames.size() - 3);
         long[] place = Frames.before(events, last.position());
-        StoredNode.cut(events, last.position());
+        StoredRecording.cut(events, last.position());
         HighWaterMark mark = node.mark();
         node.writeMark(new HighWaterMark(
                 mark.clusterId(),

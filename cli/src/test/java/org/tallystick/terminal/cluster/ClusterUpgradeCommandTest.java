@@ -36,6 +36,7 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.terminal.Tally;
+import org.tallystick.testing.Polling;
 
 /** {@code tally cluster upgrade} on three nodes that began with version 1 of the rules. */
 final class ClusterUpgradeCommandTest implements ConnectionListener, SessionListener {
@@ -127,12 +128,8 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
     }
 
     private void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + LocalCluster.TIMEOUT.toNanos();
         IdleStrategy idle = access.idleStrategy();
-        while (!condition.getAsBoolean()) {
-            idle.idle(connection.poll());
-            assertTrue(System.nanoTime() - deadlineNs < 0, "in time");
-        }
+        Polling.await(condition, () -> idle.idle(connection.poll()));
     }
 
     private static void upgrade(int exitCode, String says, String... arguments) {

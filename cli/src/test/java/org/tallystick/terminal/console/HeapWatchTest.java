@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.testing.TestJvm;
 
 /** When a process is short of heap, and what it does then. */
 class HeapWatchTest {
@@ -45,12 +45,7 @@ class HeapWatchTest {
     @Test
     @Timeout(120)
     void shouldEndTheProcessWhenAnyThreadRunsOutOfMemory() throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx16m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Hoarder.class.getName())
+        Process process = TestJvm.of(List.of("-Xmx16m"), Hoarder.class)
                 .redirectErrorStream(true)
                 .start();
         try {

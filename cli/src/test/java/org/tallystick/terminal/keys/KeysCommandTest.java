@@ -41,6 +41,7 @@ import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.terminal.Tally;
+import org.tallystick.testing.Polling;
 
 /** {@code tally keys} on three nodes that require keys, with a trader who lives through a failover and a revocation. */
 final class KeysCommandTest {
@@ -168,10 +169,6 @@ final class KeysCommandTest {
 
     private static void await(IntSupplier poll, BooleanSupplier condition, Supplier<Object> state) {
         IdleStrategy idle = Threading.QUIET.newIdleStrategy();
-        long deadlineNs = System.nanoTime() + LocalCluster.TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "waited in vain: " + state.get());
-            idle.idle(poll.getAsInt());
-        }
+        Polling.await(() -> "saw " + state.get(), condition, () -> idle.idle(poll.getAsInt()));
     }
 }

@@ -15,6 +15,7 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.testing.Polling;
 
 /** The terminal at an exchange that somebody else began. */
 @Timeout(180)
@@ -49,7 +50,7 @@ final class OlderExchangeTest {
         try (Seat seat = new Seat(dir)) {
             try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
                     ExchangeConnection connection = exchange.connect("BOSS", new ConnectionListener() {})) {
-                Seat.await(() -> connection.sendGenesis(
+                Polling.await(() -> connection.sendGenesis(
                                 GenesisParameters.of(1, ClockMode.LOG, "BOSS").rulesVersion(1))
                         > 0);
                 assertTrue(connection.awaitEstablished(

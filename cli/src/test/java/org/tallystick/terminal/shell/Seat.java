@@ -1,21 +1,17 @@
 package org.tallystick.terminal.shell;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.terminal.Tally;
+import org.tallystick.testing.Polling;
 
 /** A node in a process of its own, and a shell at it. */
 final class Seat implements AutoCloseable {
@@ -61,15 +57,7 @@ final class Seat implements AutoCloseable {
     }
 
     void awaitSaid(String said) {
-        await(() -> (out.toString() + err).contains(said));
-    }
-
-    static void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + LocalCluster.TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "waited in vain");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
+        Polling.await(() -> (out.toString() + err).contains(said));
     }
 
     @Override

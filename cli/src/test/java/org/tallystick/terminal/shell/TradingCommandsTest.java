@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.testing.Polling;
+import org.tallystick.testing.TestJvm;
 
 /** The trading commands on one exchange. Each test has an instrument of its own. */
 @Timeout(180)
@@ -216,7 +218,7 @@ final class TradingCommandsTest {
         seat.awaitSaid("(the dip): triggered at 10.00");
         seat.shell.interrupt();
         assertEquals(2, view.join().fails(130).out().lines().count());
-        Seat.await(() -> news.stream().anyMatch(line -> line.endsWith("SEEN at 10.00: bought 2 at 10.00, 3 open")));
+        Polling.await(() -> news.stream().anyMatch(line -> line.endsWith("SEEN at 10.00: bought 2 at 10.00, 3 open")));
         seat.type("alert list").says("no alerts");
         assertEquals(
                 "10.00",
@@ -304,13 +306,9 @@ final class TradingCommandsTest {
 
     @Test
     void shouldEndQuietlyWhenItsReaderHasGone() throws Exception {
-        Process watch = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                        "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Tally.class.getName(),
+        Process watch = TestJvm.of(
+                        List.of(),
+                        Tally.class,
                         "watch",
                         "--topic=all",
                         "--from-seq=1",

@@ -22,15 +22,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.WebClient;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.node.local.TestPorts;
 import org.tallystick.terminal.Tally;
+import org.tallystick.testing.TestJvm;
+import org.tallystick.testing.WebClient;
 
 /** Gateways as processes before three nodes, which die and stall under a stream of orders. */
 class GatewayProcessesTest {
@@ -162,20 +163,14 @@ class GatewayProcessesTest {
     }
 
     private Running start() throws IOException {
-        Process process = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                        "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
-                        "-XX:+UseSerialGC",
-                        "-Djava.io.tmpdir=" + folder,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Tally.class.getName(),
+        Process process = TestJvm.of(
+                        List.of("-XX:+UseSerialGC", "-Djava.io.tmpdir=" + folder),
+                        Tally.class,
                         "gateway",
                         "--cluster",
                         folder.toString(),
                         "--port",
-                        Integer.toString(GatewayFixture.freePort()),
+                        Integer.toString(TestPorts.free()),
                         "--answer-timeout",
                         "2s")
                 .redirectErrorStream(true)

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.WebClient;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.WebClient;
 
 class WebDemoTest {
     private final BlockingQueue<List<String>> said = new LinkedBlockingQueue<>();
-    private final int port = GatewayFixture.freePort();
+    private final int port = TestPorts.free();
 
     @Test
     void shouldLetANewcomerTradeAndStartAfreshAtItsBound() throws Exception {

@@ -7,7 +7,6 @@ import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -27,11 +26,11 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.FrameSink;
+import org.tallystick.testing.Polling;
 
 /** Sessions over UDP to a cluster of three whose nodes come and go. */
 @Timeout(150)
 class LeaderChangeTest implements ConnectionListener, SessionListener {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final FrameSink NONE = (buffer, offset, length) -> {};
 
     @TempDir
@@ -122,11 +121,8 @@ class LeaderChangeTest implements ConnectionListener, SessionListener {
     }
 
     private void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            idle.idle(connection.poll());
-            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "in time: " + orders.size() + " orders, told " + told);
-        }
+        Polling.await(
+                () -> "saw " + orders.size() + " orders, told " + told, condition, () -> idle.idle(connection.poll()));
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -21,14 +20,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.MutableLong;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 
 /**
  * The archives of several nodes in one process, each with its own recording of the same event stream, reached over UDP as
  * those of a cluster are. Frames come from whoever publishes them. An archive can be stopped, started again, and hung.
  */
 final class RecordedNodes implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
     private final Path folder;
     private final String aeronFolder = CommonContext.getAeronDirectoryName() + "-recorded-"
             + UUID.randomUUID().toString().substring(0, 8);
@@ -199,13 +197,7 @@ final class RecordedNodes implements AutoCloseable {
     }
 
     private static void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("waited in vain");
-            }
-            Thread.yield();
-        }
+        Polling.await(condition, Thread::yield);
     }
 
     String channel(int index) {

@@ -31,6 +31,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.embedded.EmbeddedConfig.Threading;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeFailedException;
+import org.tallystick.testing.Polling;
 
 @Timeout(120)
 class EmbeddedExchangeTest {
@@ -253,11 +254,10 @@ class EmbeddedExchangeTest {
     }
 
     private static void readOrders(EventStreamReader events, Accepted accepted, int count) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (accepted.clOrdIds.size() < count) {
-            events.pollUntil(events.nextSeq(), Duration.ofMillis(100));
-            assertTrue(System.nanoTime() - deadlineNs < 0, () -> accepted.clOrdIds.size() + " orders read in time");
-        }
+        Polling.await(
+                () -> accepted.clOrdIds.size() + " orders read in time",
+                () -> accepted.clOrdIds.size() >= count,
+                () -> events.pollUntil(events.nextSeq(), Duration.ofMillis(100)));
     }
 
     /** Keeps the client order ids of accepted orders. */

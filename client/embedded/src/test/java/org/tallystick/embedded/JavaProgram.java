@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.testing.TestJvm;
 
 /** What a program said that ran in a JVM of its own, with this one's class path. */
 record JavaProgram(int exitCode, List<String> lines) {
@@ -15,14 +15,9 @@ record JavaProgram(int exitCode, List<String> lines) {
 
     /** Runs a program to its end: flags for Java, then a class or a source file, and its arguments. */
     static JavaProgram run(List<String> flags, String... program) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(flags);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.addAll(List.of(program));
         Path said = Files.createTempFile("tallystick-program-", ".txt");
         try {
-            Process process = new ProcessBuilder(command)
+            Process process = TestJvm.bare(flags, TestJvm.CLASS_PATH, program)
                     .redirectErrorStream(true)
                     .redirectOutput(said.toFile())
                     .start();

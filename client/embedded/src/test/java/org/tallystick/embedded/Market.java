@@ -3,7 +3,6 @@ package org.tallystick.embedded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
@@ -22,14 +21,13 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Polling;
 
 /** One connection with one session of the operator, for tests: enters orders and counts the answers. */
 final class Market implements ConnectionListener, SessionListener, AutoCloseable {
     static final String OPERATOR = "operator";
     static final int ACCOUNT = 1;
     static final int INSTRUMENT = 1;
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     final ExchangeConnection connection;
     final IdleStrategy idle;
@@ -95,12 +93,10 @@ final class Market implements ConnectionListener, SessionListener, AutoCloseable
     }
 
     void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
+        Polling.await(condition, () -> {
             idle.idle(connection.poll());
             assertTrue(disconnected == null, () -> "disconnected: " + disconnected);
-            assertTrue(System.nanoTime() - deadlineNs < 0, "in time");
-        }
+        });
     }
 
     @Override

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -26,11 +25,10 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.testing.Polling;
 
 @Timeout(120)
 class ReconnectionTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
-
     @TempDir
     Path folder;
 
@@ -186,13 +184,10 @@ class ReconnectionTest {
         }
 
         private void await(BooleanSupplier condition) {
-            long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-            while (!condition.getAsBoolean()) {
-                idle.idle(connection.poll());
-                assertTrue(
-                        System.nanoTime() - deadlineNs < 0,
-                        () -> "in time; " + orders.size() + " orders, told " + told);
-            }
+            Polling.await(
+                    () -> "saw " + orders.size() + " orders, told " + told,
+                    condition,
+                    () -> idle.idle(connection.poll()));
         }
 
         @Override

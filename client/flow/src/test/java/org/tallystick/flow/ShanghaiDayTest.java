@@ -1,28 +1,22 @@
 package org.tallystick.flow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testing.ShanghaiDay;
 
 /** The recorded day of 600519, 2023-02-07, as far as reading goes. */
 final class ShanghaiDayTest {
-    private static final Path DAY =
-            Path.of(System.getProperty("tallystick.data", "../shared/data")).resolve("sse-600519-20230207");
-
     @Test
     void shouldReadEveryRowOfTheDay() throws IOException {
-        assumeTrue(Files.isDirectory(DAY), () -> "skipped, there is no " + DAY + " (see TALLYSTICK_DATA)");
-        final Instruments instruments = InstrumentsFile.read(DAY.resolve("instruments.csv"));
+        final Instruments instruments = InstrumentsFile.read(ShanghaiDay.file("instruments.csv"));
         final Map<FlowAction, Integer> actions = new EnumMap<>(FlowAction.class);
         final FlowRow row = new FlowRow();
         long notNumbers = 0;
-        try (FlowReader reader = FlowReader.open(DAY.resolve("flow.csv.gz"), instruments)) {
+        try (FlowReader reader = FlowReader.open(ShanghaiDay.file("flow.csv.gz"), instruments)) {
             while (reader.read(row)) {
                 actions.merge(row.action, 1, Integer::sum);
                 notNumbers +=

@@ -32,6 +32,10 @@ import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.node.storage.StoredEvents;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.TestFiles;
+import org.tallystick.testing.TestNode;
 
 /** What a node finds of its data before it starts, on copies of a folder that were damaged. */
 @Timeout(120)
@@ -43,12 +47,12 @@ class DataCheckTest {
     static Path folder;
 
     /** Of a node that was killed; its log has no snapshot. */
-    private static StoredFolder killed;
+    private static StoredNode killed;
 
     /** Of a node that was stopped in order, with two snapshots and commands behind the second. */
-    private static StoredFolder stopped;
+    private static StoredNode stopped;
 
-    private StoredFolder copy;
+    private StoredNode copy;
     private Recording log;
     private Recording events;
     private long logEnd;
@@ -56,11 +60,11 @@ class DataCheckTest {
 
     @BeforeAll
     static void run() {
-        killed = new StoredFolder(folder.resolve("running"));
+        killed = new StoredNode(folder.resolve("running"));
         try (TestNode node = TestNode.start(killed.path)) {
             node.open().bid(1, BEFORE_SNAPSHOT);
             awaitMark(node, killed);
-            StoredFolder running = killed;
+            StoredNode running = killed;
             killed = running.copyTo(folder.resolve("killed"));
             node.snapshot().bid(1_001, 500).snapshot().bid(1_501, 500);
             stopped = running;
@@ -68,8 +72,8 @@ class DataCheckTest {
     }
 
     /** The mark has reached all that was answered so far. */
-    private static void awaitMark(TestNode node, StoredFolder of) {
-        long answered = StoredFolder.end(of.log());
+    private static void awaitMark(TestNode node, StoredNode of) {
+        long answered = StoredRecording.end(of.log());
         node.await(() -> of.mark() != null && of.mark().logPosition() >= answered);
     }
 
@@ -78,12 +82,12 @@ class DataCheckTest {
         use(killed, test.getTestMethod().orElseThrow().getName());
     }
 
-    private void use(StoredFolder original, String name) {
+    private void use(StoredNode original, String name) {
         copy = original.copyTo(folder.resolve(name + "-" + original.path.getFileName()));
         log = copy.log();
         events = copy.events();
-        logEnd = StoredFolder.end(log);
-        eventEnd = StoredFolder.end(events);
+        logEnd = StoredRecording.end(log);
+        eventEnd = StoredRecording.end(events);
     }
 
     @Test
@@ -98,28 +102,28 @@ class DataCheckTest {
 
     @Test
     void shouldSayNothingOfANewFolder() {
-        copy = new StoredFolder(folder.resolve("new"));
+        copy = new StoredNode(folder.resolve("new"));
 
         assertEquals(List.of(), check(DEFAULTS, Log.FINE, Events.FINE));
     }
 
     @Test
     void shouldRemoveATornTailBehindTheMark() {
-        byte[] half = Arrays.copyOf(StoredFolder.read(log, 0, 200), 200);
-        StoredFolder.write(log, logEnd, half);
+        byte[] half = Arrays.copyOf(StoredRecording.read(log, 0, 200), 200);
+        StoredRecording.write(log, logEnd, half);
 
         List<String> notes = check(DEFAULTS, Log.TORN_TAIL, Events.FINE);
 
         assertTrue(notes.get(0).contains("ends at " + logEnd + ", behind which lay a torn tail"), notes::toString);
-        assertArrayEquals(new byte[200], StoredFolder.read(log, logEnd, 200));
+        assertArrayEquals(new byte[200], StoredRecording.read(log, logEnd, 200));
         assertEquals(logEnd, copy.log().stopPosition());
         startAndTrade();
     }
 
     @Test
     void shouldRefuseALogThatIsShort() {
-        long shorter = StoredFolder.frameBefore(log, logEnd - 50_000);
-        StoredFolder.cut(log, shorter);
+        long shorter = StoredRecording.frameBefore(log, logEnd - 50_000);
+        StoredRecording.cut(log, shorter);
 
         String message = refusal(DEFAULTS);
 
@@ -133,8 +137,8 @@ class DataCheckTest {
 
     @Test
     void shouldGiveTheSameAdviceAfterAnElectionCutTheLogOff() {
-        long shorter = StoredFolder.frameBefore(log, logEnd - 50_000);
-        StoredFolder.cut(log, shorter);
+        long shorter = StoredRecording.frameBefore(log, logEnd - 50_000);
+        StoredRecording.cut(log, shorter);
         String advice = LostLog.note(copy.path, 0, shorter, logEnd);
         String message = refusal(DEFAULTS);
         assertTrue(message.endsWith(advice), message);
@@ -144,16 +148,16 @@ class DataCheckTest {
     @Test
     void shouldRefuseALogThatWasCutAfterAnOrderlyStop() {
         use(stopped, "cutAfterStop");
-        long shorter = StoredFolder.frameBefore(log, logEnd - 5_000);
-        StoredFolder.cut(log, shorter);
+        long shorter = StoredRecording.frameBefore(log, logEnd - 5_000);
+        StoredRecording.cut(log, shorter);
 
         assertTrue(refusal(DEFAULTS).contains("it ends at " + shorter));
     }
 
     @Test
     void shouldRefuseALogWithAFlippedBitInTheMiddle() {
-        long frame = StoredFolder.frameBefore(log, logEnd / 2);
-        StoredFolder.flipBit(log, frame + 40);
+        long frame = StoredRecording.frameBefore(log, logEnd / 2);
+        StoredRecording.flip(log, frame + 40, 0);
 
         String message = refusal(DEFAULTS);
 
@@ -171,8 +175,8 @@ class DataCheckTest {
     @Test
     void shouldRefuseALogThatIsShorterThanItsEventsShow() throws IOException {
         Files.delete(copy.markFile());
-        long shorter = StoredFolder.frameBefore(log, logEnd - 50_000);
-        StoredFolder.cut(log, shorter);
+        long shorter = StoredRecording.frameBefore(log, logEnd - 50_000);
+        StoredRecording.cut(log, shorter);
 
         String message = refusal(DEFAULTS);
 
@@ -182,24 +186,24 @@ class DataCheckTest {
     @Test
     void shouldRefuseALogThatDoesNotReachItsSnapshot() {
         use(stopped, "belowSnapshot");
-        long shorter =
-                StoredFolder.frameBefore(log, copy.entries().get(copy.entries().size() - 1).logPosition - 50_000);
-        StoredFolder.cut(log, shorter);
+        long shorter = StoredRecording.frameBefore(
+                log, copy.entries().get(copy.entries().size() - 1).logPosition - 50_000);
+        StoredRecording.cut(log, shorter);
 
         assertTrue(refusal(DEFAULTS).contains("it ends at " + shorter));
     }
 
     @Test
     void shouldStartWithALossThatWasAcceptedByItsPosition() {
-        long shorter = StoredFolder.frameBefore(log, logEnd - 50_000);
-        StoredFolder.cut(log, shorter);
+        long shorter = StoredRecording.frameBefore(log, logEnd - 50_000);
+        StoredRecording.cut(log, shorter);
 
         assertTrue(refusal(DEFAULTS.acceptLoss(shorter + 32)).contains("which is another"));
         List<String> notes = check(DEFAULTS.acceptLoss(shorter), Log.LOSS_ACCEPTED, Events.FINE);
 
         assertTrue(notes.get(0).contains("the log ends at " + shorter), notes::toString);
         assertEquals(shorter, copy.mark().logPosition());
-        assertTrue(StoredFolder.end(events) < eventEnd, "events of lost commands are gone, too");
+        assertTrue(StoredRecording.end(events) < eventEnd, "events of lost commands are gone, too");
         startAndTrade();
         assertEquals(List.of(), check(DEFAULTS, Log.FINE, Events.FINE));
     }
@@ -207,8 +211,8 @@ class DataCheckTest {
     @Test
     void shouldStartWithALossOfMoreThanItsSnapshots() {
         use(stopped, "lossOfSnapshots");
-        long shorter = StoredFolder.frameBefore(log, 100_000);
-        StoredFolder.cut(log, shorter);
+        long shorter = StoredRecording.frameBefore(log, 100_000);
+        StoredRecording.cut(log, shorter);
 
         check(DEFAULTS.acceptLoss(shorter), Log.LOSS_ACCEPTED, Events.FINE);
 
@@ -224,8 +228,8 @@ class DataCheckTest {
 
     @Test
     void shouldMakeEventsAgainThatTheLogCanGive() {
-        long shorter = StoredFolder.frameBefore(events, eventEnd - 10_000);
-        StoredFolder.cut(events, shorter);
+        long shorter = StoredRecording.frameBefore(events, eventEnd - 10_000);
+        StoredRecording.cut(events, shorter);
 
         List<String> notes = check(DEFAULTS, Log.FINE, Events.REGENERATE);
 
@@ -236,20 +240,20 @@ class DataCheckTest {
     @Test
     void shouldMakeEventsAgainThatWereCutAfterAnOrderlyStop() {
         use(stopped, "eventsCutAfterStop");
-        byte[] recorded = StoredFolder.read(events, 0, (int) eventEnd);
-        StoredFolder.cut(events, StoredFolder.frameBefore(events, eventEnd - 10_000));
+        byte[] recorded = StoredRecording.read(events, 0, (int) eventEnd);
+        StoredRecording.cut(events, StoredRecording.frameBefore(events, eventEnd - 10_000));
 
         check(DEFAULTS, Log.FINE, Events.REGENERATE);
 
         startAndTrade();
-        assertArrayEquals(recorded, StoredFolder.read(events, 0, (int) eventEnd));
+        assertArrayEquals(recorded, StoredRecording.read(events, 0, (int) eventEnd));
     }
 
     @Test
     void shouldRefuseToLoseEventsThatOnlyThePeersHave() {
         use(stopped, "eventsBelowSnapshot");
-        long shorter = StoredFolder.frameBefore(events, 50_000);
-        StoredFolder.cut(events, shorter);
+        long shorter = StoredRecording.frameBefore(events, 50_000);
+        StoredRecording.cut(events, shorter);
 
         String message = refusal(DEFAULTS);
 
@@ -296,7 +300,7 @@ class DataCheckTest {
         HighWaterMark newest = copy.mark();
         HighWaterMarkFile.read(copy.path, false).write(newest);
         HighWaterMarkFile.read(copy.path, false).write(newest);
-        StoredFolder.writeFile(copy.markFile(), 40, new byte[] {77});
+        TestFiles.writeFile(copy.markFile(), 40, new byte[] {77});
 
         List<String> notes = check(DEFAULTS, Log.FINE, Events.FINE);
 
@@ -307,8 +311,8 @@ class DataCheckTest {
     @Test
     void shouldRefuseAMarkOfWhichBothSlotsAreDamaged() throws IOException {
         HighWaterMarkFile.read(copy.path, false).write(copy.mark());
-        StoredFolder.writeFile(copy.markFile(), 40, new byte[] {77});
-        StoredFolder.writeFile(copy.markFile(), HighWaterMarkFormat.SLOT_LENGTH + 40, new byte[] {77});
+        TestFiles.writeFile(copy.markFile(), 40, new byte[] {77});
+        TestFiles.writeFile(copy.markFile(), HighWaterMarkFormat.SLOT_LENGTH + 40, new byte[] {77});
 
         assertTrue(refusal(DEFAULTS).contains("both slots of the high-water mark"));
     }
@@ -330,7 +334,7 @@ class DataCheckTest {
         List<LogEntries.Snapshot> snapshots = new LogEntries(copy.cluster()).snapshots();
         assertEquals(2, snapshots.size());
         Recording newest = copy.recording(snapshots.get(0).serviceRecordingId());
-        StoredFolder.flipBit(newest, newest.stopPosition() / 2);
+        StoredRecording.flip(newest, newest.stopPosition() / 2, 0);
 
         List<String> notes = check(DEFAULTS, Log.FINE, Events.FINE);
 
@@ -347,7 +351,7 @@ class DataCheckTest {
     void shouldStartFromTheLogAloneWhereAllSnapshotsAreDamaged() {
         use(stopped, "damagedSnapshots");
         for (LogEntries.Snapshot snapshot : new LogEntries(copy.cluster()).snapshots()) {
-            StoredFolder.cut(copy.recording(snapshot.consensusRecordingId()), 64);
+            StoredRecording.cut(copy.recording(snapshot.consensusRecordingId()), 64);
         }
 
         assertEquals(2, check(DEFAULTS, Log.FINE, Events.FINE).size());

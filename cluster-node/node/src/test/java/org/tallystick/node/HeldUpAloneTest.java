@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.counters.CounterValues;
+import org.tallystick.testing.TestNode;
 
 /** A node that is alone, on a machine that holds it up for longer than its heartbeat timeout. */
 @Timeout(120)

@@ -18,8 +18,8 @@ import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
-import org.tallystick.node.metrics.Page;
 import org.tallystick.node.metrics.PrometheusChecker;
+import org.tallystick.testing.Page;
 
 /** What a running node says about itself, in counters and on its metrics page. */
 @Timeout(120)

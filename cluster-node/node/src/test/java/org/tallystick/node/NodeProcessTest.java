@@ -17,8 +17,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.node.metrics.Page;
 import org.tallystick.node.metrics.PrometheusChecker;
+import org.tallystick.testing.Page;
+import org.tallystick.testing.TestJvm;
 
 /** What the process of a node says, on its error output, in its log file and on its metrics page. */
 @Timeout(120)
@@ -30,17 +31,13 @@ class NodeProcessTest {
     Path folder;
 
     private Process start(String... settings) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> flags = new ArrayList<>(List.of(
                 "-Xmx256m",
-                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
                 "-Dtallystick.folder=" + folder.resolve("data"),
                 "-Dtallystick.threading=quiet",
                 "-Dtallystick.durability=memory"));
-        command.addAll(List.of(settings));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), NodeMain.class.getName()));
-        return new ProcessBuilder(command)
+        flags.addAll(List.of(settings));
+        return TestJvm.of(flags, NodeMain.class)
                 .redirectError(folder.resolve("stderr").toFile())
                 .start();
     }

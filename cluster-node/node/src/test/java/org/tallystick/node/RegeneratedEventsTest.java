@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.TestNode;
 
 /** A node that starts gives its events again from the log, and holds them against what it had recorded. */
 @Timeout(120)
@@ -26,16 +29,16 @@ class RegeneratedEventsTest {
     @TempDir
     static Path folder;
 
-    private static StoredFolder original;
+    private static StoredNode original;
 
-    private StoredFolder copy;
+    private StoredNode copy;
     private Recording events;
     private long end;
 
     /** A node that was killed, with a snapshot in the middle of its log. */
     @BeforeAll
     static void run() {
-        original = new StoredFolder(folder.resolve("original"));
+        original = new StoredNode(folder.resolve("original"));
         try (TestNode node = TestNode.start(original.path)) {
             node.open().bid(1, 1_000).snapshot().bid(1_001, 1_000);
             original = original.copyTo(folder.resolve("killed"));
@@ -46,37 +49,37 @@ class RegeneratedEventsTest {
     void copy(TestInfo test) {
         copy = original.copyTo(folder.resolve(test.getTestMethod().orElseThrow().getName()));
         events = copy.events();
-        end = StoredFolder.end(events);
+        end = StoredRecording.end(events);
     }
 
     @Test
     void shouldContinueWhereTheEventsAreTheSame() {
-        byte[] recorded = StoredFolder.read(events, 0, (int) end);
+        byte[] recorded = StoredRecording.read(events, 0, (int) end);
 
         try (TestNode node = TestNode.start(copy.path)) {
             node.join().bid(2_001, 10);
         }
 
-        assertTrue(StoredFolder.end(events) > end);
-        assertArrayEquals(recorded, StoredFolder.read(events, 0, (int) end));
+        assertTrue(StoredRecording.end(events) > end);
+        assertArrayEquals(recorded, StoredRecording.read(events, 0, (int) end));
     }
 
     @Test
     void shouldMakeAgainWhatTheRecordingLost() {
-        byte[] recorded = StoredFolder.read(events, 0, (int) end);
-        long shorter = StoredFolder.frameBefore(events, end - 10_000);
-        StoredFolder.cut(events, shorter);
-        assertEquals(shorter, StoredFolder.end(events));
+        byte[] recorded = StoredRecording.read(events, 0, (int) end);
+        long shorter = StoredRecording.frameBefore(events, end - 10_000);
+        StoredRecording.cut(events, shorter);
+        assertEquals(shorter, StoredRecording.end(events));
 
         TestNode.start(copy.path).close();
 
-        assertArrayEquals(recorded, StoredFolder.read(events, 0, (int) end));
+        assertArrayEquals(recorded, StoredRecording.read(events, 0, (int) end));
     }
 
     @Test
     void shouldStopWhereAnEventIsAnother() {
-        long frame = StoredFolder.frameBefore(events, end - 10_000);
-        StoredFolder.forge(events, frame, LOG_TIME_OFFSET);
+        long frame = StoredRecording.frameBefore(events, end - 10_000);
+        StoredRecording.forge(events, frame, LOG_TIME_OFFSET);
 
         String message = refusal();
 
@@ -89,18 +92,18 @@ class RegeneratedEventsTest {
 
     @Test
     void shouldMakeAgainWhatCannotBeRead() {
-        byte[] recorded = StoredFolder.read(events, 0, (int) end);
-        StoredFolder.flipBit(events, StoredFolder.frameBefore(events, end - 10_000) + 60);
+        byte[] recorded = StoredRecording.read(events, 0, (int) end);
+        StoredRecording.flip(events, StoredRecording.frameBefore(events, end - 10_000) + 60, 0);
 
         TestNode.start(copy.path).close();
 
-        assertArrayEquals(recorded, StoredFolder.read(events, 0, (int) end));
+        assertArrayEquals(recorded, StoredRecording.read(events, 0, (int) end));
     }
 
     @Test
     void shouldStopWhereWhatLeadsToTheSnapshotWasForged() {
-        long frame = StoredFolder.frameBefore(events, end / 2);
-        StoredFolder.forge(events, frame, 100);
+        long frame = StoredRecording.frameBefore(events, end / 2);
+        StoredRecording.forge(events, frame, 100);
 
         String message = refusal();
 

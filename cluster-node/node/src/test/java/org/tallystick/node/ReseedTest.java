@@ -22,6 +22,9 @@ import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.ReseedNote;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.storage.StorageException;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.TestNode;
 
 /** A folder is emptied so that the other members can fill it again. */
 @Timeout(120)
@@ -29,11 +32,11 @@ class ReseedTest {
     @TempDir
     static Path folder;
 
-    private static StoredFolder original;
+    private static StoredNode original;
 
     @BeforeAll
     static void run() {
-        original = new StoredFolder(folder.resolve("original"));
+        original = new StoredNode(folder.resolve("original"));
         try (TestNode node = TestNode.start(original.path)) {
             node.open().bid(1, 100).snapshot();
         }
@@ -41,7 +44,7 @@ class ReseedTest {
 
     @Test
     void shouldMoveAllAsideButTheVote(TestInfo test) throws IOException {
-        StoredFolder copy = original.copyTo(folder.resolve("aside"));
+        StoredNode copy = original.copyTo(folder.resolve("aside"));
 
         Path aside = Reseed.moveAside(copy.path, 2);
 
@@ -53,8 +56,8 @@ class ReseedTest {
                     NodeStateFile.FILENAME,
                     left.map(f -> f.getFileName().toString()).toList().get(0));
         }
-        assertTrue(Files.exists(new StoredFolder(aside).markFile()));
-        assertTrue(StoredFolder.end(new StoredFolder(aside).log()) > 0);
+        assertTrue(Files.exists(new StoredNode(aside).markFile()));
+        assertTrue(StoredRecording.end(new StoredNode(aside).log()) > 0);
         DataCheck check = check(copy);
         assertTrue(check.run().isEmpty(), "an emptied folder is like a new one");
         assertEquals(original.mark().logPosition(), ReseedNote.read(copy.path).logPosition());
@@ -62,7 +65,7 @@ class ReseedTest {
 
     @Test
     void shouldDeleteWhereThatIsAsked() throws IOException {
-        StoredFolder copy = original.copyTo(folder.resolve("deleted"));
+        StoredNode copy = original.copyTo(folder.resolve("deleted"));
 
         Reseed.delete(copy.path, 2);
 
@@ -73,7 +76,7 @@ class ReseedTest {
 
     @Test
     void shouldNoticeWhenItWasCutOffHalfWay() throws IOException {
-        StoredFolder copy = original.copyTo(folder.resolve("halfway"));
+        StoredNode copy = original.copyTo(folder.resolve("halfway"));
         Files.move(copy.archive(), folder.resolve("halfway-archive"));
 
         String message =
@@ -84,7 +87,7 @@ class ReseedTest {
 
     @Test
     void shouldNotEmptyANodeThatIsAlone() {
-        StoredFolder copy = original.copyTo(folder.resolve("alone"));
+        StoredNode copy = original.copyTo(folder.resolve("alone"));
 
         assertThrows(StorageException.class, () -> Reseed.moveAside(copy.path, 0));
 
@@ -100,7 +103,7 @@ class ReseedTest {
         }
     }
 
-    private static DataCheck check(StoredFolder copy) {
+    private static DataCheck check(StoredNode copy) {
         try (DataFolder taken = DataFolder.take(copy.path)) {
             return new DataCheck(taken, 0, StorageConfig.defaults(), HighWaterMarkFile.read(copy.path, false));
         }

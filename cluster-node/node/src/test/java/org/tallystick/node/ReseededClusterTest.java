@@ -21,6 +21,8 @@ import org.tallystick.node.local.TestPorts;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.ReseedNote;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 /** Members whose folders were emptied get everything from the one that has it. */
 @Timeout(180)
@@ -56,8 +58,8 @@ class ReseededClusterTest {
         }
         int whole = whole();
         Recording log = stored(whole).log();
-        int length = (int) StoredFolder.end(log);
-        byte[] before = StoredFolder.read(log, 0, length);
+        int length = (int) StoredRecording.end(log);
+        byte[] before = StoredRecording.read(log, 0, length);
         for (int i = 0; i < MEMBERS; i++) {
             if (i != whole) {
                 Reseed.moveAside(stored(i).path, MEMBERS - 1);
@@ -75,7 +77,7 @@ class ReseededClusterTest {
 
         for (int i = 0; i < MEMBERS; i++) {
             assertArrayEquals(
-                    payloads(before), payloads(StoredFolder.read(stored(i).log(), 0, length)), "member " + i);
+                    payloads(before), payloads(StoredRecording.read(stored(i).log(), 0, length)), "member " + i);
         }
     }
 
@@ -94,8 +96,8 @@ class ReseededClusterTest {
     private int whole() {
         int found = 0;
         for (int i = 1; i < MEMBERS; i++) {
-            found = StoredFolder.end(stored(i).log())
-                            > StoredFolder.end(stored(found).log())
+            found = StoredRecording.end(stored(i).log())
+                            > StoredRecording.end(stored(found).log())
                     ? i
                     : found;
         }
@@ -117,12 +119,12 @@ class ReseededClusterTest {
     }
 
     private boolean hasMark(int member, long logPosition) {
-        StoredFolder stored = stored(member);
+        StoredNode stored = stored(member);
         return stored.mark() != null && stored.mark().logPosition() >= logPosition;
     }
 
-    private StoredFolder stored(int member) {
-        return new StoredFolder(folder.resolve("node-" + member));
+    private StoredNode stored(int member) {
+        return new StoredNode(folder.resolve("node-" + member));
     }
 
     private RunningNode node(int id) {

@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.testing.TestNode;
 
 /** A client whose channel has frames shorter than an answer gets its answers, and does no harm. */
 @Timeout(60)

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.testing.TestNode;
 
 @Timeout(120)
 class SnapshotScheduleTest {

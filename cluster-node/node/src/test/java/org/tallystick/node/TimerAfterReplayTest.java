@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.testing.TestNode;
 
 /** The exchange's timer goes on after a start whose log has more firings than the consensus module's queue has room for. */
 @Timeout(120)

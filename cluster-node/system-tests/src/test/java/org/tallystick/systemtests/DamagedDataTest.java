@@ -10,7 +10,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.tallystick.node.NodeDamage;
 
 /** Disks lose data: the node notices, says what to do, and with that nothing is lost. */
 @Timeout(300)

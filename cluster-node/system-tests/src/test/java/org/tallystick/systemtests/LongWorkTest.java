@@ -48,6 +48,7 @@ import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.node.storage.StoredSnapshot;
+import org.tallystick.testing.Polling;
 
 /**
  * A cascade of stops and a close, on three nodes in clock mode LOG. Neither causes an election, and a node that starts from

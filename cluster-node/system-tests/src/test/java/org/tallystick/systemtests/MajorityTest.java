@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.tallystick.node.NodeDamage;
 
 /** Nothing is acknowledged that a majority does not have; what is, stays. */
 @Timeout(300)

@@ -45,7 +45,8 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.memory.MemoryLimits;
-import org.tallystick.node.metrics.Page;
+import org.tallystick.testing.Page;
+import org.tallystick.testing.Polling;
 
 /** One session enters resting orders until the bound of the genesis refuses them, or until the heap is full. */
 @Timeout(900)

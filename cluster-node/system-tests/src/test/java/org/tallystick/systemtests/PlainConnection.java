@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.Member;
+import org.tallystick.testing.Polling;
 
 /** A connection with Aeron's own client, which can also write any connection id and term into its messages. */
 final class PlainConnection implements AutoCloseable {

@@ -10,10 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.NodeMain;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
+import org.tallystick.testing.Polling;
+import org.tallystick.testing.TestJvm;
 
 /**
  * A node that is a process of its own, started by the test itself: it sees the exit code, and can put other classes in
@@ -52,24 +55,17 @@ final class ProcessNode implements TestNode {
         if (isRunning()) {
             throw new IllegalStateException("node " + node.id() + " runs");
         }
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--add-opens",
-                "java.base/jdk.internal.misc=ALL-UNNAMED",
-                "--add-opens",
-                "java.base/java.util.zip=ALL-UNNAMED",
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+PerfDisableSharedMem"));
-        command.addAll(jvmFlags);
-        command.addAll(List.of(
-                "-cp",
-                (firstClasses == null ? "" : firstClasses + File.pathSeparator) + System.getProperty("java.class.path"),
-                NodeMain.class.getName(),
-                node.settings().toString()));
+        List<String> flags = new ArrayList<>(
+                List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+PerfDisableSharedMem"));
+        flags.addAll(jvmFlags);
+        flags.addAll(JvmFlags.REQUIRED);
+        String classPath = (firstClasses == null ? "" : firstClasses + File.pathSeparator) + TestJvm.CLASS_PATH;
         try {
-            process = new ProcessBuilder(command)
+            process = TestJvm.bare(
+                            flags,
+                            classPath,
+                            NodeMain.class.getName(),
+                            node.settings().toString())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()))
                     .start();

@@ -14,6 +14,7 @@ import org.tallystick.client.EventText;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.flow.run.ClusterAccess;
+import org.tallystick.testing.Polling;
 
 /** The event stream of a cluster, as a consumer reads it. */
 final class RecordedEvents implements EventHandler {

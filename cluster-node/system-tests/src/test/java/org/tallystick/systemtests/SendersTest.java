@@ -48,7 +48,6 @@ import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
-import org.tallystick.node.PeerArchive;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.Threading;
 import org.tallystick.node.access.AccessConfig;
@@ -56,6 +55,8 @@ import org.tallystick.node.access.NodeCredentials;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 
 /** A message counts only from its sender: in another's name it has no effect, and is counted. */
 final class SendersTest {
@@ -286,7 +287,7 @@ final class SendersTest {
 
     /** Starts a node that requires keys; answers its members, none for shared memory. */
     private List<Member> startAlone(Alone how) {
-        List<Member> members = how == Alone.SHARED_MEMORY ? List.of() : Member.parse(PeerArchive.freeEndpoint());
+        List<Member> members = how == Alone.SHARED_MEMORY ? List.of() : Member.parse("localhost:" + TestPorts.next());
         NodeConfig.Builder config = NodeConfig.builder(clusters.folder())
                 .durability(Durability.MEMORY)
                 .connectionTimeout(Polling.TIMEOUT)

@@ -24,6 +24,7 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.testing.Polling;
 
 /** A participant with one connection, driven by the test's thread. */
 final class TestClient implements ConnectionListener, AutoCloseable {

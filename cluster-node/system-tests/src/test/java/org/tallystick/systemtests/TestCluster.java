@@ -28,6 +28,7 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.node.storage.Reseed;
+import org.tallystick.testing.Polling;
 
 /**
  * A cluster under test: its folder is that of a {@link LocalCluster}, which {@code tally cluster} understands, too; its

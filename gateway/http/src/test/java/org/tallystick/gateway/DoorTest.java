@@ -58,6 +58,9 @@ import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.node.Durability;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
+import org.tallystick.testing.WebClient;
 
 /** Who gets in, at two gateways whose clock the test sets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -96,11 +99,7 @@ class DoorTest {
                     connection.openSession(SessionConfig.of("OPERATOR", "keys"), new SessionListener() {});
             assertTrue(connection.awaitEstablished(session) && command.applyAsLong(session) > 0);
             IdleStrategy idle = fixture.admin().idleStrategy();
-            for (long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-                    session.unacknowledged() > 0;
-                    idle.idle(connection.poll())) {
-                assertTrue(System.nanoTime() < deadlineNs);
-            }
+            Polling.await(() -> session.unacknowledged() == 0, () -> idle.idle(connection.poll()));
         }
     }
 
@@ -118,7 +117,7 @@ class DoorTest {
     @Test
     void shouldShareALogInWithANamedPeerOfItsDomain() {
         String peer = "http://b.venue.test";
-        int port = GatewayFixture.freePort();
+        int port = TestPorts.free();
         try (GatewayFixture venue = new GatewayFixture()) {
             venue.start(config -> config.port(port)
                     .url(URI.create("http://a.venue.test"))
@@ -388,7 +387,7 @@ class DoorTest {
             connection.sendGenesis(
                     GenesisParameters.of(1, ClockMode.LOG, "OPERATOR").rulesVersion(1));
             GatewayConfig config = GatewayConfig.of(old.withKey(old.developmentKey()), "OPERATOR", folder)
-                    .port(GatewayFixture.freePort())
+                    .port(TestPorts.free())
                     .build();
             String message = assertThrows(IllegalStateException.class, () -> Gateway.launch(config))
                     .getMessage();

@@ -1,15 +1,9 @@
 package org.tallystick.gateway;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.ExchangeEndpoint;
@@ -18,6 +12,8 @@ import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.Durability;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.WebClient;
 
 /** An embedded exchange with the asset ABC, the users ALICE, BOB and OPERATOR, and any number of gateways. */
 public final class GatewayFixture implements AutoCloseable {
@@ -58,8 +54,9 @@ public final class GatewayFixture implements AutoCloseable {
 
     /** To start one again where another was closed, give its port. */
     public Gateway start(Consumer<GatewayConfig.Builder> changes) {
-        GatewayConfig.Builder config =
-                GatewayConfig.of(admin(), OPERATOR, folder()).port(freePort()).timeout(Duration.ofSeconds(30));
+        GatewayConfig.Builder config = GatewayConfig.of(admin(), OPERATOR, folder())
+                .port(TestPorts.free())
+                .timeout(Duration.ofSeconds(30));
         changes.accept(config);
         Gateway gateway = Gateway.launch(config.build());
         gateways.add(gateway);
@@ -74,21 +71,6 @@ public final class GatewayFixture implements AutoCloseable {
 
     public WebClient user(String participant, Gateway gateway) {
         return new WebClient(gateway.address()).bearing(token(participant));
-    }
-
-    /** {@return a port in the range of this test process} */
-    public static int freePort() {
-        String[] range = System.getProperty("tallystick.ports", "20000-32699").split("-");
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(Integer.parseInt(range[0]), Integer.parseInt(range[1]));
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (BindException e) {
-                // Taken.
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 
     @Override

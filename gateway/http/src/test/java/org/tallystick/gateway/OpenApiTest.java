@@ -18,6 +18,7 @@ import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.testing.WebClient;
 
 /** The description that a gateway serves, against its routes, its answers and the fields that it takes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.testing.WebClient;
 
 /** Orders over HTTP, through two gateways. Each test has an asset of its own, with a tick of 0.05 and a lot of 10. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

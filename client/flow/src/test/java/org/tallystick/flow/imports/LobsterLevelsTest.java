@@ -3,7 +3,6 @@ package org.tallystick.flow.imports;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,12 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.flow.run.LobsterRecorder;
+import org.tallystick.testing.ShanghaiDay;
 
 /** Markets that are recorded with some levels only: how many of their executions come out of an import again. */
 final class LobsterLevelsTest {
-    private static final Path DAY =
-            Path.of(System.getProperty("tallystick.data", "../shared/data")).resolve("sse-600519-20230207");
-
     @TempDir
     private Path folder;
 
@@ -66,9 +63,8 @@ final class LobsterLevelsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 10, 50})
     void shouldReproduceADayOfShanghai(final int levels) throws IOException {
-        assumeTrue(Files.isDirectory(DAY), () -> "skipped, there is no " + DAY + " (see TALLYSTICK_DATA)");
         LobsterRecorder.record(
-                DAY.resolve("flow.csv.gz"), DAY.resolve("instruments.csv"), levels, messages(), orderbook());
+                ShanghaiDay.file("flow.csv.gz"), ShanghaiDay.file("instruments.csv"), levels, messages(), orderbook());
 
         assertAllReproduced(imported());
     }

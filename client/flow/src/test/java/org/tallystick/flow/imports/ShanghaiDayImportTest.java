@@ -1,10 +1,8 @@
 package org.tallystick.flow.imports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,14 +19,13 @@ import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.imports.FlowImport.Verification;
 import org.tallystick.flow.imports.china.ChinaExchange;
 import org.tallystick.flow.imports.china.ChinaImporter;
+import org.tallystick.testing.ShanghaiDay;
 
 /**
  * The recorded day of 600519, 2023-02-07. Its flow and trades are first written as the tables that Shanghai publishes;
  * the import must find the same flow again.
  */
 final class ShanghaiDayImportTest {
-    private static final Path DAY =
-            Path.of(System.getProperty("tallystick.data", "../shared/data")).resolve("sse-600519-20230207");
     private static final List<String> FLOW =
             List.of("time_ns", "action", "symbol", "cl_ord_id", "side", "type", "price", "qty");
     private static final List<String> TRADE =
@@ -43,7 +40,6 @@ final class ShanghaiDayImportTest {
 
     @Test
     void shouldFindTheFlowOfTheDayInItsTables() throws IOException {
-        assumeTrue(Files.isDirectory(DAY), () -> "skipped, there is no " + DAY + " (see TALLYSTICK_DATA)");
         final Path orders = folder.resolve("orders.csv");
         final Path trades = folder.resolve("trades.csv");
         writeTables(orders, trades);
@@ -56,11 +52,11 @@ final class ShanghaiDayImportTest {
                 .verification();
 
         assertEquals(new Verification(18_685, 18_685, 0, 0, 0, 0, null), verification);
-        assertEquals(rows(DAY.resolve("flow.csv.gz"), FLOW), rows(flow, FLOW));
+        assertEquals(rows(ShanghaiDay.file("flow.csv.gz"), FLOW), rows(flow, FLOW));
     }
 
     private void writeTables(final Path ordersFile, final Path tradesFile) throws IOException {
-        for (final String trade : rows(DAY.resolve("trades.csv.gz"), TRADE)) {
+        for (final String trade : rows(ShanghaiDay.file("trades.csv.gz"), TRADE)) {
             final String[] fields = trade.split(",");
             final String cause = fields[6].equals("N") ? fields[0] : fields[fields[6].equals("B") ? 4 : 5];
             tradesByCause.computeIfAbsent(cause, key -> new ArrayList<>()).add(fields);
@@ -70,7 +66,7 @@ final class ShanghaiDayImportTest {
                 CsvFile trades = new CsvFile(
                         tradesFile,
                         "BizIndex,SecurityID,TradeTime,TradePrice,TradeQty,TradeBuyNo,TradeSellNo,TradeBSFlag")) {
-            for (final String row : rows(DAY.resolve("flow.csv.gz"), FLOW)) {
+            for (final String row : rows(ShanghaiDay.file("flow.csv.gz"), FLOW)) {
                 final String[] fields = row.split(",", -1);
                 final String id = fields[3];
                 switch (fields[1]) {

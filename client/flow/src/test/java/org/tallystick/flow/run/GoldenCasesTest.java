@@ -1,7 +1,6 @@
 package org.tallystick.flow.run;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.testing.Golden;
 
 /**
  * The rules of {@code docs/matching-rules.md} at work, one case a file: {@code name.flow.csv} must do what
@@ -25,7 +25,6 @@ final class GoldenCasesTest {
     private static final Path ROOT = Path.of("src/test/resources/golden");
     private static final String FLOW = ".flow.csv";
     private static final String EVENTS = ".events.txt";
-    private static final boolean UPDATE = Boolean.getBoolean("tallystick.golden.update");
     private static final String RULE = "## ";
 
     @TempDir
@@ -84,11 +83,7 @@ final class GoldenCasesTest {
         if (flow.getParent().endsWith("run-files")) {
             found.addAll(filesOfARun(flow));
         }
-        if (UPDATE) {
-            Files.writeString(events, String.join("\n", found) + "\n", StandardCharsets.US_ASCII);
-        } else if (!found.equals(expected)) {
-            fail(events + " (- expected, + found):\n" + LineDiff.of(expected, found));
-        }
+        Golden.check(events, String.join("\n", found) + "\n");
     }
 
     private static List<Path> files(String ending) throws IOException {

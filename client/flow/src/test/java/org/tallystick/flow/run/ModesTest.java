@@ -3,7 +3,6 @@ package org.tallystick.flow.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -21,12 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.generate.FlowProfile;
+import org.tallystick.testing.ShanghaiDay;
 
 /** The engine alone and a whole exchange make the same files of the same flow. */
 final class ModesTest {
-    private static final Path DAY =
-            Path.of(System.getProperty("tallystick.data", "../shared/data")).resolve("sse-600519-20230207");
-
     @TempDir
     private Path folder;
 
@@ -90,15 +87,15 @@ final class ModesTest {
 
     @Test
     void shouldReproduceEveryTradeOfTheShanghaiDay() throws IOException {
-        assumeDay();
-        RunSummary engine = fixture.runEngine(DAY.resolve("flow.csv.gz"), DAY.resolve("instruments.csv"), 0);
-        RunSummary embedded = fixture.runEmbedded(DAY.resolve("flow.csv.gz"), DAY.resolve("instruments.csv"), 0);
+        RunSummary engine = fixture.runEngine(ShanghaiDay.file("flow.csv.gz"), ShanghaiDay.file("instruments.csv"), 0);
+        RunSummary embedded =
+                fixture.runEmbedded(ShanghaiDay.file("flow.csv.gz"), ShanghaiDay.file("instruments.csv"), 0);
 
         assertEquals(58_436, engine.rows());
         assertEquals(18_685, engine.trades());
         assertEquals(0, engine.openOrders());
         assertSame(engine, embedded);
-        try (BufferedReader expected = unzip(DAY.resolve("trades.csv.gz"));
+        try (BufferedReader expected = unzip(ShanghaiDay.file("trades.csv.gz"));
                 BufferedReader found = Files.newBufferedReader(fixture.engineFile("trades.csv"))) {
             for (String line = expected.readLine(); line != null; line = expected.readLine()) {
                 assertEquals(line, found.readLine());
@@ -109,15 +106,14 @@ final class ModesTest {
 
     @Test
     void shouldAgreeOnTheBookInTheMiddleOfTheShanghaiDay() throws IOException {
-        assumeDay();
-        try (BufferedReader day = unzip(DAY.resolve("flow.csv.gz"));
+        try (BufferedReader day = unzip(ShanghaiDay.file("flow.csv.gz"));
                 BufferedWriter flow = Files.newBufferedWriter(fixture.flow())) {
             for (int line = 0; line <= 30_000; line++) {
                 flow.write(day.readLine() + "\n");
             }
         }
-        RunSummary engine = fixture.runEngine(fixture.flow(), DAY.resolve("instruments.csv"), 0);
-        RunSummary embedded = fixture.runEmbedded(fixture.flow(), DAY.resolve("instruments.csv"), 0);
+        RunSummary engine = fixture.runEngine(fixture.flow(), ShanghaiDay.file("instruments.csv"), 0);
+        RunSummary embedded = fixture.runEmbedded(fixture.flow(), ShanghaiDay.file("instruments.csv"), 0);
 
         assertEquals(30_000, engine.rows());
         assertEquals(3_317, fixture.engine("book.csv").size());
@@ -134,10 +130,6 @@ final class ModesTest {
 
     private void assertEqualFiles(String name) throws IOException {
         assertEquals(-1, Files.mismatch(fixture.engineFile(name), fixture.embeddedFile(name)), name);
-    }
-
-    private static void assumeDay() {
-        assumeTrue(Files.isDirectory(DAY), () -> "skipped, there is no " + DAY + " (see TALLYSTICK_DATA)");
     }
 
     private static BufferedReader unzip(Path file) throws IOException {

@@ -1,7 +1,5 @@
 package org.tallystick.node.consensus;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.aeron.Aeron;
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.ExclusivePublication;
@@ -52,6 +50,7 @@ import org.tallystick.node.local.TestPorts;
 import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.TermBases;
+import org.tallystick.testing.Polling;
 
 /**
  * Member 2 of a cluster is Aeron's own consensus module with an empty log; members 0 and 1 are played by the test, which sends
@@ -62,7 +61,6 @@ final class PlayedMembers implements AutoCloseable {
 
     private static final int MEMBERS = 3;
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int LOG_SESSION_ID = 77;
     private static final int READER_STREAM_ID = 7000;
@@ -349,9 +347,7 @@ final class PlayedMembers implements AutoCloseable {
 
     /** Does the same, and has the played members say something again and again. */
     void await(BooleanSupplier condition, Runnable meanwhile) {
-        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "in time; the real member is in " + state());
+        Polling.await(() -> "the real member is in " + state(), condition, () -> {
             meanwhile.run();
             for (int i = 0; i < fromReal.length; i++) {
                 int member = i;
@@ -359,7 +355,7 @@ final class PlayedMembers implements AutoCloseable {
             }
             logOfReal.poll((buffer, offset, length, frame) -> {}, 100);
             LockSupport.parkNanos(ROUND_NS);
-        }
+        });
     }
 
     @Override
@@ -399,11 +395,8 @@ final class PlayedMembers implements AutoCloseable {
 
     private void send(int bodyLength) {
         int length = MessageHeaderEncoder.ENCODED_LENGTH + bodyLength;
-        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (toReal.offer(message, 0, length) < 0) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "the real member takes messages");
-            LockSupport.parkNanos(ROUND_NS);
-        }
+        Polling.await(
+                () -> "the real member takes messages", () -> toReal.offer(message, 0, length) >= 0, Polling::pause);
     }
 
     private static File file(Path folder, String name) {

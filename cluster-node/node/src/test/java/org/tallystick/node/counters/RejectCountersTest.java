@@ -1,19 +1,18 @@
 package org.tallystick.node.counters;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.testing.Polling;
 
 /** A reason has a counter once it has occurred. */
 class RejectCountersTest {
@@ -49,13 +48,11 @@ class RejectCountersTest {
         rejects.put(RejectReason.PRICE_OFF_TICK, 5L);
         Map<Integer, Long> expected =
                 Map.of((int) RejectReason.BAD_TOKEN.value(), 2L, (int) RejectReason.PRICE_OFF_TICK.value(), 5L);
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!expected.equals(read())) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "in time: " + read());
+        Polling.await(() -> "saw " + read(), () -> expected.equals(read()), () -> {
             counters.publish(reason -> rejects.getOrDefault(reason, 0L));
             driver.sharedAgentInvoker().invoke();
             aeron.conductorAgentInvoker().invoke();
-        }
+        });
 
         rejects.put(RejectReason.BAD_TOKEN, 3L);
         counters.publish(reason -> rejects.getOrDefault(reason, 0L));

@@ -19,6 +19,7 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.testing.TestJvm;
 
 /** What is removed of the shared memory of other processes: nothing while they live, all when they are dead. */
 @Timeout(60)
@@ -42,11 +43,7 @@ class SharedMemoryTest {
     }
 
     private Path ownerStarts() throws IOException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Owner.class.getName())
+        Process process = TestJvm.of(List.of(), Owner.class)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         processes.add(process);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.node.storage.DiskRoom;
+import org.tallystick.testing.Page;
 
 /** The page over HTTP, without a node behind it. */
 @Timeout(60)

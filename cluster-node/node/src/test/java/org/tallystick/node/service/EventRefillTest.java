@@ -15,12 +15,13 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.PeerArchive;
-import org.tallystick.node.StoredFolder;
-import org.tallystick.node.TestNode;
 import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordingEnd;
 import org.tallystick.node.storage.StorageConfig;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
+import org.tallystick.testing.TestNode;
 
 /** A node whose event stream ends before its snapshot gets what is missing from another's archive, or does not start. */
 @Timeout(120)
@@ -30,22 +31,22 @@ class EventRefillTest {
     @TempDir
     static Path folder;
 
-    private static StoredFolder original;
-    private static StoredFolder foreign;
+    private static StoredNode original;
+    private static StoredNode foreign;
 
-    private StoredFolder copy;
-    private StoredFolder peer;
+    private StoredNode copy;
+    private StoredNode peer;
     private Recording events;
     private byte[] recorded;
     private long shorter;
 
     @BeforeAll
     static void run() {
-        original = new StoredFolder(folder.resolve("original"));
+        original = new StoredNode(folder.resolve("original"));
         try (TestNode node = TestNode.start(original.path)) {
             node.open().bid(1, 2_000).snapshot().bid(2_001, 100);
         }
-        foreign = new StoredFolder(folder.resolve("foreign"));
+        foreign = new StoredNode(folder.resolve("foreign"));
         try (TestNode node = TestNode.start(foreign.path)) {
             node.open(712).bid(1, 2_500);
         }
@@ -57,9 +58,9 @@ class EventRefillTest {
         copy = original.copyTo(folder.resolve(name));
         peer = original.copyTo(folder.resolve(name + "-peer"));
         events = copy.events();
-        recorded = StoredFolder.read(events, 0, (int) StoredFolder.end(events));
-        shorter = StoredFolder.frameBefore(events, 50_000);
-        StoredFolder.cut(events, shorter);
+        recorded = StoredRecording.read(events, 0, (int) StoredRecording.end(events));
+        shorter = StoredRecording.frameBefore(events, 50_000);
+        StoredRecording.cut(events, shorter);
     }
 
     @Test
@@ -73,7 +74,7 @@ class EventRefillTest {
 
     @Test
     void shouldFetchAllWhereTheEventStreamIsGone() {
-        StoredFolder.cut(events, 0);
+        StoredRecording.cut(events, 0);
         try (PeerArchive archive = new PeerArchive(peer.archive())) {
             startAndTrade(archive.controlChannel());
         }
@@ -83,8 +84,8 @@ class EventRefillTest {
 
     @Test
     void shouldAskTheNextPeerWhereOneIsAwayOrHasOtherEventsOrTooFew() {
-        StoredFolder shortPeer = original.copyTo(folder.resolve("shortPeer"));
-        StoredFolder.cut(shortPeer.events(), StoredFolder.frameBefore(shortPeer.events(), 60_000));
+        StoredNode shortPeer = original.copyTo(folder.resolve("shortPeer"));
+        StoredRecording.cut(shortPeer.events(), StoredRecording.frameBefore(shortPeer.events(), 60_000));
         ArchiveCatalog catalog = ArchiveCatalog.read(shortPeer.archive());
         RecordingEnd.find(shortPeer.events(), 0, frames -> {}).repair(catalog, null);
         try (PeerArchive tooShort = new PeerArchive(shortPeer.archive());
@@ -114,7 +115,7 @@ class EventRefillTest {
             assertTrue(message.contains("does not continue this stream"), message);
             assertTrue(message.contains("tally cluster reseed"), message);
         }
-        assertEquals(shorter, StoredFolder.end(events), "nothing foreign was recorded");
+        assertEquals(shorter, StoredRecording.end(events), "nothing foreign was recorded");
     }
 
     private void startAndTrade(String... peers) {
@@ -127,7 +128,7 @@ class EventRefillTest {
     }
 
     private void assertWhole() {
-        assertArrayEquals(recorded, StoredFolder.read(events, 0, recorded.length));
-        assertTrue(StoredFolder.end(events) > recorded.length);
+        assertArrayEquals(recorded, StoredRecording.read(events, 0, recorded.length));
+        assertTrue(StoredRecording.end(events) > recorded.length);
     }
 }

@@ -16,8 +16,8 @@ import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.node.StoredFolder;
-import org.tallystick.node.TestNode;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.TestNode;
 
 @Timeout(60)
 class RecordingPurgeTest {
@@ -36,7 +36,7 @@ class RecordingPurgeTest {
                 RecordingPurge purge = new RecordingPurge(context(aeron, node, 9001), said::add)) {
             Publication recorded = archive.addRecordedPublication(CommonContext.IPC_CHANNEL, 9002);
             long recordingId = awaitRecording(node, aeron, recorded.sessionId());
-            StoredFolder stored = new StoredFolder(folder);
+            StoredNode stored = new StoredNode(folder);
 
             purge.add(recordingId);
             await(node, aeron, purge, () -> !said.isEmpty());

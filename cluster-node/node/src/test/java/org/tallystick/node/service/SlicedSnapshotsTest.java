@@ -17,12 +17,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeConfig;
-import org.tallystick.node.StoredFolder;
-import org.tallystick.node.TestNode;
+import org.tallystick.node.NodeRounds;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.StoredSnapshot;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.TestNode;
 
 /** Snapshots that reach the archive while the market goes on. */
 @Timeout(120)
@@ -59,7 +60,7 @@ class SlicedSnapshotsTest {
         try (TestNode node = filled(Durability.MEMORY, WHOLE_COPY)) {
             begin(node);
 
-            node.awaitWithoutWaits(() -> node.node.hasSnapshotSince(0));
+            NodeRounds.awaitWithoutWaits(node.node, () -> node.node.hasSnapshotSince(0));
         }
     }
 
@@ -79,7 +80,7 @@ class SlicedSnapshotsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldTakeItAgainAfterTheNodeDiedOverIt(boolean isNoteLost) throws IOException {
-        StoredFolder killed;
+        StoredNode killed;
         try (TestNode node = filled(Durability.MEMORY, WHOLE_COPY)) {
             node.snapshot().bid(ORDERS + 1, 1);
             begin(node);
@@ -124,12 +125,12 @@ class SlicedSnapshotsTest {
         node.await(() -> node.node.snapshots() > before);
     }
 
-    private StoredFolder running() {
-        return new StoredFolder(folder.resolve("running"));
+    private StoredNode running() {
+        return new StoredNode(folder.resolve("running"));
     }
 
     /** Reads each valid snapshot to its footer, the newest first. */
-    private static List<Integer> ordersInSnapshots(StoredFolder stored) {
+    private static List<Integer> ordersInSnapshots(StoredNode stored) {
         LogEntries entries = new LogEntries(stored.cluster());
         return entries.snapshots().stream()
                 .map(snapshot ->

@@ -13,11 +13,11 @@ import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.node.StoredFolder;
-import org.tallystick.node.TestNode;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageConfig;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.TestNode;
 
 /** Old snapshots go when new ones are taken. */
 @Timeout(120)
@@ -112,7 +112,7 @@ class SnapshotRetentionTest {
         assertEquals(kept, entries.snapshots().size());
     }
 
-    private StoredFolder stored() {
-        return new StoredFolder(folder);
+    private StoredNode stored() {
+        return new StoredNode(folder);
     }
 }

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.testing.TestJvm;
 
 @Timeout(60)
 class DataFolderTest {
@@ -31,14 +33,8 @@ class DataFolderTest {
     }
 
     private int takenElsewhere() throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Other.class.getName(),
-                        path.toString())
-                .inheritIO()
-                .start();
+        Process process =
+                TestJvm.of(List.of(), Other.class, path.toString()).inheritIO().start();
         assertTrue(process.waitFor(30, TimeUnit.SECONDS));
         return process.exitValue();
     }

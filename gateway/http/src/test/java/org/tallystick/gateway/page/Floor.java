@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import org.agrona.CloseHelper;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.WebClient;
 import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.WebClient;
 
 /** What all browser tests of a process share: an exchange, two gateways and up to two browsers. */
 final class Floor implements AutoCloseable {
@@ -22,7 +23,7 @@ final class Floor implements AutoCloseable {
             new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, "OPERATOR", ApiTokens.ROLES));
 
     private final GatewayFixture fixture = new GatewayFixture();
-    private final Gateway[] gateways = {start(GatewayFixture.freePort()), start(GatewayFixture.freePort())};
+    private final Gateway[] gateways = {start(TestPorts.free()), start(TestPorts.free())};
     private final List<Browser> browsers = new ArrayList<>();
     private final Map<String, String> tokens = new HashMap<>();
     private int running;
@@ -95,7 +96,7 @@ final class Floor implements AutoCloseable {
     /** {@return that browser at that gateway, logged in, with its tables limited to the instrument} */
     Browser page(int index, String user, String ticker) {
         if (index == browsers.size()) {
-            browsers.add(new Browser(GatewayFixture.freePort()));
+            browsers.add(new Browser(TestPorts.free()));
         }
         URI address = gateways[index].address();
         String cookie = client(user).post("/session", "{}").header("Set-Cookie");

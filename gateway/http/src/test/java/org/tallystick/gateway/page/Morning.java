@@ -1,7 +1,6 @@
 package org.tallystick.gateway.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -30,6 +29,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Polling;
 
 /** An exchange on a flow's clock that has traded from 09:00 to 11:00 on 2 March 2026, the same every time. */
 final class Morning implements SessionListener, AutoCloseable {
@@ -136,13 +136,11 @@ final class Morning implements SessionListener, AutoCloseable {
     }
 
     private void awaitAccepted(ExchangeConnection connection) {
-        long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         IdleStrategy idle = exchange.idleStrategy();
-        while (accepted < orders) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, accepted + " of " + orders + " orders were accepted");
+        Polling.await(() -> accepted + " of " + orders + " orders were accepted", () -> accepted >= orders, () -> {
             assertEquals(List.of(), refusals);
             idle.idle(connection.poll());
-        }
+        });
     }
 
     /** {@return a price so many ticks from the last one of ABC} */

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.node.local.TestPorts;
 
 class PlayerTest extends InBrowser {
     @Test
@@ -18,7 +18,7 @@ class PlayerTest extends InBrowser {
         }
         try (Gateway gateway =
                 Gateway.launch(GatewayConfig.ofRecorded(folder.resolve("node"), folder.resolve("gateway"))
-                        .port(GatewayFixture.freePort())
+                        .port(TestPorts.free())
                         .build())) {
             alice.open(gateway.address())
                     .shows("#link", "Recorded day")

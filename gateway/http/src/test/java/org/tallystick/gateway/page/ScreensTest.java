@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.node.local.TestPorts;
 
 /** Makes the screens of the documentation, in the folder that the property names below the checkout. */
 @EnabledIfSystemProperty(named = "tallystick.screens", matches = ".+", disabledReason = "only redraws docs/screens")
@@ -23,10 +23,10 @@ class ScreensTest {
                                 day.exchange.withKey(day.exchange.developmentKey()),
                                 "OPERATOR",
                                 folder.resolve("gateway"))
-                        .port(GatewayFixture.freePort())
+                        .port(TestPorts.free())
                         .demoUsers(Floor.USERS)
                         .build());
-                Browser page = new Browser(GatewayFixture.freePort())) {
+                Browser page = new Browser(TestPorts.free())) {
             page.open(gateway.address())
                     .click("#demo-users [value=ALICE]")
                     .shows("#user", "ALICE")

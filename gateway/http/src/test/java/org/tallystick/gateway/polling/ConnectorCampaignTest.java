@@ -34,6 +34,7 @@ import org.tallystick.connector.OrderTicket;
 import org.tallystick.connector.PollingConnector;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.node.local.TestPorts;
 
 /** Two connectors trade with each other through unruly proxies, while their gateways restart. The events judge them. */
 final class ConnectorCampaignTest {
@@ -148,7 +149,7 @@ final class ConnectorCampaignTest {
     @Timeout(1800)
     void shouldTellEveryDialogAsTheEventStreamHasIt() throws IOException {
         try (GatewayFixture fixture = new GatewayFixture()) {
-            Gateway[] gateways = {start(fixture, GatewayFixture.freePort()), start(fixture, GatewayFixture.freePort())};
+            Gateway[] gateways = {start(fixture, TestPorts.free()), start(fixture, TestPorts.free())};
             try (UnrulyProxy one = new UnrulyProxy(gateways[0].address(), SEED, mischief);
                     UnrulyProxy two = new UnrulyProxy(gateways[1].address(), -SEED, mischief);
                     HttpVenue alice = HttpVenue.connect(

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
-import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.node.local.TestPorts;
 
 /** A loopback HTTP proxy in front of one gateway. It treats a share of the requests badly. */
 final class UnrulyProxy implements AutoCloseable {
@@ -61,8 +61,7 @@ final class UnrulyProxy implements AutoCloseable {
 
     private final int gatewayPort;
     private final Random random;
-    private final ServerSocket server =
-            new ServerSocket(GatewayFixture.freePort(), 256, InetAddress.getLoopbackAddress());
+    private final ServerSocket server = new ServerSocket(TestPorts.free(), 256, InetAddress.getLoopbackAddress());
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, String> answers = new ConcurrentHashMap<>();

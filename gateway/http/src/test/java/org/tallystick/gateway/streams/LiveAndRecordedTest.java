@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.WebClient;
 import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.WebClient;
 
 /** Whole gateways: two beside an exchange, then one on what it recorded. */
 class LiveAndRecordedTest {
@@ -69,7 +70,7 @@ class LiveAndRecordedTest {
             other.close();
             try (Gateway recorded =
                     Gateway.launch(GatewayConfig.ofRecorded(fixture.exchange().folder(), fixture.folder())
-                            .port(GatewayFixture.freePort())
+                            .port(TestPorts.free())
                             .build())) {
                 assertPlays(recorded.address(), fixture.token("ALICE"), trades);
             }

@@ -40,9 +40,10 @@ import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.WebClient;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.Durability;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.WebClient;
 
 /** A gateway whose exchange is started again at the same address, from its own folder or from a backup. */
 @Timeout(300)
@@ -156,7 +157,7 @@ class RestoredExchangeTest implements ExchangeEndpoint {
 
     private WebClient startGateway() {
         gateway = Gateway.launch(GatewayConfig.of(this, GatewayFixture.OPERATOR, folder.resolve("gateway"))
-                .port(GatewayFixture.freePort())
+                .port(TestPorts.free())
                 .timeout(Duration.ofSeconds(30))
                 .log(log::add)
                 .build());

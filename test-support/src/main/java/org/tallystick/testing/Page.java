@@ -1,4 +1,4 @@
-package org.tallystick.node.metrics;
+package org.tallystick.testing;
 
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +21,7 @@ public final class Page {
         return request(port, "GET", path);
     }
 
-    static Answer request(int port, String method, String path) throws IOException, InterruptedException {
+    public static Answer request(int port, String method, String path) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .version(HttpClient.Version.HTTP_1_1)

@@ -1,4 +1,4 @@
-package org.tallystick.flow.run;
+package org.tallystick.testing;
 
 import java.util.List;
 

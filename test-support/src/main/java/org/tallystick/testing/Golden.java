@@ -1,4 +1,4 @@
-package org.tallystick.archive;
+package org.tallystick.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,12 +19,21 @@ public final class Golden {
 
     /** Holds a text against a file. */
     public static void check(String name, String found) throws IOException {
-        Path file = ROOT.resolve(name);
+        check(ROOT.resolve(name), found);
+    }
+
+    /** The same for a file anywhere. The failure shows the lines that differ. */
+    public static void check(Path file, String found) throws IOException {
         if (UPDATE) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, found);
         }
         assertTrue(Files.exists(file), () -> "no file " + file);
-        assertEquals(Files.readString(file), found, file::toString);
+        String expected = Files.readString(file);
+        assertEquals(
+                expected,
+                found,
+                () -> file + " (- expected, + found):\n"
+                        + LineDiff.of(expected.lines().toList(), found.lines().toList()));
     }
 }

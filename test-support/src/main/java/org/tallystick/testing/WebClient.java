@@ -1,9 +1,11 @@
-package org.tallystick.gateway;
+package org.tallystick.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -12,25 +14,28 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.access.ClientKey;
-import org.tallystick.gateway.door.Secrets;
-import org.tallystick.gateway.http.ApiJson;
-import org.tallystick.gateway.http.Routes;
 
 /** A user of one gateway, for tests. Paths lie below {@code /api/v1}; bodies may have {@code '} for {@code "}. */
 public record WebClient(URI address, Map<String, String> headers) {
     public static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private static final String PREFIX = "/api/v1";
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     /** What a gateway said. */
     public record Answer(int status, JsonNode json, HttpHeaders headers) {
@@ -76,8 +81,7 @@ public record WebClient(URI address, Map<String, String> headers) {
 
     /** {@return a client with the headers that sign one request} */
     public WebClient signing(ClientKey key, long timeMs, String method, String path, String body) {
-        String text =
-                timeMs + "\n" + method + "\n" + Routes.PREFIX + path + "\n" + Secrets.hash(body.replace('\'', '"'), 32);
+        String text = timeMs + "\n" + method + "\n" + PREFIX + path + "\n" + sha256(body.replace('\'', '"'));
         return with("Tally-Key", key.publicKey().hex())
                 .with("Tally-Timestamp", Long.toString(timeMs))
                 .with(
@@ -87,15 +91,7 @@ public record WebClient(URI address, Map<String, String> headers) {
 
     /** Asks until the answer is the wanted one. */
     public Answer await(String path, Predicate<Answer> isWanted) {
-        long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (true) {
-            Answer answer = get(path);
-            if (isWanted.test(answer)) {
-                return answer;
-            }
-            assertTrue(System.nanoTime() < deadlineNs, answer::toString);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        return Polling.until(() -> get(path), isWanted);
     }
 
     public Answer get(String path) {
@@ -107,18 +103,26 @@ public record WebClient(URI address, Map<String, String> headers) {
     }
 
     public CompletableFuture<Answer> send(String method, String path, String body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + Routes.PREFIX + path))
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + PREFIX + path))
                 .timeout(Duration.ofMinutes(2))
                 .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
         headers.forEach(request::header);
         return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .thenApply(response -> {
                     try {
-                        return new Answer(
-                                response.statusCode(), ApiJson.MAPPER.readTree(response.body()), response.headers());
+                        return new Answer(response.statusCode(), JSON.readTree(response.body()), response.headers());
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
                 });
+    }
+
+    private static String sha256(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

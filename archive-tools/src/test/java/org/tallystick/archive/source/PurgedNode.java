@@ -1,14 +1,17 @@
-package org.tallystick.archive.replay;
+package org.tallystick.archive.source;
 
 import java.util.List;
-import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
 
-/** A node whose log or event stream begins later than it did. */
-record PurgedNode(NodeSource node, long logBegin, long eventsBegin) implements NodeSource {
+/** A node whose log or event stream begins later than it did, or whose events end earlier. */
+public record PurgedNode(NodeSource node, long logBegin, long eventsBegin, long eventsEnd) implements NodeSource {
+    public PurgedNode(NodeSource node, long logBegin, long eventsBegin) {
+        this(node, logBegin, eventsBegin, Long.MAX_VALUE);
+    }
+
     private static Recording from(Recording recording, long begin) {
         return new Recording(
                 recording.folder(),
@@ -67,7 +70,8 @@ record PurgedNode(NodeSource node, long logBegin, long eventsBegin) implements N
 
     @Override
     public Frames frames(Recording recording, long from, long limit) {
-        return node.frames(recording, from, limit);
+        boolean isEvents = recording.id() == node.events().id();
+        return node.frames(recording, from, isEvents ? Math.min(limit, eventsEnd) : limit);
     }
 
     @Override

@@ -1,9 +1,18 @@
 package org.tallystick.node.local;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/** Loopback ports for what tests start themselves, from the range that the build gives to their process. */
+/**
+ * Loopback ports for what tests start themselves, from the range that the build gives to their process. The class is in
+ * this package because it must choose ports as a local cluster does.
+ */
 public final class TestPorts {
     private static final int MOST_NODES = 5;
 
@@ -36,5 +45,21 @@ public final class TestPorts {
                 .filter(folder -> Math.floorMod(folder.toString().hashCode(), blocks) == block)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** {@return a port in the range of this test process} */
+    public static int free() {
+        String[] range =
+                System.getProperty(PortBlock.RANGE, PortBlock.DEFAULT_RANGE).split("-");
+        while (true) {
+            int port = ThreadLocalRandom.current().nextInt(Integer.parseInt(range[0]), Integer.parseInt(range[1]));
+            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (BindException e) {
+                // Taken.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

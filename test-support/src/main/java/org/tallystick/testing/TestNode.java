@@ -1,4 +1,4 @@
-package org.tallystick.node;
+package org.tallystick.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -26,11 +26,14 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.node.Durability;
+import org.tallystick.node.ExchangeNode;
+import org.tallystick.node.NodeConfig;
 import org.tallystick.node.storage.StorageConfig;
 
 /** A node of one member that the test's thread drives, and one trader on it. */
 public final class TestNode implements AutoCloseable, ConnectionListener, SessionListener {
-    static final long CLUSTER_ID = 711;
+    public static final long CLUSTER_ID = 711;
 
     private static final String OPERATOR = "operator";
     private static final int ACCOUNT = 1;
@@ -75,7 +78,7 @@ public final class TestNode implements AutoCloseable, ConnectionListener, Sessio
     }
 
     /** Has the trader get its answers over another channel. */
-    TestNode egressChannel(String channel) {
+    public TestNode egressChannel(String channel) {
         egressChannel = channel;
         return this;
     }
@@ -136,28 +139,15 @@ public final class TestNode implements AutoCloseable, ConnectionListener, Sessio
         return this;
     }
 
-    /** Drives the node alone until something is so; none of its parts may wait meanwhile. */
-    public void awaitWithoutWaits(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            long before = node.rounds();
-            node.doWork();
-            assertEquals(before + 1, node.rounds(), "rounds, those of a part that waits included");
-            assertTrue(System.nanoTime() - deadlineNs < 0, "in time");
-        }
-    }
-
     /** Drives node and trader until something is so. */
     public void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
+        Polling.await(condition, () -> {
             idle.idle();
             if (connection != null) {
                 connection.poll();
             }
             assertNull(disconnected);
-            assertTrue(System.nanoTime() - deadlineNs < 0, "in time");
-        }
+        });
     }
 
     @Override

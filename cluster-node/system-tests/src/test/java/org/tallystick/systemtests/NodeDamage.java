@@ -1,10 +1,12 @@
-package org.tallystick.node;
+package org.tallystick.systemtests;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import java.nio.file.Path;
 import java.util.Comparator;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.testing.StoredNode;
+import org.tallystick.testing.StoredRecording;
 
 /** Damages the data of a node that does not run, as a disk would; for tests of whole clusters. */
 public final class NodeDamage {
@@ -17,7 +19,7 @@ public final class NodeDamage {
      * @return position behind its last frame
      */
     public static long logEnd(Path folder) {
-        return StoredFolder.end(new StoredFolder(folder).log());
+        return StoredRecording.end(new StoredNode(folder).log());
     }
 
     /**
@@ -28,7 +30,7 @@ public final class NodeDamage {
      * @return position at which it ends now
      */
     public static long cutLog(Path folder, long bytes) {
-        return cut(new StoredFolder(folder).log(), bytes);
+        return cut(new StoredNode(folder).log(), bytes);
     }
 
     /**
@@ -39,7 +41,7 @@ public final class NodeDamage {
      * @return position at which it ends now
      */
     public static long cutEvents(Path folder, long bytes) {
-        return cut(new StoredFolder(folder).events(), bytes);
+        return cut(new StoredNode(folder).events(), bytes);
     }
 
     /**
@@ -49,7 +51,7 @@ public final class NodeDamage {
      * @return log position of the snapshot
      */
     public static long flipBitOfNewestSnapshot(Path folder) {
-        StoredFolder stored = new StoredFolder(folder);
+        StoredNode stored = new StoredNode(folder);
         RecordingLog.Entry newest = stored.entries().stream()
                 .filter(entry -> entry.isValid
                         && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
@@ -57,13 +59,14 @@ public final class NodeDamage {
                 .max(Comparator.comparingLong(entry -> entry.logPosition))
                 .orElseThrow();
         Recording recording = stored.recording(newest.recordingId);
-        StoredFolder.flipBit(recording, StoredFolder.frameBefore(recording, StoredFolder.end(recording) / 2) + 40);
+        StoredRecording.flip(
+                recording, StoredRecording.frameBefore(recording, StoredRecording.end(recording) / 2) + 40, 0);
         return newest.logPosition;
     }
 
     private static long cut(Recording recording, long bytes) {
-        long position = StoredFolder.frameBefore(recording, StoredFolder.end(recording) - bytes);
-        StoredFolder.cut(recording, position);
+        long position = StoredRecording.frameBefore(recording, StoredRecording.end(recording) - bytes);
+        StoredRecording.cut(recording, position);
         return position;
     }
 }
