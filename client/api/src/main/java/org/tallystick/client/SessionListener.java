@@ -21,7 +21,8 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 
 /**
- * Hears a session. Reports come in the order of their {@code reportSeq}, each once. Called from
+ * Hears a session. Reports come in the order of their {@code reportSeq}, each once. That is the <em>session's report
+ * number</em>, which counts every report to this session, lists and answers to operators included. Called from
  * {@link ExchangeConnection#poll}; what is handed over is valid during the call only.
  */
 public interface SessionListener {

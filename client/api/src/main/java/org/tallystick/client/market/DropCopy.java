@@ -40,7 +40,7 @@ public final class DropCopy {
 
     private static final int BLOCK = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    /** The number of the last report, by participant. */
+    /** The drop copy number of the last report, by participant. */
     final Long2LongHashMap lastReportSeqs = new Long2LongHashMap(0);
 
     private final Names names;
@@ -99,7 +99,7 @@ public final class DropCopy {
      * Resumes the reports of one participant.
      *
      * @param participant   its name; it may be defined later
-     * @param fromReportSeq number of the first report wanted, from 1
+     * @param fromReportSeq {@linkplain DropCopyListener drop copy number} of the first report wanted, from 1
      * @param listener      takes the reports
      * @throws IllegalArgumentException where the feed has passed that report
      */
@@ -127,7 +127,7 @@ public final class DropCopy {
      * Where a participant's drop copy stands.
      *
      * @param participantId number of the participant
-     * @return the number of its last report, 0 before the first
+     * @return the drop copy number of its last report, 0 before the first
      */
     public long lastReportSeq(int participantId) {
         return lastReportSeqs.get(participantId);

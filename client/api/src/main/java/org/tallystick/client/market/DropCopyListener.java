@@ -7,8 +7,11 @@ import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 
 /**
  * Hears the reports on a participant's orders from all its sessions. They are the messages that the sessions got, and are
- * valid during the call only. Their {@code header().reportSeq()} counts the participant's reports: from 1, without gaps,
- * and alike in every feed of the exchange.
+ * valid during the call only.
+ *
+ * <p>Their {@code header().reportSeq()} is the <em>drop copy number</em>. It counts all four kinds of report below for one
+ * participant: from 1, without gaps, and alike in every feed of the exchange. It is neither the session's report number nor
+ * the channel number of the gateway's WebSocket, which have the same field name.
  */
 public interface DropCopyListener {
     /**

@@ -18,9 +18,9 @@ final class Portfolio {
     private static final int MAX_IN_SNAPSHOT = 50_000;
 
     /** An event of an order or of an alert; the other is null. */
-    private record Report(long reportSeq, EventRow event, OrderInfo order, AlertInfo alert) {
+    private record Report(long channelSeq, EventRow event, OrderInfo order, AlertInfo alert) {
         ObjectNode json() {
-            ObjectNode json = Sparse.at(event).put("reportSeq", reportSeq);
+            ObjectNode json = Sparse.at(event).put("reportSeq", channelSeq);
             if (order == null) {
                 return json.put("event", "ALERT_" + alert.status()).set("alert", alert.json());
             }
@@ -51,7 +51,12 @@ final class Portfolio {
     private final MarketReplica replica;
     private final List<Party.Holding> accounts = new ArrayList<>();
     private Party party;
-    private long reportSeq;
+
+    /**
+     * The channel number of the last report, {@code reportSeq} in JSON. It counts the events of orders and alerts. Unlike
+     * the drop copy number, it leaves out cancel rejects and mass cancel reports, which the channel does not carry.
+     */
+    private long channelSeq;
 
     Portfolio(EventRow definition, MarketReplica replica, Recent.Room reportRoom, Recent.Room fillRoom) {
         this.definition = definition;
@@ -82,7 +87,7 @@ final class Portfolio {
         } else {
             open.remove(order.orderId());
         }
-        reports.items.add(new Report(++reportSeq, order.last(), order, null));
+        reports.items.add(new Report(++channelSeq, order.last(), order, null));
         OwnFill fill = order.fill();
         if (fill != null) {
             fills.items.add(fill);
@@ -106,7 +111,7 @@ final class Portfolio {
         } else {
             alerts.remove(alert.alertId());
         }
-        reports.items.add(new Report(++reportSeq, alert.event(), null, alert));
+        reports.items.add(new Report(++channelSeq, alert.event(), null, alert));
     }
 
     private final class Reports extends ItemChannel<Report> {
@@ -118,7 +123,7 @@ final class Portfolio {
         public void snapshot(ObjectNode message) {
             // Each order becomes JSON only while it is written: a tree of all would take ten times their text.
             message.putPOJO("orders", List.copyOf(open.values()));
-            ArrayNode waiting = message.put("reportSeq", reportSeq).putArray("alerts");
+            ArrayNode waiting = message.put("reportSeq", channelSeq).putArray("alerts");
             alerts.values().forEach(alert -> waiting.add(alert.json()));
         }
 
