@@ -18,6 +18,13 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-client-api</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- The store takes events from its caller. It opens no connection, so it needs no Aeron and no media driver. -->
+          <groupId>io.aeron</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.duckdb</groupId>

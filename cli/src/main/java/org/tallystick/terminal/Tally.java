@@ -73,15 +73,6 @@ import picocli.CommandLine.TypeConversionException;
         description = "Runs, drives and inspects a Tallystick exchange.",
         exitCodeList = {"0:done", "1:the job failed or found something wrong"})
 public final class Tally implements Runnable {
-    /** The job was done. */
-    public static final int DONE = CommandLine.ExitCode.OK;
-
-    /** The job failed, or found something wrong. */
-    public static final int FAILED = CommandLine.ExitCode.SOFTWARE;
-
-    /** The command line was wrong; nothing was done. */
-    public static final int WRONG_USAGE = CommandLine.ExitCode.USAGE;
-
     /** The tree of all commands. */
     public static final CommandTree COMMANDS = new CommandTree(Tally.class, Tally::setUp);
 

@@ -1,93 +1,142 @@
 package org.tallystick.terminal;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import java.util.ArrayList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The modules' one-way arrows: what each package may see of the others. Nothing sees the terminal. */
+/** The modules' one-way arrows: what each module's pom may declare, and what its classes may use. */
 class ModuleArrowsTest {
+    private static final String JACKSON = " com.fasterxml.jackson";
+
+    /** From the bottom up. Nothing may use the command line. */
+    private static final List<Arrows> MODULES = List.of(
+            new Arrows("codecs", "codecs", "", ""),
+            new Arrows("cluster-node/engine", "engine", "codecs", ""),
+            new Arrows(
+                    "cluster-node/node", "node", "codecs engine", "io.aeron com.sun.net.httpserver com.sun.management"),
+            new Arrows("client/api", "client-api", "codecs", "io.aeron"),
+            new Arrows("client/embedded", "embedded", "codecs engine node client-api", "io.aeron"),
+            new Arrows(
+                    "client/flow",
+                    "flow",
+                    "codecs engine node client-api embedded",
+                    "org.HdrHistogram com.github.luben.zstd" + JACKSON),
+            new Arrows("client/connector", "connector", "codecs client-api", JACKSON),
+            new Arrows("client/examples", "examples", "codecs client-api embedded", ""),
+            new Arrows("archive-tools/store", "store", "codecs client-api", "org.duckdb org.postgresql"),
+            new Arrows(
+                    "archive-tools",
+                    "archive-tools",
+                    "codecs engine node client-api embedded store",
+                    "io.aeron" + JACKSON),
+            new Arrows("gateway/http", "gateway", "codecs client-api store", "org.eclipse.jetty" + JACKSON),
+            new Arrows(
+                    "perf",
+                    "perf",
+                    "codecs engine node client-api embedded flow store archive-tools gateway",
+                    "io.aeron org.HdrHistogram com.sun.management com.sun.tools.attach org.openjdk.jmh exchange.core2"
+                            + JACKSON),
+            new Arrows(
+                    "cli",
+                    "cli",
+                    "codecs engine node client-api embedded flow connector store archive-tools gateway perf",
+                    "org.HdrHistogram picocli org.jline" + JACKSON));
+
+    private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";
+    private static final Pattern DEPENDENCY = Pattern.compile(
+            "(?s)<dependency>\\s*<groupId>org.tallystick</groupId>\\s*<artifactId>tallystick-([^<]*)<(.*?)</dependency>");
+
+    private static final Map<String, String> MODULE_OF_FILE = new HashMap<>();
     private static JavaClasses all;
 
+    /**
+     * What a module may use.
+     *
+     * @param name of its artifact, after {@code tallystick-}
+     * @param modules the names of ours
+     * @param libraries the packages of others
+     */
+    private record Arrows(String folder, String name, String modules, String libraries) {
+        @Override
+        public String toString() {
+            return folder;
+        }
+    }
+
+    static List<Arrows> modules() {
+        return MODULES;
+    }
+
     @BeforeAll
-    static void importClasses() {
-        // Rules ask for packages alone, so classes of others need not be read.
+    static void importClasses() throws IOException {
+        Map<String, String> names = MODULES.stream().collect(Collectors.toMap(Arrows::folder, Arrows::name));
+        MainSource.all().forEach((file, source) -> MODULE_OF_FILE.put(file, names.get(source.module())));
+        // Rules ask for names alone, so classes of others need not be read.
         ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
         all = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .withImportOption(location -> !location.contains("-tests.jar"))
-                .importPackages("org.tallystick");
+                .importPackages("org.tallystick")
+                .that(DescribedPredicate.describe(
+                        "product", type -> !moduleOf(type).isEmpty()));
     }
 
-    @ParameterizedTest(name = "{0} sees of ours: {1}; of Aeron: {2}")
-    @CsvSource({
-        "codecs,   '',                                    false",
-        "engine,   'codecs',                              false",
-        "node,     'codecs engine',                       true",
-        "client,   'codecs',                              true",
-        "embedded, 'codecs engine node client',           true",
-        "flow,     'codecs engine node client embedded',  false",
-        "connector, 'codecs client',                      false",
-        "archive,  'codecs engine node client embedded',  true",
-        "gateway,  'codecs engine node client embedded archive', false",
-        "perf,     'codecs engine node client embedded flow archive gateway', true",
-        "terminal, 'codecs engine node client embedded flow perf archive gateway', false",
-    })
-    void shouldSeeOnlyWhatItMay(String module, String others, boolean aeron) {
-        List<String> allowed = new ArrayList<>(List.of(
-                "java..",
-                "javax..",
-                "org.w3c.dom..",
-                "org.xml.sax..",
-                "org.agrona..",
-                "org.HdrHistogram..",
-                "picocli..",
-                "org.tallystick." + module + ".."));
-        for (String other : others.split(" ")) {
-            if (!other.isEmpty()) {
-                allowed.add("org.tallystick." + other + "..");
-            }
-        }
-        if (aeron) {
-            allowed.add("io.aeron..");
-        }
-        if (module.equals("node")) {
-            allowed.addAll(List.of("com.sun.net.httpserver..", "com.sun.management.."));
-        }
-        if (List.of("flow", "connector", "archive", "gateway", "perf", "terminal")
-                .contains(module)) {
-            allowed.add("com.fasterxml.jackson..");
-        }
-        if (module.equals("gateway")) {
-            allowed.add("org.eclipse.jetty..");
-        }
-        if (module.equals("terminal")) {
-            allowed.add("org.jline..");
-        }
-        if (module.equals("flow")) {
-            allowed.add("com.github.luben.zstd..");
-        }
-        if (module.equals("archive")) {
-            allowed.addAll(List.of("org.duckdb..", "org.postgresql.."));
-        }
-        if (module.equals("perf")) {
-            allowed.addAll(
-                    List.of("com.sun.management..", "com.sun.tools.attach..", "org.openjdk.jmh..", "exchange.core2.."));
-        }
+    @Test
+    void shouldListEveryModule() throws IOException {
+        assertEquals(
+                new TreeSet<>(MainSource.modules()),
+                MODULES.stream().map(Arrows::folder).collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("modules")
+    void shouldDeclareOnlyWhatItMayUse(Arrows module) throws IOException {
+        String pom = Files.readString(MainSource.ROOT.resolve(module.folder).resolve("pom.xml"));
+
+        List<String> forbidden = DEPENDENCY
+                .matcher(pom)
+                .results()
+                .filter(found -> !found.group(2).contains("<scope>test</scope>"))
+                .map(found -> found.group(1))
+                .filter(name -> !words(module.modules).contains(name))
+                .toList();
+
+        assertEquals(List.of(), forbidden);
+    }
+
+    @ParameterizedTest
+    @MethodSource("modules")
+    void shouldUseOnlyWhatItMay(Arrows module) {
+        Set<String> ours = words(module.name + " " + module.modules);
+        String[] libraries = words(FOR_ALL + module.libraries).stream()
+                .map(name -> name + "..")
+                .toArray(String[]::new);
+
         classes()
-                .that()
-                .resideInAPackage("org.tallystick." + module + "..")
+                .that(isIn(Set.of(module.name)))
                 .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage(allowed.toArray(String[]::new))
+                .onlyDependOnClassesThat(isIn(ours).or(JavaClass.Predicates.resideInAnyPackage(libraries)))
+                // The examples are not on this class path. Their pom limits what they can use.
+                .allowEmptyShould(module.name.equals("examples"))
                 .check(all);
     }
 
@@ -105,20 +154,6 @@ class ModuleArrowsTest {
     }
 
     @Test
-    void shouldLetRowsAndStoresKnowNothingOfWhereEventsComeFrom() {
-        classes()
-                .that()
-                .resideInAnyPackage("org.tallystick.archive.table..", "org.tallystick.archive.store..")
-                .should()
-                .onlyDependOnClassesThat()
-                .resideOutsideOfPackages(
-                        "org.tallystick.archive.export..",
-                        "org.tallystick.archive.reconcile..",
-                        "org.tallystick.archive.source..")
-                .check(all);
-    }
-
-    @Test
     void shouldNotLetAClientSeeAServer() {
         classes()
                 .that()
@@ -127,5 +162,21 @@ class ModuleArrowsTest {
                 .onlyDependOnClassesThat()
                 .resideOutsideOfPackages("io.aeron.driver..", "io.aeron.cluster.service..")
                 .check(all);
+    }
+
+    private static DescribedPredicate<JavaClass> isIn(Set<String> modules) {
+        return DescribedPredicate.describe("are in " + modules, type -> modules.contains(moduleOf(type)));
+    }
+
+    /** The module that has the source of a class; empty if it is no class of the product. */
+    private static String moduleOf(JavaClass type) {
+        String name = type.getBaseComponentType().getName();
+        // The generated codecs have no source in the repository.
+        boolean isGenerated = name.matches("org\\.tallystick\\.codecs\\.(entry|events|snapshot|types)\\..*");
+        return isGenerated ? "codecs" : MODULE_OF_FILE.getOrDefault(name.split("\\$")[0], "");
+    }
+
+    private static Set<String> words(String text) {
+        return Stream.of(text.split(" ")).filter(word -> !word.isEmpty()).collect(Collectors.toSet());
     }
 }

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -19,7 +20,7 @@ final class TallyTest {
 
     @Test
     void shouldExplainItselfOnStandardOutputWhenAskedForHelp() {
-        assertEquals(Tally.DONE, tally.execute("--help"));
+        assertEquals(ExitCodes.DONE, tally.execute("--help"));
         assertTrue(out.toString().startsWith("Usage: tally"), out::toString);
     }
 
@@ -45,7 +46,7 @@ final class TallyTest {
 
     @Test
     void shouldNameItsVersion() {
-        assertEquals(Tally.DONE, tally.execute("--version"));
+        assertEquals(ExitCodes.DONE, tally.execute("--version"));
         assertTrue(out.toString().startsWith("tally "), out::toString);
     }
 
@@ -83,13 +84,13 @@ final class TallyTest {
 
     private void assertWrongUsage(String line, String... said) {
         err.getBuffer().setLength(0);
-        assertEquals(Tally.WRONG_USAGE, tally.execute(line.split(" ")));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute(line.split(" ")));
         assertEquals(List.of(said), err.toString().lines().toList());
     }
 
     @Test
     void shouldListTheCommandsWhereNoneIsNamed() {
-        assertEquals(Tally.WRONG_USAGE, tally.execute());
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute());
         assertTrue(err.toString().startsWith("Missing command"), err::toString);
         assertTrue(err.toString().contains("  flow "), err::toString);
     }
@@ -98,7 +99,7 @@ final class TallyTest {
     void shouldReportAFailedJobInOneLine() {
         tally.addSubcommand(new CommandLine(new Failing()).setErr(tally.getErr()));
 
-        assertEquals(Tally.FAILED, tally.execute("fail"));
+        assertEquals(ExitCodes.FAILED, tally.execute("fail"));
         assertEquals("tally: disk is full", err.toString().strip());
     }
 

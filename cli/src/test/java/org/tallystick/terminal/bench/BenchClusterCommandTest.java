@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** The benchmarks of clusters, as small as they can be: what they print, and what they end with. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
@@ -33,7 +34,7 @@ final class BenchClusterCommandTest {
     }
 
     private void assertDone(String... arguments) {
-        assertEquals(Tally.DONE, tally(arguments), () -> out + "\n" + err);
+        assertEquals(ExitCodes.DONE, tally(arguments), () -> out + "\n" + err);
     }
 
     private void assertSaid(String expected) {
@@ -150,7 +151,7 @@ final class BenchClusterCommandTest {
 
     @Test
     void shouldCallASnapshotOfTwoNodesWrongUsage() {
-        assertEquals(Tally.WRONG_USAGE, tally("bench", "snapshot", "--nodes", "1,2"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally("bench", "snapshot", "--nodes", "1,2"));
         assertTrue(err.toString().contains("embedded, 1, 3, 5"), err::toString);
     }
 
@@ -158,13 +159,13 @@ final class BenchClusterCommandTest {
     void shouldRefuseAFolderThatIsNotEmpty() throws Exception {
         Files.createFile(dir.resolve("something"));
 
-        assertEquals(Tally.FAILED, tally("bench", "failover", "--out", dir.toString()));
+        assertEquals(ExitCodes.FAILED, tally("bench", "failover", "--out", dir.toString()));
         assertTrue(err.toString().contains("is not empty"), err::toString);
     }
 
     @Test
     void shouldCallAFailoverOfOneNodeWrongUsage() {
-        assertEquals(Tally.WRONG_USAGE, tally("bench", "failover", "--nodes", "1"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally("bench", "failover", "--nodes", "1"));
         assertTrue(err.toString().contains("[3, 5]"), err::toString);
     }
 }

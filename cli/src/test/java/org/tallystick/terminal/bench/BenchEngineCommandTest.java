@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** The benchmark of the engine on the command line. */
 final class BenchEngineCommandTest {
@@ -38,7 +39,7 @@ final class BenchEngineCommandTest {
                         + json);
 
         String said = out.toString();
-        assertEquals(Tally.DONE, code, () -> said + err);
+        assertEquals(ExitCodes.DONE, code, () -> said + err);
         // A thousand commands are too few for the code to be compiled.
         assertTrue(said.matches("(?s).*commands a second, whole engine, equity .* missed.*verdict: ok\\s+"), said);
         JsonNode figures = JsonMapper.builder().build().readTree(json.toFile());
@@ -58,7 +59,7 @@ final class BenchEngineCommandTest {
                 "bench engine --profile auction-day | auction-day is not for a book in continuous trading",
             })
     void shouldCallWrongUsageWrong(String arguments, String expected) {
-        assertEquals(Tally.WRONG_USAGE, tally(arguments.strip()), err::toString);
+        assertEquals(ExitCodes.WRONG_USAGE, tally(arguments.strip()), err::toString);
         assertTrue(err.toString().contains(expected), err::toString);
     }
 }

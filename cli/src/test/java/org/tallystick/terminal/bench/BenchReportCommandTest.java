@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** The commands that tell of benchmark runs: what they write and print, and what they end with. */
 final class BenchReportCommandTest {
@@ -54,7 +55,7 @@ final class BenchReportCommandTest {
         Path markdown = Files.writeString(
                 dir.resolve("performance.md"), "by hand\n<!-- generated: rtt -->\n<!-- end of generated -->\n");
 
-        assertEquals(Tally.DONE, tally("bench", "report", run, "--markdown", markdown), err::toString);
+        assertEquals(ExitCodes.DONE, tally("bench", "report", run, "--markdown", markdown), err::toString);
 
         assertTrue(Files.readString(run.resolve("report/index.html")).contains("101 µs"), "no figure");
         assertTrue(Files.exists(run.resolve("report/report.md")));
@@ -69,7 +70,7 @@ final class BenchReportCommandTest {
         run("suite/good", 100);
         Files.writeString(Files.createDirectories(dir.resolve("suite/bad")).resolve("run.json"), "{");
 
-        assertEquals(Tally.FAILED, tally("bench", "report", dir.resolve("suite"), "--out", dir.resolve("page")));
+        assertEquals(ExitCodes.FAILED, tally("bench", "report", dir.resolve("suite"), "--out", dir.resolve("page")));
 
         assertTrue(err.toString().contains("tally: not read: bad/run.json is no JSON"), err::toString);
         assertTrue(Files.exists(dir.resolve("page/index.html")));
@@ -77,7 +78,7 @@ final class BenchReportCommandTest {
 
     @Test
     void shouldFailInOneLineWithoutARun() {
-        assertEquals(Tally.FAILED, tally("bench", "report", dir));
+        assertEquals(ExitCodes.FAILED, tally("bench", "report", dir));
         assertTrue(err.toString().contains(dir + " holds no run: a run.json was expected"), err::toString);
         assertEquals(1, err.toString().lines().count(), err::toString);
     }
@@ -88,9 +89,9 @@ final class BenchReportCommandTest {
         Path after = run("after", 200);
         Path json = dir.resolve("change.json");
 
-        assertEquals(Tally.DONE, tally("bench", "compare", before, after, "--json", json), err::toString);
-        assertEquals(Tally.FAILED, tally("bench", "compare", before, after, "--fail-on-worse"));
-        assertEquals(Tally.DONE, tally("bench", "compare", after, before, "--fail-on-worse"));
+        assertEquals(ExitCodes.DONE, tally("bench", "compare", before, after, "--json", json), err::toString);
+        assertEquals(ExitCodes.FAILED, tally("bench", "compare", before, after, "--fail-on-worse"));
+        assertEquals(ExitCodes.DONE, tally("bench", "compare", after, before, "--fail-on-worse"));
 
         assertTrue(out.toString().contains("rtt: tallystick, p50  101 µs  100 µs … 102 µs  201 µs"), out::toString);
         assertTrue(out.toString().contains("1 worse, 0 better, "), out::toString);
@@ -99,6 +100,6 @@ final class BenchReportCommandTest {
 
     @Test
     void shouldCallACompareOfOneWrongUsage() {
-        assertEquals(Tally.WRONG_USAGE, tally("bench", "compare", dir));
+        assertEquals(ExitCodes.WRONG_USAGE, tally("bench", "compare", dir));
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** The benchmarks of the load rig on the command line. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
@@ -49,7 +50,7 @@ final class BenchRigCommandTest {
 
         String said = out.toString();
         BenchRun file = BenchRun.read(run);
-        assertEquals(file.isGood() ? Tally.DONE : Tally.FAILED, code, () -> said + err);
+        assertEquals(file.isGood() ? ExitCodes.DONE : ExitCodes.FAILED, code, () -> said + err);
         assertTrue(said.startsWith("rtt; nodes embedded, durability memory, profile local; commit "), said);
         assertTrue(said.contains("mix 'orders': "), said);
         assertTrue(said.contains("p99.9"), said);
@@ -78,7 +79,7 @@ final class BenchRigCommandTest {
                 "bench idle --nodes embedded    | --nodes must be one of [1, 3, 5] but was embedded",
             })
     void shouldCallWrongUsageWrong(String arguments, String expected) {
-        assertEquals(Tally.WRONG_USAGE, tally(arguments.strip().split(" ")), err::toString);
+        assertEquals(ExitCodes.WRONG_USAGE, tally(arguments.strip().split(" ")), err::toString);
         assertTrue(err.toString().contains(expected), err::toString);
     }
 
@@ -86,7 +87,7 @@ final class BenchRigCommandTest {
     void shouldRefuseAFolderThatIsNotEmpty() throws Exception {
         Files.createFile(dir.resolve("something"));
 
-        assertEquals(Tally.FAILED, tally("bench", "rtt", "--out", dir.toString()));
+        assertEquals(ExitCodes.FAILED, tally("bench", "rtt", "--out", dir.toString()));
         assertTrue(err.toString().contains("is not empty"), err::toString);
     }
 }

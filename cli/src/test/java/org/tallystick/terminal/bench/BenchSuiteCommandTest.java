@@ -24,6 +24,7 @@ import org.tallystick.perf.suite.Step;
 import org.tallystick.perf.suite.StepProcess;
 import org.tallystick.perf.suite.Suites;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 /** Suites on the command line, with steps as small as they can be, and the benchmarks that are only for them. */
@@ -80,7 +81,7 @@ final class BenchSuiteCommandTest {
     @Test
     void shouldTellHowFastALogIsReplayedAndRemoveIt() throws Exception {
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 tally("bench", "replay", "--commands=2000", "--rounds=1", "--out=" + dir.resolve("run")),
                 () -> out + "\n" + err);
 
@@ -94,7 +95,7 @@ final class BenchSuiteCommandTest {
     @Test
     void shouldTellHowLongANodeTakesUntilItTakesPartAgain() throws Exception {
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 tally(
                         "bench",
                         "recovery",
@@ -127,7 +128,7 @@ final class BenchSuiteCommandTest {
                 "bench full                        | --out",
             })
     void shouldCallWrongUsageWrong(String arguments, String expected) {
-        assertEquals(Tally.WRONG_USAGE, tally(arguments.strip().split(" ")), err::toString);
+        assertEquals(ExitCodes.WRONG_USAGE, tally(arguments.strip().split(" ")), err::toString);
         assertTrue(err.toString().contains(expected), err::toString);
     }
 }

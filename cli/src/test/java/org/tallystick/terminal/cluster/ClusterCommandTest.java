@@ -24,6 +24,7 @@ import org.tallystick.node.RunningFile;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally cluster}, on nodes that are processes of their own. */
 final class ClusterCommandTest {
@@ -52,7 +53,7 @@ final class ClusterCommandTest {
 
     private String done(String... arguments) {
         Said said = tally(arguments);
-        assertEquals(Tally.DONE, said.exitCode(), said::toString);
+        assertEquals(ExitCodes.DONE, said.exitCode(), said::toString);
         return said.out();
     }
 
@@ -80,7 +81,7 @@ final class ClusterCommandTest {
         assertTrue(done("kill", "--leader").startsWith("node " + first + " led"));
         assertNotEquals(first, cluster.awaitLeader(TIMEOUT));
         Said status = tally("status");
-        assertEquals(Tally.FAILED, status.exitCode(), "a node is missing");
+        assertEquals(ExitCodes.FAILED, status.exitCode(), "a node is missing");
         assertTrue(status.out().contains("killed"), status::out);
 
         sharedMemory.addAll(sharedMemoryAfterRestart(cluster, first));
@@ -105,7 +106,7 @@ final class ClusterCommandTest {
         CompletableFuture<Said> other = CompletableFuture.supplyAsync(() -> tally(start));
         done(start);
         assertEquals(
-                Tally.DONE, other.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).exitCode());
+                ExitCodes.DONE, other.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).exitCode());
         for (int id = 0; id < 3; id++) {
             List<String> log = Files.readAllLines(dir.resolve("node-" + id + ".log"));
             assertEquals(
@@ -138,7 +139,7 @@ final class ClusterCommandTest {
     void shouldCallAFolderWithoutAClusterAFailure() {
         Said said = tally("status");
 
-        assertEquals(Tally.FAILED, said.exitCode());
+        assertEquals(ExitCodes.FAILED, said.exitCode());
         assertTrue(said.err().contains("no cluster was started here"), said::err);
     }
 
@@ -146,7 +147,7 @@ final class ClusterCommandTest {
     void shouldCallTwoNodesWrongUsage() {
         Said said = tally("start", "--nodes", "2");
 
-        assertEquals(Tally.WRONG_USAGE, said.exitCode());
+        assertEquals(ExitCodes.WRONG_USAGE, said.exitCode());
         assertTrue(said.err().contains("1, 3 or 5"), said::err);
     }
 
@@ -154,12 +155,12 @@ final class ClusterCommandTest {
     void shouldCallAnUnknownSettingWrongUsage() {
         Said said = tally("start", "--set", "hartbeatTimeout=1s");
 
-        assertEquals(Tally.WRONG_USAGE, said.exitCode());
+        assertEquals(ExitCodes.WRONG_USAGE, said.exitCode());
         assertTrue(said.err().contains("hartbeatTimeout"), said::err);
     }
 
     @Test
     void shouldNeedToBeToldWhichNodesToKill() {
-        assertEquals(Tally.WRONG_USAGE, tally("kill").exitCode());
+        assertEquals(ExitCodes.WRONG_USAGE, tally("kill").exitCode());
     }
 }

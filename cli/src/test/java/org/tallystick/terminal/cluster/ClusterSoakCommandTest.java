@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally cluster soak}, for some seconds. */
 final class ClusterSoakCommandTest {
@@ -51,7 +52,7 @@ final class ClusterSoakCommandTest {
 
         List<String> lines = out.toString().lines().toList();
         assertTrue(lines.get(lines.size() - 1).startsWith("verdict: nothing lost, nothing twice, "), out::toString);
-        assertEquals(Tally.DONE, exitCode, out::toString);
+        assertEquals(ExitCodes.DONE, exitCode, out::toString);
         assertTrue(
                 lines.stream().anyMatch(line -> line.matches("\\d kills: all nodes took part after .*")),
                 out::toString);
@@ -64,17 +65,17 @@ final class ClusterSoakCommandTest {
 
     @Test
     void shouldRefuseWhatMakesNoSense() {
-        assertEquals(Tally.WRONG_USAGE, soak("--for", "1s", "--nodes", "2"));
-        assertEquals(Tally.WRONG_USAGE, soak("--for", "1s", "--rate", "0"));
-        assertEquals(Tally.WRONG_USAGE, soak("--for", "soon"));
-        assertEquals(Tally.WRONG_USAGE, soak("--for", "1s", "--set", "snapshotInterval=soon"));
-        assertEquals(Tally.WRONG_USAGE, soak("--for", "1s", "--set", "folder=/"));
+        assertEquals(ExitCodes.WRONG_USAGE, soak("--for", "1s", "--nodes", "2"));
+        assertEquals(ExitCodes.WRONG_USAGE, soak("--for", "1s", "--rate", "0"));
+        assertEquals(ExitCodes.WRONG_USAGE, soak("--for", "soon"));
+        assertEquals(ExitCodes.WRONG_USAGE, soak("--for", "1s", "--set", "snapshotInterval=soon"));
+        assertEquals(ExitCodes.WRONG_USAGE, soak("--for", "1s", "--set", "folder=/"));
         assertFalse(Files.exists(dir.resolve("samples.csv")));
     }
 
     @Test
     void shouldNotBeginWhatTheDiskCannotHold() {
-        assertEquals(Tally.FAILED, soak("--for", "300d", "--rate", "1000000"));
+        assertEquals(ExitCodes.FAILED, soak("--for", "300d", "--rate", "1000000"));
         assertTrue(err.toString().contains("MB are free: name another folder, or a lower rate"), err::toString);
     }
 }

@@ -36,6 +36,7 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.testing.Polling;
 
 /** {@code tally cluster upgrade} on three nodes that began with version 1 of the rules. */
@@ -72,15 +73,15 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
         cluster.stop(missing);
         openMarket();
         assertEquals(RejectReason.UNSUPPORTED, enterStop());
-        upgrade(Tally.FAILED, "node " + missing + " does not take part", "--dir=" + dir);
-        upgrade(Tally.FAILED, "MEMBERS_NOT_READY", "--members=" + members, "--operator=BOSS", "--timeout=3");
-        upgrade(Tally.FAILED, "'nobody' is no operator", "--members=" + members, "--operator=nobody");
+        upgrade(ExitCodes.FAILED, "node " + missing + " does not take part", "--dir=" + dir);
+        upgrade(ExitCodes.FAILED, "MEMBERS_NOT_READY", "--members=" + members, "--operator=BOSS", "--timeout=3");
+        upgrade(ExitCodes.FAILED, "'nobody' is no operator", "--members=" + members, "--operator=nobody");
 
         cluster.snapshot(LocalCluster.TIMEOUT);
         restart(missing);
         restart(leader);
-        upgrade(Tally.DONE, "version 2 of the rules from now on", "--dir=" + dir);
-        upgrade(Tally.DONE, "already", "--members=" + members);
+        upgrade(ExitCodes.DONE, "version 2 of the rules from now on", "--dir=" + dir);
+        upgrade(ExitCodes.DONE, "already", "--members=" + members);
         assertEquals(RejectReason.NONE, enterStop());
 
         cluster.snapshot(LocalCluster.TIMEOUT);
@@ -99,9 +100,9 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
 
     @Test
     void shouldRefuseWrongUsage() {
-        upgrade(Tally.WRONG_USAGE, "--members", "--timeout=1");
-        upgrade(Tally.WRONG_USAGE, "is not host:port", "--members=localhost");
-        upgrade(Tally.WRONG_USAGE, "no participant can have this name", "--dir=" + dir, "--operator=a b");
+        upgrade(ExitCodes.WRONG_USAGE, "--members", "--timeout=1");
+        upgrade(ExitCodes.WRONG_USAGE, "is not host:port", "--members=localhost");
+        upgrade(ExitCodes.WRONG_USAGE, "no participant can have this name", "--dir=" + dir, "--operator=a b");
     }
 
     private void openMarket() {

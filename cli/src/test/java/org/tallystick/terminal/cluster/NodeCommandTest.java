@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 final class NodeCommandTest {
@@ -16,7 +17,7 @@ final class NodeCommandTest {
 
     @Test
     void shouldListEverySettingWithItsDefault() {
-        assertEquals(Tally.DONE, tally.execute("node", "settings"));
+        assertEquals(ExitCodes.DONE, tally.execute("node", "settings"));
         for (NodeSettings.Key key : NodeSettings.Key.values()) {
             assertTrue(
                     out.toString()
@@ -30,6 +31,6 @@ final class NodeCommandTest {
 
     @Test
     void shouldCallSettingsThatAreNotThereWrongUsage() {
-        assertEquals(Tally.WRONG_USAGE, tally.execute("node", "run", "no-such.properties"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute("node", "run", "no-such.properties"));
     }
 }

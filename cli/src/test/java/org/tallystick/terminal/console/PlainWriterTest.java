@@ -60,7 +60,7 @@ final class PlainWriterTest {
                 .map(word -> word.replace("X", "\u001b[2J\t\u0007\r"))
                 .toArray(String[]::new);
 
-        assertNotEquals(Tally.DONE, tally(words));
+        assertNotEquals(ExitCodes.DONE, tally(words));
 
         assertPlain();
     }
@@ -85,7 +85,7 @@ final class PlainWriterTest {
                         + "1700000000000000000,NEW,'=A,1,B,LIMIT,1,1,\"'@a,\"\"b\",\n"
                         + "1700000000000000000,NEW,\u202e\u009b,2,B,LIMIT,1,1,,\n");
 
-        assertEquals(Tally.FAILED, tally("flow", "check", flow.toString()));
+        assertEquals(ExitCodes.FAILED, tally("flow", "check", flow.toString()));
 
         assertPlain();
         assertTrue(said.toString().matches("(?s).* =A .* @a,\"b\n.*"), said::toString);

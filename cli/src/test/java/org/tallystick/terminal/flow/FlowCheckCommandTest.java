@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 final class FlowCheckCommandTest {
@@ -56,7 +57,7 @@ final class FlowCheckCommandTest {
     @Test
     void shouldSayHowAFlowIsReadAndShowItsFirstRows() {
         assertHas(
-                check(Tally.DONE, flow),
+                check(ExitCodes.DONE, flow),
                 "a flow; its instruments are in " + folder.resolve("instruments.csv"),
                 "read as: UTF-16 with a byte-order mark, semicolons, decimal comma, times as dates",
                 "unknown columns, ignored: colour",
@@ -73,7 +74,7 @@ final class FlowCheckCommandTest {
                 2024-06-10 06:13:24;NEW;XYZ;3;Buy;;1810,05;1500;
                 """);
         assertHas(
-                check(Tally.FAILED, flow),
+                check(ExitCodes.FAILED, flow),
                 "row 3, column cl_ord_id: \"x\" is not a whole number",
                 "row 4: a number has more decimals than its instrument",
                 "row 5, column symbol: \"XYZ\" is not a symbol of the instruments file",
@@ -83,7 +84,7 @@ final class FlowCheckCommandTest {
     @Test
     void shouldProposeInstrumentsWhereThereAreNone() throws IOException {
         Files.delete(folder.resolve("instruments.csv"));
-        assertHas(check(Tally.FAILED, flow), "its instruments are missing", "ABC,2,0.01,0,1");
+        assertHas(check(ExitCodes.FAILED, flow), "its instruments are missing", "ABC,2,0.01,0,1");
     }
 
     @ParameterizedTest
@@ -103,7 +104,7 @@ final class FlowCheckCommandTest {
     @Test
     void shouldRefuseWhatItDoesNotKnow() throws IOException {
         Files.writeString(flow, "Dear reader\n");
-        check(Tally.FAILED, flow);
+        check(ExitCodes.FAILED, flow);
         assertHas(err.toString(), "is neither a flow, nor an instruments file, nor recorded market data");
     }
 
@@ -113,10 +114,10 @@ final class FlowCheckCommandTest {
         Files.writeString(
                 file,
                 "BizIndex,SecurityID,TickTime,Type,BuyOrderNO,SellOrderNO,Price,Qty,TickBSFlag\n1,600519,91500010,A,1,0,10.20,100,B\n");
-        assertHas(check(Tally.DONE, file), "read as: UTF-8, commas", "10.20");
+        assertHas(check(ExitCodes.DONE, file), "read as: UTF-8, commas", "10.20");
         final String orders =
                 "ApplSeqNum,SecurityID,Price,OrderQty,Side,TransactTime,OrdType\n1,1,10.5,300,1,09:15:00.000,2\n";
-        assertHas(check(Tally.DONE, Files.writeString(file, orders)), "1 rows");
-        assertHas(check(Tally.FAILED, Files.writeString(file, orders.replace("10.5", "x"))), "row 1, column Price");
+        assertHas(check(ExitCodes.DONE, Files.writeString(file, orders)), "1 rows");
+        assertHas(check(ExitCodes.FAILED, Files.writeString(file, orders.replace("10.5", "x"))), "row 1, column Price");
     }
 }

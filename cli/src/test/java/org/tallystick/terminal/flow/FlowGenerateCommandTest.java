@@ -15,6 +15,7 @@ import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 final class FlowGenerateCommandTest {
@@ -32,7 +33,7 @@ final class FlowGenerateCommandTest {
         final Path json = folder.resolve("figures/day.json");
 
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 run("--profile", "auction-day", "--count", "5000", "--seed", "7", "--out", flow, "--json", json),
                 err::toString);
 
@@ -55,7 +56,7 @@ final class FlowGenerateCommandTest {
 
     @Test
     void shouldExplainItself() {
-        assertEquals(Tally.DONE, tally.execute("flow", "generate", "--help"));
+        assertEquals(ExitCodes.DONE, tally.execute("flow", "generate", "--help"));
         assertTrue(out.toString().contains("random-ids"), out::toString);
         assertTrue(out.toString().contains("Exit codes:"), out::toString);
     }
@@ -67,14 +68,14 @@ final class FlowGenerateCommandTest {
         assertWrongUsage("needs at least 1 rows, not 0", "--count", "0", "--out", folder.resolve("a.csv"));
         assertWrongUsage("'many' is not a long", "--count", "many", "--out", folder.resolve("a.csv"));
         assertWrongUsage("Missing required option: '--out=FILE'");
-        assertEquals(Tally.WRONG_USAGE, tally.execute("flow"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute("flow"));
     }
 
     @Test
     void shouldFailWhereTheFileCannotBeWritten() throws IOException {
         final Path flow = Files.createDirectories(folder.resolve("taken.csv"));
 
-        assertEquals(Tally.FAILED, run("--count", "10", "--out", flow));
+        assertEquals(ExitCodes.FAILED, run("--count", "10", "--out", flow));
 
         assertTrue(err.toString().startsWith("tally: " + flow), err::toString);
         assertEquals(1, err.toString().strip().lines().count(), err::toString);
@@ -82,7 +83,7 @@ final class FlowGenerateCommandTest {
 
     private void assertWrongUsage(final String message, final Object... options) {
         err.getBuffer().setLength(0);
-        assertEquals(Tally.WRONG_USAGE, run(options));
+        assertEquals(ExitCodes.WRONG_USAGE, run(options));
         assertTrue(err.toString().contains(message), err::toString);
         assertFalse(Files.exists(folder.resolve("a.csv")));
     }

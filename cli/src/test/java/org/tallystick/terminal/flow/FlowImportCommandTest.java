@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 final class FlowImportCommandTest {
@@ -44,7 +45,7 @@ final class FlowImportCommandTest {
         final Path json = folder.resolve("import.json");
 
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 run(
                         "--format",
                         "lobster",
@@ -58,7 +59,7 @@ final class FlowImportCommandTest {
                         json),
                 err::toString);
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 tally.execute(
                         "flow",
                         "run",
@@ -89,7 +90,7 @@ final class FlowImportCommandTest {
                 "ApplSeqNum,SecurityID,BidApplSeqNum,OfferApplSeqNum,LastPx,LastQty,ExecType,TransactTime\n");
         final Path flow = folder.resolve("a.csv");
 
-        assertEquals(Tally.DONE, run("--format", "szse", orders, "--trades", trades, "--out", flow), err::toString);
+        assertEquals(ExitCodes.DONE, run("--format", "szse", orders, "--trades", trades, "--out", flow), err::toString);
         assertTrue(Files.readString(flow).contains("1704159000000000000,NEW,000001,1,B,"));
         assertWrongUsage("--trades belongs to", "--format", "mbo", orders, "--trades", trades, "--out", flow);
     }
@@ -100,25 +101,25 @@ final class FlowImportCommandTest {
                 "34200,1,1,10,5853000,1\n34200,1,2,10,5853000,1\n34201,4,2,10,5853000,1\n34202,4,1,20,5853000,1\n");
         final Path flow = folder.resolve("a.csv");
 
-        assertEquals(Tally.FAILED, run("--format", "lobster", messages, "--out", flow, "--verify"));
+        assertEquals(ExitCodes.FAILED, run("--format", "lobster", messages, "--out", flow, "--verify"));
         assertTrue(out.toString().contains("0 of 2 recorded executions reproduced, 0 %"), out::toString);
         assertTrue(out.toString().contains("1 executions out of turn"), out::toString);
         assertTrue(out.toString().contains("first difference: aggressor "), out::toString);
-        assertEquals(Tally.DONE, run("--format", "lobster", messages, "--out", flow, "--verify-at-least", "0"));
-        assertEquals(Tally.DONE, run("--format", "lobster", messages, "--out", flow));
+        assertEquals(ExitCodes.DONE, run("--format", "lobster", messages, "--out", flow, "--verify-at-least", "0"));
+        assertEquals(ExitCodes.DONE, run("--format", "lobster", messages, "--out", flow));
     }
 
     @Test
     void shouldTellMalformedInputInOneLine() throws IOException {
         final Path messages = messages("34200,1,1,10,5853000,1\n34200,9,2,10,5853000,1\n");
 
-        assertEquals(Tally.FAILED, run("--format", "lobster", messages, "--out", folder.resolve("a.csv")));
+        assertEquals(ExitCodes.FAILED, run("--format", "lobster", messages, "--out", folder.resolve("a.csv")));
         assertEquals(
                 "tally: " + messages + " row 2, column type: \"9\" is not a type of event from 1 to 7",
                 err.toString().strip());
         err.getBuffer().setLength(0);
         final Path missing = folder.resolve("01302019.NASDAQ_ITCH50");
-        assertEquals(Tally.FAILED, run("--format", "itch", missing, "--out", folder.resolve("a.csv")));
+        assertEquals(ExitCodes.FAILED, run("--format", "itch", missing, "--out", folder.resolve("a.csv")));
         assertEquals("tally: " + missing + ": no such file", err.toString().strip());
     }
 
@@ -136,14 +137,14 @@ final class FlowImportCommandTest {
 
     private void assertWrongUsage(final String message, final Object... options) {
         err.getBuffer().setLength(0);
-        assertEquals(Tally.WRONG_USAGE, run(options), err::toString);
+        assertEquals(ExitCodes.WRONG_USAGE, run(options), err::toString);
         assertTrue(err.toString().contains(message), err::toString);
     }
 
     @Test
     void shouldSayThatTimesInNoKnownUnitLieIn1970() throws IOException {
         final Path table = messages("ts_event,action,side,price,size,order_id,symbol\n45453.5625,A,B,0.25,300,1,E\n");
-        assertEquals(Tally.DONE, run("--format", "mbo", table, "--out", folder.resolve("flow.csv")), err::toString);
+        assertEquals(ExitCodes.DONE, run("--format", "mbo", table, "--out", folder.resolve("flow.csv")), err::toString);
         assertTrue(out.toString().contains("the flow begins in 1970: its first time, 45453,"), out::toString);
     }
 }

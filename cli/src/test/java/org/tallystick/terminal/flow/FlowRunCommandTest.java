@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 final class FlowRunCommandTest {
@@ -54,7 +55,7 @@ final class FlowRunCommandTest {
     void shouldRunAFlowThroughTheEngine() throws IOException {
         Path json = folder.resolve("figures/run.json");
 
-        assertEquals(Tally.DONE, run(flow, "--out", results, "--depth", "1", "--json", json), err::toString);
+        assertEquals(ExitCodes.DONE, run(flow, "--out", results, "--depth", "1", "--json", json), err::toString);
 
         List<String> text = out.toString().lines().toList();
         assertEquals("7 rows: 3 accepted, 4 rejected; 1 trades; 1 orders rest", text.get(0));
@@ -76,7 +77,7 @@ final class FlowRunCommandTest {
     @Test
     void shouldRunAFlowThroughAnExchange() throws IOException {
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 run(flow, "--out", results, "--mode", "embedded", "--durability", "memory", "--rate", "1000"),
                 err::toString);
 
@@ -97,14 +98,14 @@ final class FlowRunCommandTest {
         Object[] options = {
             flow, "--out", results, "--mode", "embedded", "--durability", "memory", "--dir", data,
         };
-        assertEquals(Tally.DONE, run(options), err::toString);
+        assertEquals(ExitCodes.DONE, run(options), err::toString);
         assertTrue(Files.isDirectory(data));
         assertTrue(
                 out.toString()
                         .contains("the exchange's time is now 1970-01-01T00:00:00.000000007Z, as the flow has it"),
                 out::toString);
 
-        assertEquals(Tally.DONE, run(options), err::toString);
+        assertEquals(ExitCodes.DONE, run(options), err::toString);
         assertTrue(
                 out.toString()
                         .contains("orders from earlier flows: 1; this one is participant FLOW-2, times moved by 1 day"),
@@ -123,7 +124,7 @@ final class FlowRunCommandTest {
                 "symbol,price_decimals,tick_size,qty_decimals,lot_size,price_band_pct\n"
                         + "ABC,2,0.01,0,1,10\nDEF,2,0.01,0,1,\nGHI,2,0.01,0,1,5\n");
 
-        assertEquals(Tally.DONE, run(flow, "--out", results), err::toString);
+        assertEquals(ExitCodes.DONE, run(flow, "--out", results), err::toString);
 
         assertEquals(
                 "tally: " + instruments + ": price_band_pct is not enforced yet (ABC and 1 more)",
@@ -150,7 +151,7 @@ final class FlowRunCommandTest {
     void shouldTakeTheInstrumentsOfTheFolder() throws IOException {
         Files.move(instruments, folder.resolve("instruments.csv"));
 
-        assertEquals(Tally.DONE, run(flow, "--out", results), err::toString);
+        assertEquals(ExitCodes.DONE, run(flow, "--out", results), err::toString);
     }
 
     @Test
@@ -229,7 +230,7 @@ final class FlowRunCommandTest {
 
     @Test
     void shouldExplainItself() {
-        assertEquals(Tally.DONE, run("--help"));
+        assertEquals(ExitCodes.DONE, run("--help"));
         assertTrue(out.toString().startsWith("Usage: tally flow run "), out::toString);
         assertTrue(out.toString().contains("Exit codes:"), out::toString);
     }
@@ -238,7 +239,7 @@ final class FlowRunCommandTest {
     private void assertFailure(String message, Object... options) {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
-        assertEquals(Tally.FAILED, run(options), err::toString);
+        assertEquals(ExitCodes.FAILED, run(options), err::toString);
         assertTrue(err.toString().startsWith("tally: " + message), err::toString);
         assertEquals(1, err.toString().strip().lines().count(), err::toString);
         assertEquals("", out.toString());
@@ -246,7 +247,7 @@ final class FlowRunCommandTest {
 
     private void assertWrongUsage(String message, Object... options) {
         err.getBuffer().setLength(0);
-        assertEquals(Tally.WRONG_USAGE, run(options), err::toString);
+        assertEquals(ExitCodes.WRONG_USAGE, run(options), err::toString);
         assertTrue(err.toString().contains(message), err::toString);
         assertTrue(err.toString().contains("See 'tally flow run --help'."), err::toString);
         assertEquals(2, err.toString().lines().count(), err::toString);

@@ -25,6 +25,7 @@ import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 @Timeout(180)
@@ -76,7 +77,7 @@ final class PaperCommandTest {
             System.setIn(realInput);
         }
 
-        assertEquals(Tally.DONE, paper.join(), err::toString);
+        assertEquals(ExitCodes.DONE, paper.join(), err::toString);
         assertTrue(out.toString().contains("2026-01-05T09:00:01Z  PAPER bought 100 ABC at 10.00"), out::toString);
         assertTrue(
                 out.toString().replaceAll(" +", " ").strip().endsWith("PAPER ABC 60 10.00 10.25 10.00 15.00 25.00"),
@@ -87,10 +88,10 @@ final class PaperCommandTest {
 
     @Test
     void shouldRefuseBadInputBeforeItStartsAnything() {
-        assertEquals(Tally.WRONG_USAGE, tally.execute("paper", flow, "--dir", folder.toString()));
-        assertEquals(Tally.WRONG_USAGE, tally.execute("paper", flow, "--account", "FLOW"));
-        assertEquals(Tally.WRONG_USAGE, tally.execute("paper", flow, "--step", "--speed", "2x"));
-        assertEquals(Tally.FAILED, tally.execute("paper", flow + ".missing"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--dir", folder.toString()));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--account", "FLOW"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--step", "--speed", "2x"));
+        assertEquals(ExitCodes.FAILED, tally.execute("paper", flow + ".missing"));
         assertEquals("", out.toString());
     }
 }

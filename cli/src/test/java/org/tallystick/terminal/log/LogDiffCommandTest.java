@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally log diff} on the folders that two flow runs have left, which differ in one order's price. */
 @Timeout(120)
@@ -64,7 +65,7 @@ final class LogDiffCommandTest {
                 node,
                 "--out",
                 shared.resolve("out"));
-        assertEquals(Tally.DONE, exitCode, said::toString);
+        assertEquals(ExitCodes.DONE, exitCode, said::toString);
         return node;
     }
 
@@ -91,7 +92,7 @@ final class LogDiffCommandTest {
 
     @Test
     void shouldFindNothingBetweenAFolderAndItself() {
-        assertEquals(Tally.DONE, diff("--dir", first, "--dir", first), err::toString);
+        assertEquals(ExitCodes.DONE, diff("--dir", first, "--dir", first), err::toString);
 
         assertSaid("log: ");
         assertSaid("verdict: what both have is the same\n");
@@ -99,7 +100,7 @@ final class LogDiffCommandTest {
 
     @Test
     void shouldTellTheFirstDifferenceOfTwoFolders() {
-        assertEquals(Tally.FAILED, diff("--dir", first, "--dir", second), err::toString);
+        assertEquals(ExitCodes.FAILED, diff("--dir", first, "--dir", second), err::toString);
 
         assertSaid("  first difference at position ");
         assertSaid("verdict: different\n");
@@ -107,7 +108,7 @@ final class LogDiffCommandTest {
 
     @Test
     void shouldTellWhichCommandCameOutDifferently() {
-        assertEquals(Tally.FAILED, diff("--dir", first, "--dir", second, "--by-cause"), err::toString);
+        assertEquals(ExitCodes.FAILED, diff("--dir", first, "--dir", second, "--by-cause"), err::toString);
 
         assertSaid("           1  traded differently\n");
         assertSaid("           1  other events\n");
@@ -118,7 +119,7 @@ final class LogDiffCommandTest {
     @Test
     void shouldTellWhatChangedBetweenTwoPlaces() {
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 diff("--dir", first, "--at", "1970-01-01T00:00:02Z", "--at", "1970-01-01T01:00:03+01:00"),
                 err::toString);
 
@@ -130,7 +131,7 @@ final class LogDiffCommandTest {
     void shouldRunTheLogThroughAnotherBuild() throws IOException {
         Path classes = Files.createDirectories(folder.resolve("classes"));
 
-        assertEquals(Tally.DONE, diff("--dir", first, "--engine-classpath", classes), err::toString);
+        assertEquals(ExitCodes.DONE, diff("--dir", first, "--engine-classpath", classes), err::toString);
 
         assertSaid(", behind the classes of " + classes + "\n");
         assertSaid("verdict: the other engine would have made the same\n");
@@ -156,7 +157,7 @@ final class LogDiffCommandTest {
 
     private void assertWrong(String message, Object... options) {
         err.getBuffer().setLength(0);
-        assertEquals(Tally.WRONG_USAGE, diff(options));
+        assertEquals(ExitCodes.WRONG_USAGE, diff(options));
         assertTrue(err.toString().startsWith(message), err::toString);
     }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally log export} and {@code tally log export check}. */
 @Timeout(120)
@@ -59,7 +60,7 @@ final class LogExportCommandTest {
         node = shared.resolve("node").toString();
         Said generated =
                 tally("flow", "generate", "--profile", "equity", "--count", "" + ROWS, "--out", flow.toString());
-        assertEquals(Tally.DONE, generated.exitCode(), generated::toString);
+        assertEquals(ExitCodes.DONE, generated.exitCode(), generated::toString);
         Said run = tally(
                 "flow",
                 "run",
@@ -72,7 +73,7 @@ final class LogExportCommandTest {
                 "--out",
                 shared.resolve("out").toString(),
                 flow.toString());
-        assertEquals(Tally.DONE, run.exitCode(), run::toString);
+        assertEquals(ExitCodes.DONE, run.exitCode(), run::toString);
     }
 
     @Test
@@ -80,7 +81,7 @@ final class LogExportCommandTest {
         String store = "duckdb:" + dir.resolve("day.duckdb");
 
         Said fed = export("--dir", node, "--to", store);
-        assertEquals(Tally.DONE, fed.exitCode(), fed::toString);
+        assertEquals(ExitCodes.DONE, fed.exitCode(), fed::toString);
         assertTrue(
                 fed.out()
                         .matches("(?s)[\\d,]+ events added, up to event [\\d,]+, log position [\\d,]+, engine time"
@@ -90,7 +91,7 @@ final class LogExportCommandTest {
         assertTrue(again.out().startsWith("0 events added, up to event "), again::out);
 
         Said checked = export("check", "--dir", node, "--to", store);
-        assertEquals(Tally.DONE, checked.exitCode(), checked::toString);
+        assertEquals(ExitCodes.DONE, checked.exitCode(), checked::toString);
         assertTrue(checked.out().endsWith("clean: the store holds what the stream says\n"), checked::out);
         assertTrue(checked.out().contains("engine: market hash "), checked::out);
     }
@@ -106,7 +107,7 @@ final class LogExportCommandTest {
 
         Said checked = export("check", "--dir", node, "--to", "duckdb:" + file, "--no-replay");
 
-        assertEquals(Tally.FAILED, checked.exitCode(), checked::toString);
+        assertEquals(ExitCodes.FAILED, checked.exitCode(), checked::toString);
         assertTrue(checked.out().contains("DIFFERS trades event "), checked::out);
         assertTrue(checked.out().contains("engine: not asked for"), checked::out);
         assertTrue(checked.out().endsWith("the store does NOT hold what the stream says\n"), checked::out);
@@ -130,7 +131,7 @@ final class LogExportCommandTest {
                 "--candles",
                 "5m");
 
-        assertEquals(Tally.DONE, said.exitCode(), said::toString);
+        assertEquals(ExitCodes.DONE, said.exitCode(), said::toString);
         try (Stream<Path> files = Files.list(dir.resolve("day"))) {
             assertEquals(
                     "book_levels.csv candles_5m.csv trades.csv",
@@ -167,7 +168,7 @@ final class LogExportCommandTest {
         Said said = export(
                 arguments.replace("NODE", node).replace("DIR", dir.toString()).split(" "));
 
-        assertEquals(Tally.WRONG_USAGE, said.exitCode(), said::toString);
+        assertEquals(ExitCodes.WRONG_USAGE, said.exitCode(), said::toString);
         assertTrue(said.err().contains(problem), said::err);
         assertFalse(Files.exists(Path.of("x")));
     }
@@ -175,12 +176,12 @@ final class LogExportCommandTest {
     @Test
     void shouldNeverShowAPassword() {
         Said refused = export("--dir", node, "--to", "postgres://nobody:hidden@localhost:1/none");
-        assertEquals(Tally.FAILED, refused.exitCode());
+        assertEquals(ExitCodes.FAILED, refused.exitCode());
         assertTrue(refused.err().contains("postgres://nobody@localhost:1/none?schema=tallystick"), refused::err);
         assertFalse(refused.err().contains("hidden"), refused::err);
 
         Said unreadable = export("--dir", node, "--to", "postgres://nobody:hid den@localhost:1/none");
-        assertEquals(Tally.FAILED, unreadable.exitCode());
+        assertEquals(ExitCodes.FAILED, unreadable.exitCode());
         assertFalse(unreadable.err().contains("hid"), unreadable::err);
     }
 }

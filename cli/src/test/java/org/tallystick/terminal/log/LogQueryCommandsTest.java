@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 /** The commands that look into the past of a node, on the folder of an exchange that ran a small flow. */
@@ -65,7 +66,7 @@ final class LogQueryCommandsTest {
                         node.toString(),
                         "--out",
                         folder.resolve("run").toString());
-        assertEquals(Tally.DONE, exit);
+        assertEquals(ExitCodes.DONE, exit);
     }
 
     @BeforeEach
@@ -87,7 +88,7 @@ final class LogQueryCommandsTest {
     void shouldShowTheBookAtATime() throws IOException {
         Path csv = folder.resolve("book.csv");
 
-        assertEquals(Tally.DONE, log("book-at", "1970-01-01T00:00:03Z", "--orders", "--csv", csv), err::toString);
+        assertEquals(ExitCodes.DONE, log("book-at", "1970-01-01T00:00:03Z", "--orders", "--csv", csv), err::toString);
 
         String text = out.toString();
         assertTrue(text.startsWith("state at 1970-01-01T00:00:03Z\n  engine time 1970-01-01T00:00:03Z"), text);
@@ -102,7 +103,7 @@ final class LogQueryCommandsTest {
 
     @Test
     void shouldShowOpenOrdersOfAnAccountAndAPlaceByEventAsJson() {
-        assertEquals(Tally.DONE, log("book-at", "--seq", "14", "--account", "ALICE", "--json"), err::toString);
+        assertEquals(ExitCodes.DONE, log("book-at", "--seq", "14", "--account", "ALICE", "--json"), err::toString);
 
         String json = out.toString();
         assertTrue(json.startsWith("{\n  \"asked\" : \"event 14\","), json);
@@ -111,32 +112,32 @@ final class LogQueryCommandsTest {
 
     @Test
     void shouldCallAnAccountWithoutANameByItsParticipants() {
-        assertEquals(Tally.DONE, log("book-at", "--account", "FLOW"), err::toString);
+        assertEquals(ExitCodes.DONE, log("book-at", "--account", "FLOW"), err::toString);
         assertTrue(out.toString().contains("open orders\n"), out::toString);
         assertTrue(out.toString().endsWith("  1 in all\n"), out::toString);
 
         out.getBuffer().setLength(0);
-        assertEquals(Tally.DONE, log("order", "--cl-ord-id", "6", "--account", "FLOW"), err::toString);
+        assertEquals(ExitCodes.DONE, log("order", "--cl-ord-id", "6", "--account", "FLOW"), err::toString);
         assertTrue(out.toString().contains("ACCEPTED #4 ABC B 70 @ 9.50"), out::toString);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1970-01-01T00:00:03", "yesterday"})
     void shouldRefuseATimeWithoutAZone(String time) {
-        assertEquals(Tally.WRONG_USAGE, log("book-at", time));
+        assertEquals(ExitCodes.WRONG_USAGE, log("book-at", time));
         assertTrue(err.toString().contains("'" + time + "'"), err::toString);
         assertTrue(err.toString().contains("zone"), err::toString);
     }
 
     @Test
     void shouldRefuseTwoPlaces() {
-        assertEquals(Tally.WRONG_USAGE, log("book-at", "1970-01-01T00:00:03Z", "--seq", "9"));
+        assertEquals(ExitCodes.WRONG_USAGE, log("book-at", "1970-01-01T00:00:03Z", "--seq", "9"));
         assertTrue(err.toString().contains("mutually exclusive"), err::toString);
     }
 
     @Test
     void shouldSayInOneLineThatThereIsNoSuchName() {
-        assertEquals(Tally.FAILED, log("book-at", "--symbol", "DEF"));
+        assertEquals(ExitCodes.FAILED, log("book-at", "--symbol", "DEF"));
         assertEquals(
                 "tally: there is no instrument DEF; there are: ABC",
                 err.toString().strip());
@@ -144,7 +145,7 @@ final class LogQueryCommandsTest {
 
     @Test
     void shouldSayInOneLineThatThereIsNoSuchEvent() {
-        assertEquals(Tally.FAILED, log("book-at", "--seq", "5000"));
+        assertEquals(ExitCodes.FAILED, log("book-at", "--seq", "5000"));
         assertTrue(err.toString().startsWith("tally: there is no event 5,000 yet: the last one is "), err::toString);
     }
 
@@ -152,21 +153,21 @@ final class LogQueryCommandsTest {
     void shouldMakeAndCheckAnIndex() {
         Path index = folder.resolve("index");
 
-        assertEquals(Tally.DONE, log("index", "--index", index), err::toString);
+        assertEquals(ExitCodes.DONE, log("index", "--index", index), err::toString);
         assertTrue(out.toString().startsWith(index + ": 0 states, 0 bytes, of "), out::toString);
-        assertEquals(Tally.DONE, log("index", "--index", index, "--check"), err::toString);
-        assertEquals(Tally.DONE, log("book-at", "--index", index), err::toString);
+        assertEquals(ExitCodes.DONE, log("index", "--index", index, "--check"), err::toString);
+        assertEquals(ExitCodes.DONE, log("book-at", "--index", index), err::toString);
     }
 
     @Test
     void shouldRefuseAnIndexInTheNodesFolder() {
-        assertEquals(Tally.FAILED, log("index", "--index", node.resolve("index")));
+        assertEquals(ExitCodes.FAILED, log("index", "--index", node.resolve("index")));
         assertTrue(err.toString().startsWith("tally: the index cannot be in the node's own folder"), err::toString);
     }
 
     @Test
     void shouldTellTheLifeOfAnOrder() {
-        assertEquals(Tally.DONE, log("order", "1"), err::toString);
+        assertEquals(ExitCodes.DONE, log("order", "1"), err::toString);
         assertTrue(
                 out.toString().startsWith("order #1: BUY ABC, account FLOW/ALICE, session FLOW/flow"), out::toString);
         assertTrue(
@@ -176,26 +177,27 @@ final class LogQueryCommandsTest {
 
     @Test
     void shouldTellTheLifeOfAnOrderByItsClientsName() {
-        assertEquals(Tally.DONE, log("order", "--cl-ord-id", "3", "--account", "FLOW/BOB", "--json"), err::toString);
+        assertEquals(
+                ExitCodes.DONE, log("order", "--cl-ord-id", "3", "--account", "FLOW/BOB", "--json"), err::toString);
         assertTrue(out.toString().contains("\"end\" : \"LIVE\""), out::toString);
     }
 
     @Test
     void shouldSayThatThereIsNoSuchOrder() {
-        assertEquals(Tally.FAILED, log("order", "99"));
+        assertEquals(ExitCodes.FAILED, log("order", "99"));
         assertEquals("tally: " + node + " has no order #99", err.toString().strip());
-        assertEquals(Tally.WRONG_USAGE, log("order", "abc"));
-        assertEquals(Tally.WRONG_USAGE, log("order"));
-        assertEquals(Tally.WRONG_USAGE, log("order", "1", "--cl-ord-id", "1"));
-        assertEquals(Tally.WRONG_USAGE, log("order", "1", "--cl-ord-text", "a"));
-        assertEquals(Tally.WRONG_USAGE, log("order", "--cl-ord-text", ""));
-        assertEquals(Tally.FAILED, log("order", "--cl-ord-text", "a"));
+        assertEquals(ExitCodes.WRONG_USAGE, log("order", "abc"));
+        assertEquals(ExitCodes.WRONG_USAGE, log("order"));
+        assertEquals(ExitCodes.WRONG_USAGE, log("order", "1", "--cl-ord-id", "1"));
+        assertEquals(ExitCodes.WRONG_USAGE, log("order", "1", "--cl-ord-text", "a"));
+        assertEquals(ExitCodes.WRONG_USAGE, log("order", "--cl-ord-text", ""));
+        assertEquals(ExitCodes.FAILED, log("order", "--cl-ord-text", "a"));
         assertTrue(err.toString().contains("has no order with the text id a"), err::toString);
     }
 
     @Test
     void shouldTellASession() {
-        assertEquals(Tally.DONE, log("session", "FLOW/flow"), err::toString);
+        assertEquals(ExitCodes.DONE, log("session", "FLOW/flow"), err::toString);
         assertTrue(out.toString().startsWith("session FLOW/flow, number 1\n"), out::toString);
         assertTrue(out.toString().contains("NEGOTIATE FLOW/flow attach="), out::toString);
         assertTrue(out.toString().contains("REJECTED ABC S 0 "), out::toString);
@@ -204,7 +206,7 @@ final class LogQueryCommandsTest {
     @Test
     void shouldTellAPartOfASessionAsJsonLines() {
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 log("session", "flow", "--from", "1970-01-01T00:00:06Z", "--to", "1970-01-01T00:00:06Z", "--json"),
                 err::toString);
         assertTrue(out.toString().contains("\"message\":\"OrderCancelRequest\""), out::toString);
@@ -213,7 +215,7 @@ final class LogQueryCommandsTest {
 
     @Test
     void shouldSayThatThereIsNoSuchSession() {
-        assertEquals(Tally.FAILED, log("session", "x"));
+        assertEquals(ExitCodes.FAILED, log("session", "x"));
         assertEquals(
                 "tally: there is no session x; there are: FLOW/flow",
                 err.toString().strip());
@@ -221,32 +223,32 @@ final class LogQueryCommandsTest {
 
     @Test
     void shouldExplainAnEvent() {
-        assertEquals(Tally.DONE, log("explain", "9", "--no-index"), err::toString);
+        assertEquals(ExitCodes.DONE, log("explain", "9", "--no-index"), err::toString);
         assertTrue(out.toString().startsWith("event 9: "), out::toString);
         assertTrue(out.toString().contains("  rule   docs/matching-rules.md, "), out::toString);
-        assertEquals(Tally.DONE, log("explain", "9", "--json"), err::toString);
+        assertEquals(ExitCodes.DONE, log("explain", "9", "--json"), err::toString);
         assertTrue(out.toString().contains("\"why\" : ["), out::toString);
     }
 
     @Test
     void shouldSayThatThereIsNoSuchEventToExplain() {
-        assertEquals(Tally.FAILED, log("explain", "7000"));
+        assertEquals(ExitCodes.FAILED, log("explain", "7000"));
         Matcher said = Pattern.compile("has no event 7,000: it recorded events 1 to (\\d+)\\. .*\\R  tally (.*)")
                 .matcher(err.toString());
         assertTrue(said.find(), err::toString);
         assertTrue(said.group(2).startsWith("log explain " + said.group(1) + " --dir "), err::toString);
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 Tally.commandLine()
                         .setOut(new PrintWriter(out))
                         .execute(said.group(2).split(" ")));
-        assertEquals(Tally.WRONG_USAGE, log("explain", "0"));
+        assertEquals(ExitCodes.WRONG_USAGE, log("explain", "0"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"book-at", "explain", "index", "order", "session"})
     void shouldExplainItselfWithExamplesAndExitCodes(String command) {
-        assertEquals(Tally.DONE, log(command, "--help"));
+        assertEquals(ExitCodes.DONE, log(command, "--help"));
         assertTrue(out.toString().contains("Exit codes:"), out::toString);
         assertTrue(out.toString().contains("  tally log " + command + " "), out::toString);
     }
@@ -254,7 +256,7 @@ final class LogQueryCommandsTest {
     @Test
     void shouldSayThatAFolderIsNoNode() {
         assertEquals(
-                Tally.FAILED,
+                ExitCodes.FAILED,
                 Tally.commandLine()
                         .setErr(new PrintWriter(err, true))
                         .execute("log", "explain", "1", "--dir", folder.toString()));

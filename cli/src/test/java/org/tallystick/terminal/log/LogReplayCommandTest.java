@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 /** {@code tally log replay} on the folder that a flow run has left. */
@@ -61,7 +62,7 @@ final class LogReplayCommandTest {
                         node.toString(),
                         "--out",
                         ran.toString());
-        assertEquals(Tally.DONE, exitCode, said::toString);
+        assertEquals(ExitCodes.DONE, exitCode, said::toString);
     }
 
     private int replay(Object... options) {
@@ -86,7 +87,7 @@ final class LogReplayCommandTest {
     void shouldReplayAndCompare() throws IOException {
         Path results = folder.resolve("results");
 
-        assertEquals(Tally.DONE, replay("--dir", node, "--out", results), err::toString);
+        assertEquals(ExitCodes.DONE, replay("--dir", node, "--out", results), err::toString);
 
         assertEquals(node.toString(), out.toString().lines().findFirst().orElse(""));
         assertTrue(lineWith("firings of the timer").contains(" 2 trades; 1 orders rest"), out::toString);
@@ -103,7 +104,7 @@ final class LogReplayCommandTest {
     @Test
     void shouldEndAtATimeWithAZone() throws IOException {
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 replay("--dir", node, "--to", "1970-01-01T08:00:03+08:00", "--events", "--out", folder),
                 err::toString);
 
@@ -119,7 +120,7 @@ final class LogReplayCommandTest {
     void shouldReplaySeveralNodesAndGiveAVerdictForEach() throws IOException {
         Path none = Files.createDirectories(folder.resolve("none/archive")).getParent();
 
-        assertEquals(Tally.DONE, replay("--dir", node, "--dir", node), err::toString);
+        assertEquals(ExitCodes.DONE, replay("--dir", node, "--dir", node), err::toString);
         assertEquals(
                 2,
                 out.toString()
@@ -127,21 +128,23 @@ final class LogReplayCommandTest {
                         .filter(line -> line.startsWith("verdict: the log gives"))
                         .count());
 
-        assertEquals(Tally.FAILED, replay("--dir", node, "--dir", none));
+        assertEquals(ExitCodes.FAILED, replay("--dir", node, "--dir", none));
         assertTrue(err.toString().startsWith("tally: " + none + " is not the folder of a node's data"), err::toString);
     }
 
     @Test
     void shouldPlayIntoAnExchange() {
         assertEquals(
-                Tally.DONE, replay("--dir", node, "--speed", "max", "--into", folder.resolve("fresh")), err::toString);
+                ExitCodes.DONE,
+                replay("--dir", node, "--speed", "max", "--into", folder.resolve("fresh")),
+                err::toString);
 
         assertTrue(lineWith("commands;").startsWith("  7 commands; sessions: 1, connections: 1; "), out::toString);
         assertTrue(lineWith("  original").startsWith("  original  2 trades, market hash "), out::toString);
         assertEquals("verdict: the same trades and the same market", lineWith("verdict"));
         assertTrue(Files.isDirectory(folder.resolve("fresh/archive")));
 
-        assertEquals(Tally.FAILED, replay("--dir", node, "--speed", "max", "--into", node));
+        assertEquals(ExitCodes.FAILED, replay("--dir", node, "--speed", "max", "--into", node));
         assertTrue(
                 err.toString().startsWith("tally: " + node + " is not empty: expected a folder for a new exchange"),
                 err::toString);
@@ -149,7 +152,7 @@ final class LogReplayCommandTest {
 
     @Test
     void shouldRefuseWhatMakesNoSense() {
-        assertEquals(Tally.WRONG_USAGE, replay());
+        assertEquals(ExitCodes.WRONG_USAGE, replay());
         assertTrue(err.toString().startsWith("Name a node: --dir NODE_DIR"), err::toString);
         assertWrong("--events needs --out DIR", "--dir", node, "--events");
         assertWrong("--to: '2023-02-07T02:30:00' has no zone", "--dir", node, "--to", "2023-02-07T02:30:00");
@@ -164,13 +167,13 @@ final class LogReplayCommandTest {
         assertWrong("--into is for --speed", "--dir", node, "--into", folder);
         assertWrong("Invalid value for option '--speed': 'fast' is no speed", "--dir", node, "--speed", "fast");
         assertWrong("--speed begins with the beginning", "--dir", node, "--speed", "1x", "--out", folder);
-        assertEquals(Tally.FAILED, replay("--dir", node, "--from-snapshot", "latest"));
+        assertEquals(ExitCodes.FAILED, replay("--dir", node, "--from-snapshot", "latest"));
         assertTrue(out.toString().contains(node + " has no snapshot to begin with"), out::toString);
     }
 
     private void assertWrong(String message, Object... options) {
         err.getBuffer().setLength(0);
-        assertEquals(Tally.WRONG_USAGE, replay(options));
+        assertEquals(ExitCodes.WRONG_USAGE, replay(options));
         assertTrue(err.toString().startsWith(message), err::toString);
     }
 }

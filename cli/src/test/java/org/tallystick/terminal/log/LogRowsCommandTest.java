@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally log ls}, {@code dump} and {@code tail} on the folder that a flow run has left. */
 final class LogRowsCommandTest {
@@ -66,7 +67,7 @@ final class LogRowsCommandTest {
                         node.toString(),
                         "--out",
                         shared.resolve("ran").toString());
-        assertEquals(Tally.DONE, exitCode, said::toString);
+        assertEquals(ExitCodes.DONE, exitCode, said::toString);
     }
 
     private int log(Object... options) {
@@ -82,7 +83,7 @@ final class LogRowsCommandTest {
 
     @Test
     void shouldListANode() {
-        assertEquals(Tally.DONE, log("ls", "--dir", node), err::toString);
+        assertEquals(ExitCodes.DONE, log("ls", "--dir", node), err::toString);
 
         String text = out.toString();
         assertTrue(text.startsWith(node + ": stopped\nhealth        good, as far as ends and marks tell"), text);
@@ -93,7 +94,7 @@ final class LogRowsCommandTest {
 
     @Test
     void shouldListNodesAsJson() {
-        assertEquals(Tally.DONE, log("ls", "--check", "--json", "--dir", node, "--dir", node), err::toString);
+        assertEquals(ExitCodes.DONE, log("ls", "--check", "--json", "--dir", node, "--dir", node), err::toString);
 
         List<String> lines = out.toString().lines().toList();
         assertEquals(2, lines.size());
@@ -106,7 +107,7 @@ final class LogRowsCommandTest {
         Path file = folder.resolve("rows/trades.csv");
 
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 log("dump", "events", "--dir", node, "--topic", "trades", "--format", "csv", "--out", file),
                 err::toString);
 
@@ -121,7 +122,7 @@ final class LogRowsCommandTest {
         Path file = folder.resolve("commands.txt");
 
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 log(
                         "dump",
                         "commands",
@@ -150,7 +151,7 @@ final class LogRowsCommandTest {
         try {
             List<Object> words = new ArrayList<>(List.of("tail", "--dir", node));
             words.addAll(List.of(options));
-            assertEquals(Tally.DONE, log(words.toArray()), err::toString);
+            assertEquals(ExitCodes.DONE, log(words.toArray()), err::toString);
         } finally {
             System.setOut(before);
         }
@@ -184,7 +185,7 @@ final class LogRowsCommandTest {
     @Test
     void shouldNotWriteIntoANodesFolder() {
         assertEquals(
-                Tally.WRONG_USAGE, log("dump", "events", "--dir", node, "--out", node.resolve("archive/rows.txt")));
+                ExitCodes.WRONG_USAGE, log("dump", "events", "--dir", node, "--out", node.resolve("archive/rows.txt")));
 
         assertTrue(err.toString().contains("lies in the folder of the node, where nothing is written"), err::toString);
         assertFalse(Files.exists(node.resolve("archive/rows.txt")));
@@ -206,14 +207,14 @@ final class LogRowsCommandTest {
                 "tail -f --dir NODE --dir NODE | Name one folder with --dir NODE_DIR",
             })
     void shouldRefuseWrongUsage(String line, String problem) {
-        assertEquals(Tally.WRONG_USAGE, log((Object[])
+        assertEquals(ExitCodes.WRONG_USAGE, log((Object[])
                 line.replace("NODE", node.toString()).split(" ")));
         assertTrue(err.toString().contains(problem.replace("'--", "--").replace("PORT'", "PORT")), err::toString);
     }
 
     @Test
     void shouldSayWhatIsNoNodesFolder() {
-        assertEquals(Tally.FAILED, log("dump", "events", "--dir", folder));
+        assertEquals(ExitCodes.FAILED, log("dump", "events", "--dir", folder));
 
         assertEquals(
                 "tally: " + folder + " is not the folder of a node's data: it has no archive folder. Name a node's own"

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 @Timeout(120)
@@ -46,7 +47,7 @@ final class LogVerifyCommandTest {
         Files.writeString(folder.resolve("day.instruments.csv"), INSTRUMENTS);
         node = folder.resolve("node");
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 run("flow", "run", flow, "--out", folder.resolve("out"), "--mode", "embedded", "--dir", node),
                 err::toString);
         out.getBuffer().setLength(0);
@@ -56,7 +57,7 @@ final class LogVerifyCommandTest {
     void shouldFindAWholeFolderClean() throws IOException {
         Path json = folder.resolve("report.json");
 
-        assertEquals(Tally.DONE, run("log", "verify", "--dir", node, "--json", json), out::toString);
+        assertEquals(ExitCodes.DONE, run("log", "verify", "--dir", node, "--json", json), out::toString);
 
         List<String> lines = out.toString().lines().toList();
         assertEquals(node + ": member 0 of cluster 1, stopped", lines.get(0));
@@ -72,7 +73,7 @@ final class LogVerifyCommandTest {
             file.write(ByteBuffer.wrap(new byte[] {99}), 120);
         }
 
-        assertEquals(Tally.FAILED, run("log", "verify", "--dir", node), out::toString);
+        assertEquals(ExitCodes.FAILED, run("log", "verify", "--dir", node), out::toString);
 
         assertTrue(
                 out.toString().contains("DAMAGE 1: the data of a frame is changed (payload-changed)"), out::toString);
@@ -82,18 +83,18 @@ final class LogVerifyCommandTest {
 
     @Test
     void shouldLeaveTheReplayOutWhereItIsToBeQuick() {
-        assertEquals(Tally.DONE, run("log", "verify", "--dir", node, "--quick"), out::toString);
+        assertEquals(ExitCodes.DONE, run("log", "verify", "--dir", node, "--quick"), out::toString);
 
         assertTrue(out.toString().contains("replay             not checked  only the structure was asked for"));
     }
 
     @Test
     void shouldTellWrongUsageFromAFolderThatIsNone() {
-        assertEquals(Tally.WRONG_USAGE, run("log", "verify"));
+        assertEquals(ExitCodes.WRONG_USAGE, run("log", "verify"));
         assertTrue(err.toString().contains("Missing required option: '--dir=NODE_DIR'"), err::toString);
         err.getBuffer().setLength(0);
 
-        assertEquals(Tally.FAILED, run("log", "verify", "--dir", folder.resolve("gone")));
+        assertEquals(ExitCodes.FAILED, run("log", "verify", "--dir", folder.resolve("gone")));
 
         assertEquals(
                 "tally: " + folder.resolve("gone") + " is no folder: expected that of a node's data",

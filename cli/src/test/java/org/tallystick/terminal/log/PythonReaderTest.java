@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 
 /** The reader in Python, which knows only the schemas and docs/protocol.md, reads what {@code log dump} reads. */
 final class PythonReaderTest {
@@ -148,7 +149,7 @@ final class PythonReaderTest {
     private static void tally(Object... arguments) {
         String[] words = Stream.of(arguments).map(Object::toString).toArray(String[]::new);
         assertEquals(
-                Tally.DONE,
+                ExitCodes.DONE,
                 Tally.commandLine().setOut(new PrintWriter(new StringWriter())).execute(words));
     }
 

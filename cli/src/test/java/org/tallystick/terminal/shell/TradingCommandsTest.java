@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.TestJvm;
@@ -56,8 +57,8 @@ final class TradingCommandsTest {
 
     @Test
     void shouldNotEchoEscapeSequences() {
-        seat.type("x\u001b[2J").fails(Tally.WRONG_USAGE, "'x\\u001b[2J'");
-        seat.type("book x\u001b[2J").fails(Tally.FAILED, "x\\u001b[2J");
+        seat.type("x\u001b[2J").fails(ExitCodes.WRONG_USAGE, "'x\\u001b[2J'");
+        seat.type("book x\u001b[2J").fails(ExitCodes.FAILED, "x\\u001b[2J");
     }
 
     @Test

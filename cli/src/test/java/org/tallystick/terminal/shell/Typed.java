@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine;
 
 /** What a command ended with and said. */
@@ -29,7 +30,7 @@ record Typed(int exitCode, String out, String err) {
     }
 
     String done() {
-        assertEquals(Tally.DONE, exitCode, this::toString);
+        assertEquals(ExitCodes.DONE, exitCode, this::toString);
         return out;
     }
 
