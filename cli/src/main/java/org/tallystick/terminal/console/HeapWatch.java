@@ -3,16 +3,16 @@ package org.tallystick.terminal.console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.tallystick.node.memory.CollectorWatch;
 
 /**
  * Ends a long-running reader whose heap is too small, and says so. Java throws no error while each collection frees a
@@ -27,34 +27,14 @@ public final class HeapWatch {
             "tally log export", ExitCodes.FAILED,
             "tally log tail", ExitCodes.FAILED);
 
-    private static final long WINDOW_MS = 3_000;
-    private static final int WINDOWS = 3;
+    private static final Duration WINDOW = Duration.ofSeconds(3);
+    private static final CollectorWatch.Rule RULE = new CollectorWatch.Rule(WINDOW, 50, 0, 3);
+    /** Share of the old generation that the last collection must have left in use. */
     private static final double FULL = 0.85;
-    private static final double BUSY = 0.5;
+
     private static final int RESERVE_BYTES = 1 << 20;
 
-    private long lastMs;
-    private long lastCollectingMs;
-    private int strainedWindows;
-
-    HeapWatch(long nowMs, long collectingMs) {
-        lastMs = nowMs;
-        lastCollectingMs = collectingMs;
-    }
-
-    /**
-     * Whether collections have taken most of the time and left the heap full, in several windows in a row. A pause of the
-     * process, however long, is one window.
-     *
-     * @param fullness share of the old generation that the last collection left in use
-     */
-    boolean isExhausted(long nowMs, long collectingMs, double fullness) {
-        boolean isStrained = fullness >= FULL && collectingMs - lastCollectingMs >= BUSY * (nowMs - lastMs);
-        strainedWindows = isStrained ? strainedWindows + 1 : 0;
-        lastMs = nowMs;
-        lastCollectingMs = collectingMs;
-        return strainedWindows >= WINDOWS;
-    }
+    private HeapWatch() {}
 
     /** Watches this process from now on, if the command is one that keeps what it reads. */
     public static void startFor(String command) {
@@ -70,25 +50,16 @@ public final class HeapWatch {
 
     private static void watch(Exit exit) {
         // Short commands are over before they pay for the management classes.
-        sleep(WINDOW_MS / 3);
-        List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
+        sleep(Duration.ofSeconds(1));
         // Of the heap's pools, only those that keep old objects have a threshold.
         List<MemoryPoolMXBean> pools = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
                 .toList();
-        HeapWatch watch = new HeapWatch(nowMs(), collectingMs(collectors));
+        CollectorWatch watch = CollectorWatch.ofThisProcess(RULE, () -> fullness(pools) >= FULL, System.nanoTime());
         do {
-            sleep(WINDOW_MS);
-        } while (!watch.isExhausted(nowMs(), collectingMs(collectors), fullness(pools)));
+            sleep(WINDOW);
+        } while (!watch.isThrashing(System.nanoTime()));
         exit.run();
-    }
-
-    private static long collectingMs(List<GarbageCollectorMXBean> collectors) {
-        long sum = 0;
-        for (GarbageCollectorMXBean collector : collectors) {
-            sum += Math.max(0, collector.getCollectionTime());
-        }
-        return sum;
     }
 
     private static double fullness(List<MemoryPoolMXBean> pools) {
@@ -100,13 +71,9 @@ public final class HeapWatch {
         return most;
     }
 
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    }
-
-    private static void sleep(long ms) {
-        for (long untilMs = nowMs() + ms; nowMs() < untilMs; ) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(untilMs - nowMs()));
+    private static void sleep(Duration time) {
+        for (long untilNs = System.nanoTime() + time.toNanos(); untilNs - System.nanoTime() > 0; ) {
+            LockSupport.parkNanos(untilNs - System.nanoTime());
         }
     }
 
@@ -142,7 +109,7 @@ public final class HeapWatch {
                 reserve = null;
                 err.write(message);
                 hooks.start();
-                sleep(WINDOW_MS);
+                sleep(WINDOW);
             } catch (IOException e) {
                 // Nobody reads the message. The exit code tells it.
             } finally {

@@ -1,7 +1,6 @@
 package org.tallystick.terminal.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -12,36 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.testing.TestJvm;
 
-/** When a process is short of heap, and what it does then. */
+/** What a process does when it is short of heap. */
 class HeapWatchTest {
-    private final HeapWatch watch = new HeapWatch(0, 0);
-    private long nowMs;
-    private long collectingMs;
-
-    private boolean window(long lengthMs, long collectedMs, double fullness) {
-        nowMs += lengthMs;
-        collectingMs += collectedMs;
-        return watch.isExhausted(nowMs, collectingMs, fullness);
-    }
-
-    @Test
-    void shouldGiveUpWhenCollectionsTakeTheTimeAndFreeLittle() {
-        assertFalse(window(3_000, 2_900, 0.99));
-        assertFalse(window(3_000, 2_900, 0.99));
-        assertTrue(window(3_000, 2_900, 0.99));
-    }
-
-    @Test
-    void shouldBearWorkAndAFullHeapAndPauses() {
-        for (int i = 0; i < 10; i++) {
-            assertFalse(window(3_000, 2_900, 0.5), "busy");
-        }
-        for (int i = 0; i < 10; i++) {
-            assertFalse(window(3_000, 300, 0.99), "full");
-            assertFalse(window(600_000, 599_000, 0.99), "paused in a collection");
-        }
-    }
-
     @Test
     @Timeout(120)
     void shouldEndTheProcessWhenAnyThreadRunsOutOfMemory() throws IOException, InterruptedException {

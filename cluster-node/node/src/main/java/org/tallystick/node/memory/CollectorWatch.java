@@ -2,42 +2,53 @@ package org.tallystick.node.memory;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /** Notices a JVM that does little but collect garbage. With a heap that is nearly full, it may never give up by itself. */
-final class CollectorWatch {
-    private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(5);
-    /** A heap that grows, or a process that is held up, has a few long collections. */
-    private static final long LEAST_COLLECTIONS = 8;
+public final class CollectorWatch {
+    /**
+     * When a JVM counts as thrashing: its heap is tight and its collector busy, in several windows of time in a row.
+     *
+     * @param window the shortest time that is judged; a pause of the process, however long, is one window
+     * @param busyPercent the share of a window that collections must exceed
+     * @param leastCollections a busy window goes on until it has so many collections
+     * @param windows how many in a row
+     */
+    public record Rule(Duration window, int busyPercent, int leastCollections, int windows) {}
 
-    private static final long MOST_PERCENT = 80;
-
+    private final Rule rule;
     private final LongSupplier collections;
     private final LongSupplier pausesMs;
     private final BooleanSupplier isHeapTight;
     private long beganNs;
     private long collectionsBefore;
     private long pausesBeforeMs;
+    private int strainedWindows;
 
-    CollectorWatch(LongSupplier collections, LongSupplier pausesMs, BooleanSupplier isHeapTight, long nowNs) {
+    CollectorWatch(
+            Rule rule, LongSupplier collections, LongSupplier pausesMs, BooleanSupplier isHeapTight, long nowNs) {
+        this.rule = rule;
         this.collections = collections;
         this.pausesMs = pausesMs;
         this.isHeapTight = isHeapTight;
         begin(nowNs);
     }
 
-    static CollectorWatch ofThisProcess(MemoryLimits limits, long nowNs) {
+    /** Watches the collectors of this JVM. The first window begins now. */
+    public static CollectorWatch ofThisProcess(Rule rule, BooleanSupplier isHeapTight, long nowNs) {
         // Collectors that work beside the program count their cycles apart from their pauses.
         GarbageCollectorMXBean[] pausing = ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .filter(collector -> !collector.getName().endsWith("Cycles"))
                 .toArray(GarbageCollectorMXBean[]::new);
         return new CollectorWatch(
+                rule,
                 () -> sum(pausing, GarbageCollectorMXBean::getCollectionCount),
                 () -> sum(pausing, GarbageCollectorMXBean::getCollectionTime),
-                () -> MemoryWatch.usedHeap() > limits.oldGeneration() / 10 * 9,
+                isHeapTight,
                 nowNs);
     }
 
@@ -49,20 +60,21 @@ final class CollectorWatch {
         return sum;
     }
 
-    /** Whether a window has just ended in which the collector took nearly all the time. */
-    boolean isThrashing(long nowNs) {
+    /** Whether a window has just ended with which the rule is met. */
+    public boolean isThrashing(long nowNs) {
         long passedNs = nowNs - beganNs;
-        if (passedNs < WINDOW_NS) {
+        if (passedNs < rule.window().toNanos()) {
             return false;
         }
         long pausedNs = TimeUnit.MILLISECONDS.toNanos(pausesMs.getAsLong() - pausesBeforeMs);
-        boolean isBusy = pausedNs > passedNs / 100 * MOST_PERCENT;
-        if (isBusy && collections.getAsLong() - collectionsBefore < LEAST_COLLECTIONS) {
+        boolean isBusy = pausedNs > passedNs / 100 * rule.busyPercent();
+        if (isBusy && collections.getAsLong() - collectionsBefore < rule.leastCollections()) {
             // Collections of a large heap take seconds each: the window goes on until there are enough to judge.
             return false;
         }
         begin(nowNs);
-        return isBusy && isHeapTight.getAsBoolean();
+        strainedWindows = isBusy && isHeapTight.getAsBoolean() ? strainedWindows + 1 : 0;
+        return strainedWindows >= rule.windows();
     }
 
     private void begin(long nowNs) {

@@ -1,5 +1,7 @@
 package org.tallystick.node.memory;
 
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.counters.NodeCounter;
@@ -7,6 +9,9 @@ import org.tallystick.node.counters.NodeCounters;
 
 /** Compares a node's memory with the bounds of its genesis, and explains the failure of a node that ran out of memory. */
 public final class MemoryWatch {
+    /** A heap that grows, or a process that is held up, has a few long collections: so a window needs eight. */
+    static final CollectorWatch.Rule RULE = new CollectorWatch.Rule(Duration.ofSeconds(5), 80, 8, 1);
+
     private static final int RESERVE_BYTES = 4 << 20;
     private static final String THRASHING = "the collector takes nearly all the time";
 
@@ -33,7 +38,8 @@ public final class MemoryWatch {
     /** For a node that is a process of its own. It warns as soon as it knows the genesis. */
     public static MemoryWatch ofOwnProcess(Consumer<String> warn) {
         MemoryLimits limits = MemoryLimits.ofThisProcess();
-        return new MemoryWatch(limits, CollectorWatch.ofThisProcess(limits, System.nanoTime()), warn);
+        BooleanSupplier isHeapTight = () -> usedHeap() > limits.oldGeneration() / 10 * 9;
+        return new MemoryWatch(limits, CollectorWatch.ofThisProcess(RULE, isHeapTight, System.nanoTime()), warn);
     }
 
     /**
@@ -71,7 +77,7 @@ public final class MemoryWatch {
         counters.set(NodeCounter.MACHINE_MEMORY, limits.machine());
     }
 
-    static long usedHeap() {
+    private static long usedHeap() {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 

@@ -37,7 +37,8 @@ class MemoryWatchTest {
     }
 
     private MemoryWatch ofOwnProcess(long heap) {
-        CollectorWatch collector = new CollectorWatch(() -> collections, () -> pausesMs, () -> isHeapTight, nowNs);
+        CollectorWatch collector =
+                new CollectorWatch(MemoryWatch.RULE, () -> collections, () -> pausesMs, () -> isHeapTight, nowNs);
         return new MemoryWatch(limits(heap), collector, warnings::add);
     }
 
