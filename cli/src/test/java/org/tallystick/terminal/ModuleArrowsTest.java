@@ -58,7 +58,7 @@ class ModuleArrowsTest {
                             + JACKSON),
             new Arrows(
                     "cli",
-                    "cli",
+                    "terminal",
                     "codecs engine node client-api embedded flow connector store archive-tools gateway perf",
                     "org.HdrHistogram picocli org.jline" + JACKSON));
 
