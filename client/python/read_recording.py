@@ -50,6 +50,8 @@ class Schema:
             if int(field.get("sinceVersion", 0)) <= version and at < end:
                 fields[field.get("name")], at = self._value(field, data, at)
         for group in element.findall("group"):
+            if int(group.get("sinceVersion", 0)) > version:
+                continue
             size, end = self._value(self.types[group.get("dimensionType")], data, end)
             entries = fields[group.get("name")] = []
             for _ in range(size["numInGroup"]):

@@ -298,7 +298,7 @@
         <validValue name="ENTRY_FILLED" description="A leg of a bracket takes on a fill of its entry">7</validValue>
         <validValue name="DECREMENTED" description="Self-trade prevention took quantity off">8</validValue>
     </enum>
-    <enum name="OrderField" encodingType="uint8" description="The field for which an order was refused (compare FIX 371)">
+    <enum name="OrderField" encodingType="uint8" description="A field of an order: the one for which it was refused (compare FIX 371), or the tag of a tagged term">
         <validValue name="INSTRUMENT">1</validValue>
         <validValue name="SIDE">2</validValue>
         <validValue name="ORD_TYPE">3</validValue>
@@ -314,6 +314,7 @@
         <validValue name="PEG_TYPE">13</validValue>
         <validValue name="PEG_OFFSET">14</validValue>
         <validValue name="CL_ORD_TEXT">15</validValue>
+        <validValue name="ALGO_ID" sinceVersion="2">16</validValue>
     </enum>
     <enum name="PriceCondition" encodingType="uint8" description="The trade price that an alert waits for (compare FIX 1109)">
         <validValue name="AT_OR_ABOVE">1</validValue>
@@ -362,5 +363,10 @@
         <ref name="selfTradePrevention" type="SelfTradePrevention"/>
         <ref name="standing" type="Standing" description="Null for a refused order"/>
         <ref name="clOrdText" type="ClOrdText"/>
+    </composite>
+    <composite name="taggedTerm" description="A term for which orderEntry and orderTerms have no place; dictionary.txt lists them">
+        <type name="value" primitiveType="int64" description="A number, or the value of an enumeration"/>
+        <ref name="tag" type="OrderField"/>
+        <type name="leg" primitiveType="uint8" description="Which order of a pair or bracket has it, from 0; 0 in all other messages"/>
     </composite>
 </types>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.events" id="711" version="1" semanticVersion="0.2"
+                   package="org.tallystick.codecs.events" id="711" version="2" semanticVersion="0.3"
                    description="The recorded event stream: frames and the events in them" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
@@ -65,6 +65,9 @@
     <sbe:message name="OrderAccepted" id="10" description="A new order was accepted; its trades, if any, follow">
         <field name="order" id="100" type="orderState"/>
         <field name="terms" id="5200" type="orderTerms" sinceVersion="1"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="OrderRejected" id="11" description="A new order was refused">
         <field name="clOrdId" id="11" type="ClOrdId"/>
@@ -82,6 +85,9 @@
         <field name="reason" id="103" type="RejectReason"/>
         <field name="terms" id="5200" type="orderTerms" sinceVersion="1" description="Without stopPx and displayQty, which stand above"/>
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="OrderReplaced" id="12" description="An order has a new price, quantity or name; its trades, if any, follow">
         <field name="order" id="100" type="orderState"/>
@@ -91,22 +97,34 @@
         <field name="priorityKept" id="5103" type="uint8" description="1: it kept its place in the queue, 0: it went to the back"/>
         <field name="terms" id="5200" type="orderTerms" sinceVersion="1"/>
         <field name="previousClOrdText" id="5202" type="ClOrdText" sinceVersion="1" description="The text id before a replace that gave a new one"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="OrderReduced" id="13" description="Quantity was taken off an order, which kept its place">
         <field name="order" id="100" type="orderState"/>
         <field name="reducedQty" id="5041" type="Quantity"/>
         <field name="terms" id="5200" type="orderTerms" sinceVersion="1"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="OrderCancelled" id="14" description="An order ended without being filled; leavesQty is 0, cancelledQty what was open">
         <field name="order" id="100" type="orderState"/>
         <field name="cancelledQty" id="84" type="Quantity" description="(FIX 84)"/>
         <field name="reason" id="5060" type="CancelReason"/>
         <field name="terms" id="5200" type="orderTerms" sinceVersion="1"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="OrderExpired" id="15" description="An order ended with its day or at its expiry time; leavesQty is 0, expiredQty what was open">
         <field name="order" id="100" type="orderState"/>
         <field name="expiredQty" id="84" type="Quantity"/>
         <field name="terms" id="5200" type="orderTerms" sinceVersion="1"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="OrderChangeRejected" id="16" description="A cancel, replace, reduce or status request was refused; nothing changed">
         <field name="origClOrdId" id="41" type="OptionalClOrdId"/>
@@ -142,6 +160,9 @@
         <field name="previousLeavesQty" id="5102" type="Quantity"/>
         <field name="reason" id="378" type="RestateReason"/>
         <field name="terms" id="5200" type="orderTerms"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
 
     <!-- Topic ORDERS: alerts -->

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.entry" id="710" version="1" semanticVersion="0.2"
+                   package="org.tallystick.codecs.entry" id="710" version="2" semanticVersion="0.3"
                    description="Order entry: what clients send and what they are answered" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
@@ -232,12 +232,18 @@
         <field name="header" id="5000" type="commandHeader"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="order" id="5210" type="orderEntry"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="NewOrderPair" id="27" sinceVersion="1" description="Two orders of which one cancels the other (FIX E, 1385=1)">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="accountId" id="1" type="Id"/>
         <field name="first" id="5211" type="orderEntry"/>
         <field name="second" id="5212" type="orderEntry"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="NewOrderBracket" id="28" sinceVersion="1" description="An order whose fills activate a pair that closes the position (FIX E, 1385=2)">
         <field name="header" id="5000" type="commandHeader"/>
@@ -245,6 +251,9 @@
         <field name="parent" id="5213" type="orderEntry" description="The entry order"/>
         <field name="takeProfit" id="5214" type="orderEntry"/>
         <field name="stopLoss" id="5215" type="orderEntry"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="OrderChangeRequest" id="29" sinceVersion="1" description="Cancel, replace, reduce or status, with text ids or a new stop price. Fields that the kind does not use are ignored">
         <field name="header" id="5000" type="commandHeader"/>
@@ -389,6 +398,9 @@
         <field name="restateReason" id="378" type="RestateReason" presence="optional" sinceVersion="1"/>
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
         <field name="selfTrade" id="5205" type="uint8" sinceVersion="1" description="1: both orders of the trade have one owner"/>
+        <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
+            <field name="term" id="5221" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="OrderCancelReject" id="61" description="A cancel, replace, reduce or status request was refused; the order is as it was (FIX 9)" semanticType="9">
         <field name="header" id="5000" type="reportHeader"/>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.snapshot" id="712" version="1" semanticVersion="0.2"
+                   package="org.tallystick.codecs.snapshot" id="712" version="2" semanticVersion="0.3"
                    description="The complete state of the engine, in canonical order" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
@@ -168,6 +168,12 @@
     <sbe:message name="TextAliasRecord" id="15" sinceVersion="1" description="A text id that an order had: in the order of the orders, each oldest first">
         <field name="orderId" id="1" type="OrderId"/>
         <field name="clOrdText" id="2" type="ClOrdText"/>
+    </sbe:message>
+    <sbe:message name="TaggedTermsRecord" id="18" sinceVersion="2" description="The tagged terms of an order that has any; in the order of the orders">
+        <field name="orderId" id="1" type="OrderId"/>
+        <group name="terms" id="2" dimensionType="groupSizeEncoding">
+            <field name="term" id="1" type="taggedTerm"/>
+        </group>
     </sbe:message>
     <sbe:message name="WorkRecord" id="9" description="Pending work, oldest first">
         <field name="nextOrderId" id="2" type="OrderId" description="Order to visit next, 0 where none"/>

@@ -1,511 +1,160 @@
 package org.tallystick.codecs;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import static org.tallystick.codecs.MessageLimits.MAX_DECIMALS;
+import static org.tallystick.codecs.MessageLimits.MAX_SEQUENCE;
+
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import org.tallystick.codecs.entry.AccountDefinitionDecoder;
-import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
-import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
-import org.tallystick.codecs.entry.BlockHashDecoder;
-import org.tallystick.codecs.entry.EstablishDecoder;
-import org.tallystick.codecs.entry.GenesisDecoder;
-import org.tallystick.codecs.entry.HashRequestDecoder;
-import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
-import org.tallystick.codecs.entry.KeyListRequestDecoder;
-import org.tallystick.codecs.entry.KeyRegistrationDecoder;
-import org.tallystick.codecs.entry.KeyRevocationDecoder;
-import org.tallystick.codecs.entry.ListRequestDecoder;
-import org.tallystick.codecs.entry.NegotiateDecoder;
-import org.tallystick.codecs.entry.NewAlertDecoder;
-import org.tallystick.codecs.entry.NewOrderBracketDecoder;
-import org.tallystick.codecs.entry.NewOrderExtendedDecoder;
-import org.tallystick.codecs.entry.NewOrderPairDecoder;
-import org.tallystick.codecs.entry.NewOrderSingleDecoder;
-import org.tallystick.codecs.entry.OrderCancelReplaceRequestDecoder;
-import org.tallystick.codecs.entry.OrderCancelRequestDecoder;
-import org.tallystick.codecs.entry.OrderChangeRequestDecoder;
-import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
-import org.tallystick.codecs.entry.OrderReduceRequestDecoder;
-import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
-import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
-import org.tallystick.codecs.entry.RetransmitRequestDecoder;
-import org.tallystick.codecs.entry.RulesUpgradeDecoder;
-import org.tallystick.codecs.entry.SelfTradeDefaultRequestDecoder;
-import org.tallystick.codecs.entry.SequenceDecoder;
-import org.tallystick.codecs.entry.SequenceFillDecoder;
-import org.tallystick.codecs.entry.TerminateDecoder;
-import org.tallystick.codecs.entry.TradingPhaseRequestDecoder;
-import org.tallystick.codecs.entry.UncrossRequestDecoder;
-import org.tallystick.codecs.keys.KeyRole;
-import org.tallystick.codecs.types.CancelOnDisconnect;
-import org.tallystick.codecs.types.ChangeKind;
-import org.tallystick.codecs.types.ClockMode;
-import org.tallystick.codecs.types.InstrumentKind;
-import org.tallystick.codecs.types.ListKind;
-import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.PriceCondition;
-import org.tallystick.codecs.types.QuantityMeaning;
-import org.tallystick.codecs.types.SelfTradePrevention;
-import org.tallystick.codecs.types.Side;
-import org.tallystick.codecs.types.TerminationReason;
-import org.tallystick.codecs.types.TimeInForce;
-import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.codecs.types.TrailUnit;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
 
 /**
- * The layouts of all messages that clients send, in the order of the schema, and the range of each field. What needs
- * the state of the exchange to be judged (prices, quantities, ticks, whether an id is known) is left to the engine.
+ * The layouts of the messages that clients send under a version of the rules, made from the schema and the
+ * {@link DataDictionary}. The type of a field says which values it may have; {@link #RANGES} has the exceptions. What
+ * needs the state of the exchange to be judged (prices, quantities, ticks, whether an id is known) is left to the engine.
  */
 final class ClientMessages {
-    /** The newest version of the schema. */
-    static final int VERSION = 1;
+    private record Range(long min, long max) {}
 
-    /** Choices of {@code OrderFlags}, from bit 0. */
-    static final int ORDER_FLAGS = 3;
+    private static final Range ANY = new Range(Long.MIN_VALUE, Long.MAX_VALUE);
+    private static final Range ID = from1(Integer.MAX_VALUE);
 
-    /** Choices of {@code Roles}, from bit 0. */
-    private static final int ROLES = 5;
+    /** By the name of a field behind that of its message, else by its name alone, else by its type. */
+    private static final Map<String, Range> RANGES = Map.ofEntries(
+            Map.entry("Id", ID),
+            Map.entry("OrderId", from1(Long.MAX_VALUE)),
+            Map.entry("ClOrdId", from1(MessageLimits.MAX_CL_ORD_ID)),
+            Map.entry("Sequence", from1(MAX_SEQUENCE)),
+            Map.entry("Count", new Range(0, Long.MAX_VALUE)),
+            Map.entry("Member", new Range(0, MessageLimits.MAX_MEMBER_ID)),
+            Map.entry("clientSeq", from1(MAX_SEQUENCE)),
+            Map.entry("sessionId", ID),
+            Map.entry("priceDecimals", new Range(0, MAX_DECIMALS)),
+            Map.entry("qtyDecimals", new Range(0, MAX_DECIMALS)),
+            Map.entry("Establish.cancelWindowNs", new Range(0, MessageLimits.MAX_CANCEL_WINDOW_NS)),
+            Map.entry("BlockHash.memberCount", from1(MessageLimits.MAX_MEMBERS)),
+            Map.entry("Genesis.maxOpenOrders", from1(MessageLimits.MAX_OPEN_ORDERS)),
+            Map.entry("Genesis.maxFillsPerCommand", from1(MessageLimits.MAX_FILLS_PER_COMMAND)),
+            Map.entry("Genesis.maxAuctionOrders", from1(MessageLimits.MAX_OPEN_ORDERS)),
+            Map.entry("Genesis.maxWorkPerStep", from1(MessageLimits.MAX_WORK_PER_STEP)),
+            Map.entry("Genesis.ringBytesPerSession", from1(MessageLimits.MAX_RING_BYTES_PER_SESSION)),
+            Map.entry("Genesis.ringBytesTotal", from1(MessageLimits.MAX_RING_BYTES_TOTAL)),
+            Map.entry("Genesis.maxInstruments", from1(MessageLimits.MAX_INSTRUMENTS)),
+            Map.entry("Genesis.maxParticipants", from1(MessageLimits.MAX_PARTICIPANTS)),
+            Map.entry("Genesis.maxAccounts", from1(MessageLimits.MAX_ACCOUNTS)),
+            Map.entry("Genesis.maxSessions", from1(MessageLimits.MAX_SESSIONS)),
+            Map.entry("Genesis.maxConnections", from1(MessageLimits.MAX_CONNECTIONS)),
+            Map.entry("Genesis.shard", new Range(0, MessageLimits.MAX_SHARD)),
+            Map.entry("Genesis.rulesVersion", new Range(Integer.MIN_VALUE, Integer.MAX_VALUE)));
 
-    /** Values of enumerations that came with version 1 of the schema. */
-    private static final Set<Enum<?>> LATER_VALUES = Set.of(
-            OrdType.MARKET_TO_LIMIT,
-            OrdType.PEGGED,
-            OrdType.TRAILING_STOP,
-            OrdType.DARK_ABOVE,
-            OrdType.DARK_BELOW,
-            OrdType.DARK,
-            TimeInForce.AT_THE_OPENING,
-            TimeInForce.AT_THE_CLOSE,
-            CancelOnDisconnect.PARTICIPANT,
-            InstrumentKind.SPREAD);
+    private static final String NOT_ZERO = "Genesis.clusterId";
+    private static final String MAY_BE_EMPTY = "AccountDefinition.name";
+    private static final int UINT8_NULL = 255;
 
-    private ClientMessages() {}
+    private static final WireSchema SCHEMA = WireSchema.orderEntry();
 
-    /** The values of an enumeration that a version of the schema has. */
-    static <E extends Enum<E>> E[] valuesOf(int version, E[] values) {
-        return Arrays.stream(values)
-                .filter(value -> version > 0 || !LATER_VALUES.contains(value))
-                .toList()
-                .toArray(Arrays.copyOf(values, 0));
+    /** By the version of the rules, from 1. */
+    private static final List<List<MessageLayout>> LAYOUTS = IntStream.rangeClosed(1, MessageLimits.MAX_RULES_VERSION)
+            .mapToObj(version -> new ClientMessages(new Rules(version)).layouts())
+            .toList();
+
+    private final Rules rules;
+
+    private ClientMessages(Rules rules) {
+        this.rules = rules;
     }
 
-    static List<MessageLayout> all() {
-        return of(VERSION);
+    private static Range from1(long max) {
+        return new Range(1, max);
     }
 
-    /** The messages, with their values, that a version of the schema has. */
-    static List<MessageLayout> of(int version) {
-        List<MessageLayout> layouts = new ArrayList<>(List.of(
-                negotiate(),
-                establish(version),
-                sequence(),
-                sequenceFill(),
-                retransmitRequest(),
-                terminate(),
-                genesis(),
-                blockHash(),
-                newOrderSingle(version),
-                orderCancelRequest(),
-                orderCancelReplaceRequest(),
-                orderReduceRequest(),
-                orderMassCancelRequest(),
-                orderStatusRequest(),
-                participantDefinition(),
-                accountDefinition(),
-                instrumentDefinition(version),
-                tradingPhaseRequest(),
-                uncrossRequest(),
-                auctionIndicativeRequest(),
-                hashRequest()));
-        if (version > 0) {
-            layouts.addAll(List.of(
-                    rulesUpgrade(),
-                    keyRegistration(),
-                    keyRevocation(),
-                    keyListRequest(),
-                    newOrders("NewOrderExtended", NewOrderExtendedDecoder.TEMPLATE_ID, 1)
-                            .build(NewOrderExtendedDecoder.BLOCK_LENGTH),
-                    newOrders("NewOrderPair", NewOrderPairDecoder.TEMPLATE_ID, 2)
-                            .build(NewOrderPairDecoder.BLOCK_LENGTH),
-                    newOrders("NewOrderBracket", NewOrderBracketDecoder.TEMPLATE_ID, 3)
-                            .build(NewOrderBracketDecoder.BLOCK_LENGTH),
-                    orderChangeRequest(),
-                    listRequest(),
-                    newAlert(),
-                    alertCancelRequest(),
-                    selfTradeDefaultRequest()));
+    /** The messages, with their values, that a known version of the rules accepts; by template. */
+    static List<MessageLayout> of(Rules rules) {
+        return LAYOUTS.get(rules.version() - 1);
+    }
+
+    private List<MessageLayout> layouts() {
+        return DataDictionary.commands().stream()
+                .filter(command -> command.rules() <= rules.version())
+                .map(command -> layout(command.message()))
+                .sorted(Comparator.comparingInt(layout -> layout.templateId))
+                .toList();
+    }
+
+    private MessageLayout layout(WireMessage message) {
+        MessageLayout.Builder layout =
+                new MessageLayout.Builder(message.name(), message.templateId(), rules.schemaVersion());
+        int first = message.since(message.fields().get(0));
+        for (WireField field : message.fields()) {
+            // The fields that a message had from its start are there whichever version its header states.
+            int since = message.since(field) > first ? message.since(field) : 0;
+            if (since > rules.schemaVersion()) {
+                break;
+            }
+            boolean isOrder = message.orderEntries().contains(field);
+            List<FieldRule> parts = (field.parts().isEmpty() ? List.of(field) : field.parts())
+                    .stream()
+                            .map(part -> rule(
+                                    message.name(),
+                                    part,
+                                    since,
+                                    isOrder ? isOptionalInOrder(part) : SCHEMA.isOptional(part)))
+                            .toList();
+            if (field.kind() == FieldKind.GROUP) {
+                layout.group(field.name(), since, parts);
+            } else if ("commandHeader".equals(field.typeName())) {
+                layout.commandHeader(parts);
+            } else {
+                layout.fields(parts);
+            }
         }
-        layouts.sort(Comparator.comparingInt(layout -> layout.templateId));
-        return layouts;
-    }
-
-    private static MessageLayout.Builder message(String name, int templateId) {
-        return new MessageLayout.Builder(name, templateId, VERSION);
-    }
-
-    private static MessageLayout negotiate() {
-        return message("Negotiate", NegotiateDecoder.TEMPLATE_ID)
-                .sequence("attachId")
-                .int64("token")
-                .text("participant", MessageLimits.MAX_NAME_LENGTH)
-                .text("session", MessageLimits.MAX_NAME_LENGTH)
-                .build(NegotiateDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout establish(int version) {
-        return message("Establish", EstablishDecoder.TEMPLATE_ID)
-                .sequence("attachId")
-                .int64("token")
-                .sequence("nextReportSeq")
-                .int64("cancelWindowNs", 0, MessageLimits.MAX_CANCEL_WINDOW_NS)
-                .id("sessionId")
-                .enumeration(
-                        "cancelOnDisconnect",
-                        valuesOf(version, CancelOnDisconnect.values()),
-                        CancelOnDisconnect.NULL_VAL,
-                        CancelOnDisconnect::value)
-                .build(EstablishDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout sequence() {
-        return message("Sequence", SequenceDecoder.TEMPLATE_ID)
-                .int64("token")
-                .sequence("nextSeq")
-                .id("sessionId")
-                .build(SequenceDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout sequenceFill() {
-        return message("SequenceFill", SequenceFillDecoder.TEMPLATE_ID)
-                .int64("token")
-                .sequence("newNextClientSeq")
-                .id("sessionId")
-                .build(SequenceFillDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout retransmitRequest() {
-        return message("RetransmitRequest", RetransmitRequestDecoder.TEMPLATE_ID)
-                .int64("token")
-                .sequence("fromReportSeq")
-                .id("sessionId")
-                .build(RetransmitRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout terminate() {
-        return message("Terminate", TerminateDecoder.TEMPLATE_ID)
-                .int64("token")
-                .id("sessionId")
-                .enumeration("reason", TerminationReason.values(), TerminationReason.NULL_VAL, TerminationReason::value)
-                .build(TerminateDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout genesis() {
-        return message("Genesis", GenesisDecoder.TEMPLATE_ID)
-                .notZero("clusterId")
-                .optionalInt64("transactTime")
-                .int64("maxOpenOrders", 1, MessageLimits.MAX_OPEN_ORDERS)
-                .int64("maxFillsPerCommand", 1, MessageLimits.MAX_FILLS_PER_COMMAND)
-                .int64("maxAuctionOrders", 1, MessageLimits.MAX_OPEN_ORDERS)
-                .int64("maxWorkPerStep", 1, MessageLimits.MAX_WORK_PER_STEP)
-                .int64("ringBytesPerSession", 1, MessageLimits.MAX_RING_BYTES_PER_SESSION)
-                .int64("ringBytesTotal", 1, MessageLimits.MAX_RING_BYTES_TOTAL)
-                .int32("maxInstruments", 1, MessageLimits.MAX_INSTRUMENTS)
-                .int32("maxParticipants", 1, MessageLimits.MAX_PARTICIPANTS)
-                .int32("maxAccounts", 1, MessageLimits.MAX_ACCOUNTS)
-                .int32("maxSessions", 1, MessageLimits.MAX_SESSIONS)
-                .int32("maxConnections", 1, MessageLimits.MAX_CONNECTIONS)
-                .int32("shard", 0, MessageLimits.MAX_SHARD)
-                .int32("rulesVersion", Integer.MIN_VALUE, Integer.MAX_VALUE)
-                .enumeration("clockMode", ClockMode.values(), ClockMode.NULL_VAL, ClockMode::value)
-                .text("operator", MessageLimits.MAX_NAME_LENGTH)
-                .build(GenesisDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout blockHash() {
-        return message("BlockHash", BlockHashDecoder.TEMPLATE_ID)
-                .sequence("block")
-                .int64("hash")
-                .int32("memberId", 0, MessageLimits.MAX_MEMBER_ID)
-                .int32("memberCount", 1, MessageLimits.MAX_MEMBERS)
-                .build(BlockHashDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout newOrderSingle(int version) {
-        return message("NewOrderSingle", NewOrderSingleDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .int64("clOrdId", 1, MessageLimits.MAX_CL_ORD_ID)
-                .optionalInt64("price")
-                .int64("orderQty")
-                .optionalInt64("stopPx")
-                .optionalInt64("displayQty")
-                .optionalInt64("expireTime")
-                .id("instrumentId")
-                .enumeration("side", Side.values(), Side.NULL_VAL, Side::value)
-                .enumeration("ordType", valuesOf(version, OrdType.values()), OrdType.NULL_VAL, OrdType::value)
-                .enumeration(
-                        "timeInForce",
-                        valuesOf(version, TimeInForce.values()),
-                        TimeInForce.NULL_VAL,
-                        TimeInForce::value)
-                .set8("flags", ORDER_FLAGS)
-                .build(NewOrderSingleDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout orderCancelRequest() {
-        return message("OrderCancelRequest", OrderCancelRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .optionalId64("origClOrdId")
-                .optionalId64("orderId")
-                .id("instrumentId")
-                .build(OrderCancelRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout orderCancelReplaceRequest() {
-        return message("OrderCancelReplaceRequest", OrderCancelReplaceRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .optionalId64("origClOrdId")
-                .optionalId64("orderId")
-                .optionalId64("clOrdId")
-                .optionalInt64("price")
-                .optionalInt64("orderQty")
-                .optionalInt64("assumedCumQty")
-                .id("instrumentId")
-                .enumeration(
-                        "quantityMeaning", QuantityMeaning.values(), QuantityMeaning.NULL_VAL, QuantityMeaning::value)
-                .build(OrderCancelReplaceRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout orderReduceRequest() {
-        return message("OrderReduceRequest", OrderReduceRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .optionalId64("origClOrdId")
-                .optionalId64("orderId")
-                .int64("reduceQty")
-                .id("instrumentId")
-                .build(OrderReduceRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout orderMassCancelRequest() {
-        return message("OrderMassCancelRequest", OrderMassCancelRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .optionalId64("massCancelId")
-                .optionalId("instrumentId")
-                .optionalEnumeration("side", Side.values(), Side.NULL_VAL, Side::value)
-                .build(OrderMassCancelRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout orderStatusRequest() {
-        return message("OrderStatusRequest", OrderStatusRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .optionalId64("origClOrdId")
-                .optionalId64("orderId")
-                .id("instrumentId")
-                .build(OrderStatusRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout participantDefinition() {
-        return message("ParticipantDefinition", ParticipantDefinitionDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("participantId")
-                .text("name", MessageLimits.MAX_NAME_LENGTH)
-                .set16("roles", ROLES)
-                .group(
-                        "represents",
-                        ParticipantDefinitionDecoder.RepresentsDecoder.sbeBlockLength(),
-                        group -> group.id("participantId"))
-                .build(ParticipantDefinitionDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout accountDefinition() {
-        return message("AccountDefinition", AccountDefinitionDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .id("participantId")
-                .textOrEmpty("name", MessageLimits.MAX_NAME_LENGTH)
-                .build(AccountDefinitionDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout instrumentDefinition(int version) {
-        return message("InstrumentDefinition", InstrumentDefinitionDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("instrumentId")
-                .int64("tickSize")
-                .int64("lotSize")
-                .int64("minQty")
-                .int64("maxQty")
-                .uint8("priceDecimals", MessageLimits.MAX_DECIMALS)
-                .uint8("qtyDecimals", MessageLimits.MAX_DECIMALS)
-                .enumeration(
-                        "kind",
-                        valuesOf(version, InstrumentKind.values()),
-                        InstrumentKind.NULL_VAL,
-                        InstrumentKind::value)
-                .text("symbol", MessageLimits.MAX_SYMBOL_LENGTH)
-                .freeText("description", MessageLimits.MAX_DESCRIPTION_LENGTH)
-                .build(InstrumentDefinitionDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout tradingPhaseRequest() {
-        return message("TradingPhaseRequest", TradingPhaseRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("instrumentId")
-                .enumeration("phase", TradingPhase.values(), TradingPhase.NULL_VAL, TradingPhase::value)
-                .build(TradingPhaseRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout uncrossRequest() {
-        return message("UncrossRequest", UncrossRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("instrumentId")
-                .optionalInt64("price")
-                .build(UncrossRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout auctionIndicativeRequest() {
-        return message("AuctionIndicativeRequest", AuctionIndicativeRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("instrumentId")
-                .build(AuctionIndicativeRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout hashRequest() {
-        return message("HashRequest", HashRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .build(HashRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout keyRegistration() {
-        return message("KeyRegistration", KeyRegistrationDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .set16("roles", KeyRole.values().length)
-                .text("participant", MessageLimits.MAX_NAME_LENGTH)
-                .text("client", MessageLimits.MAX_NAME_LENGTH)
-                .text("publicKey", KeyRegistrationDecoder.publicKeyLength())
-                .build(KeyRegistrationDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout keyRevocation() {
-        return message("KeyRevocation", KeyRevocationDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .text("publicKey", KeyRevocationDecoder.publicKeyLength())
-                .build(KeyRevocationDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout keyListRequest() {
-        return message("KeyListRequest", KeyListRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("fromKeyId")
-                .build(KeyListRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout rulesUpgrade() {
-        return message("RulesUpgrade", RulesUpgradeDecoder.TEMPLATE_ID)
-                .id("rulesVersion")
-                .build(RulesUpgradeDecoder.BLOCK_LENGTH);
-    }
-
-    /** A message with so many of the composite {@code orderEntry}. */
-    private static MessageLayout.Builder newOrders(String name, int templateId, int orders) {
-        MessageLayout.Builder message =
-                message(name, templateId).commandHeader().id("accountId");
-        for (int i = 0; i < orders; i++) {
-            message.int64("clOrdId", 1, MessageLimits.MAX_CL_ORD_ID)
-                    .optionalInt64("price")
-                    .int64("orderQty")
-                    .optionalInt64("stopPx")
-                    .optionalInt64("displayQty")
-                    .optionalInt64("expireTime")
-                    .optionalInt64("minQty")
-                    .optionalInt64("trailOffset")
-                    .optionalInt64("pegOffset")
-                    .optionalId("selfTradeGroup")
-                    .id("instrumentId")
-                    .enumeration("side", Side.values(), Side.NULL_VAL, Side::value)
-                    .enumeration("ordType", OrdType.values(), OrdType.NULL_VAL, OrdType::value)
-                    .enumeration("timeInForce", TimeInForce.values(), TimeInForce.NULL_VAL, TimeInForce::value)
-                    .set8("flags", ORDER_FLAGS)
-                    .optionalEnumeration("trailUnit", TrailUnit.values(), TrailUnit.NULL_VAL, TrailUnit::value)
-                    .optionalEnumeration("pegType", PegType.values(), PegType.NULL_VAL, PegType::value)
-                    .optionalEnumeration(
-                            "selfTradePrevention",
-                            SelfTradePrevention.values(),
-                            SelfTradePrevention.NULL_VAL,
-                            SelfTradePrevention::value)
-                    .orderText("clOrdText");
+        if (message.hasTaggedTerms() && rules.has(Rules.Feature.TAGGED_TERMS)) {
+            layout.taggedTerms(taggedTerms(message.orderEntries().size()));
         }
-        return message;
+        return layout.build();
     }
 
-    private static MessageLayout orderChangeRequest() {
-        return message("OrderChangeRequest", OrderChangeRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .optionalId64("origClOrdId")
-                .optionalId64("orderId")
-                .optionalId64("clOrdId")
-                .optionalInt64("price")
-                .optionalInt64("stopPx")
-                .optionalInt64("orderQty")
-                .optionalInt64("assumedCumQty")
-                .id("instrumentId")
-                .enumeration("kind", ChangeKind.values(), ChangeKind.NULL_VAL, ChangeKind::value)
-                .enumeration(
-                        "quantityMeaning", QuantityMeaning.values(), QuantityMeaning.NULL_VAL, QuantityMeaning::value)
-                .orderText("origClOrdText")
-                .orderText("clOrdText")
-                .build(OrderChangeRequestDecoder.BLOCK_LENGTH);
+    private static boolean isOptionalInOrder(WireField part) {
+        return DataDictionary.field(part.name()).role() != FieldDefinition.Role.REQUIRED;
     }
 
-    private static MessageLayout listRequest() {
-        return message("ListRequest", ListRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .int64("fromId", 0, Long.MAX_VALUE)
-                .int64("fromOrderId", 0, Long.MAX_VALUE)
-                .int64("seekOrderId", 0, Long.MAX_VALUE)
-                .int64("endId", 0, Long.MAX_VALUE)
-                .optionalId("accountId")
-                .optionalId("instrumentId")
-                .enumeration("list", ListKind.values(), ListKind.NULL_VAL, ListKind::value)
-                .build(ListRequestDecoder.BLOCK_LENGTH);
+    private TaggedTermRules taggedTerms(int legs) {
+        TaggedTermRules terms = new TaggedTermRules(legs);
+        for (FieldDefinition field : DataDictionary.taggedFields()) {
+            if (field.rules() <= rules.version() && field.role() != FieldDefinition.Role.STATE) {
+                terms.allow(field.tag(), rule("", field.wire(), 0, false));
+            }
+        }
+        return terms;
     }
 
-    private static MessageLayout newAlert() {
-        return message("NewAlert", NewAlertDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("accountId")
-                .int64("price")
-                .id("instrumentId")
-                .enumeration("condition", PriceCondition.values(), PriceCondition.NULL_VAL, PriceCondition::value)
-                .freeText("note", MessageLimits.MAX_DESCRIPTION_LENGTH)
-                .build(NewAlertDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout alertCancelRequest() {
-        return message("AlertCancelRequest", AlertCancelRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .optionalId("accountId")
-                .sequence("alertId")
-                .build(AlertCancelRequestDecoder.BLOCK_LENGTH);
-    }
-
-    private static MessageLayout selfTradeDefaultRequest() {
-        return message("SelfTradeDefaultRequest", SelfTradeDefaultRequestDecoder.TEMPLATE_ID)
-                .commandHeader()
-                .id("participantId")
-                .enumeration(
-                        "selfTradePrevention",
-                        SelfTradePrevention.values(),
-                        SelfTradePrevention.NULL_VAL,
-                        SelfTradePrevention::value)
-                .build(SelfTradeDefaultRequestDecoder.BLOCK_LENGTH);
+    private FieldRule rule(String message, WireField field, int since, boolean isOptional) {
+        String path = message + '.' + field.name();
+        String type = field.typeName().replace("Optional", "");
+        return switch (field.kind()) {
+            case ENUM -> FieldRule.enumeration(field, since, isOptional, SCHEMA.valuesIn(type, rules.schemaVersion()));
+            case SET -> FieldRule.set(field, since, SCHEMA.valuesIn(type, rules.schemaVersion()));
+            case TEXT -> {
+                boolean isFree = "Description".equals(type);
+                // The engine judges a text id, so that its refusal names the order.
+                yield field.isTextId()
+                        ? FieldRule.anyText(field, since)
+                        : FieldRule.text(field, since, isFree || MAY_BE_EMPTY.equals(path), isFree);
+            }
+            default -> {
+                Range range =
+                        RANGES.getOrDefault(path, RANGES.getOrDefault(field.name(), RANGES.getOrDefault(type, ANY)));
+                long nullValue = field.length() == 1 ? UINT8_NULL : field.absent();
+                long excluded = NOT_ZERO.equals(path) ? 0 : nullValue;
+                yield FieldRule.number(field, since, isOptional, nullValue, excluded)
+                        .within(range.min, range.max);
+            }
+        };
     }
 }

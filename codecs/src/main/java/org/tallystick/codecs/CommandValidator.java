@@ -51,19 +51,28 @@ public final class CommandValidator {
     private long clientSeq;
     private long transactTime;
 
-    /** For the messages of order entry. */
+    /** For the newest rules. */
     public CommandValidator() {
-        this(ClientMessages.all(), ClientMessages.VERSION);
+        this(Rules.NEWEST);
+    }
+
+    private CommandValidator(Rules rules) {
+        this(ClientMessages.of(rules), rules.schemaVersion());
     }
 
     /**
-     * For an exchange that follows a version of the rules. Version 1 knows the messages and values of schema version 0 only.
+     * For an exchange that follows a version of the rules. It knows the messages, fields and values of that version only.
      *
      * @param rulesVersion 1 or more
      * @return a new validator
+     * @throws IllegalArgumentException for a version that this release does not know
      */
     public static CommandValidator ofRules(int rulesVersion) {
-        return rulesVersion == 1 ? new CommandValidator(ClientMessages.of(0), 0) : new CommandValidator();
+        Rules rules = new Rules(rulesVersion);
+        if (!rules.isKnown()) {
+            throw new IllegalArgumentException("this release does not know version " + rulesVersion + " of the rules");
+        }
+        return new CommandValidator(rules);
     }
 
     CommandValidator(Iterable<MessageLayout> messages, int newestVersion) {
@@ -245,7 +254,8 @@ public final class CommandValidator {
         }
         RejectReason reason = layout.checkBody(buffer, base, version);
         for (int i = 0; i < groupCount && reason == RejectReason.NONE; i++) {
-            reason = layout.group.checkBody(buffer, groupOffset + i * layout.group.blockLength(version), version);
+            reason = layout.group.checkEntry(
+                    buffer, groupOffset, groupOffset + i * layout.group.blockLength(version), version);
         }
         return reason;
     }
@@ -262,8 +272,9 @@ public final class CommandValidator {
         String name = layout.badField(buffer, base, version);
         for (int i = 0; i < groupCount && name == null; i++) {
             int entry = groupOffset + i * layout.group.blockLength(version);
-            String field = layout.group.badField(buffer, entry, version);
-            name = field == null ? null : layout.group.name + "." + field;
+            if (layout.group.checkEntry(buffer, groupOffset, entry, version) != RejectReason.NONE) {
+                name = layout.group.badEntryField(buffer, entry, version);
+            }
         }
         return name;
     }

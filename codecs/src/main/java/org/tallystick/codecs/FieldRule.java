@@ -2,27 +2,22 @@ package org.tallystick.codecs;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import java.util.function.ToIntFunction;
+import java.util.BitSet;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.types.RejectReason;
 
 /** One field of a message: where it is, since which schema version, and which values it may have. */
 final class FieldRule {
     /** How the bytes of a field are read. */
     enum Kind {
-        INT64(8),
-        INT32(4),
-        UINT8(1),
-        ENUM(1),
-        SET8(1),
-        SET16(2),
-        TEXT(0);
-
-        private final int length;
-
-        Kind(int length) {
-            this.length = length;
-        }
+        INT64,
+        INT32,
+        UINT8,
+        ENUM,
+        SET8,
+        SET16,
+        TEXT
     }
 
     private static final int FIRST_PRINTABLE = 0x21;
@@ -43,63 +38,62 @@ final class FieldRule {
     /** A value within the range that is bad all the same; the null value where there is none. */
     private long excluded;
     /** The values of an enumeration, one bit each. */
-    private long[] values;
+    private BitSet values;
     /** The bits of a set that have no meaning. */
-    private int unknownBits;
+    private long unknownBits;
     /** The least character of a text; 0 where the text is not checked. */
     private int firstCharacter;
 
-    private FieldRule(String name, Kind kind, int offset, int length, int sinceVersion, boolean optional) {
-        this.name = name;
+    private FieldRule(WireField field, Kind kind, int sinceVersion, boolean optional) {
+        this.name = field.name();
         this.kind = kind;
-        this.offset = offset;
-        this.length = length;
+        this.offset = field.offset();
+        this.length = field.length();
         this.sinceVersion = sinceVersion;
         this.optional = optional;
     }
 
-    static FieldRule number(
-            String name, Kind kind, int offset, int since, boolean optional, long nullValue, long min, long max) {
-        FieldRule rule = new FieldRule(name, kind, offset, kind.length, since, optional);
+    static FieldRule number(WireField field, int since, boolean optional, long nullValue, long excluded) {
+        Kind kind = switch (field.length()) {
+            case Long.BYTES -> Kind.INT64;
+            case Integer.BYTES -> Kind.INT32;
+            case 1 -> Kind.UINT8;
+            default -> throw new IllegalStateException("no rule reads a number like " + field.name());
+        };
+        FieldRule rule = new FieldRule(field, kind, since, optional);
         rule.nullValue = nullValue;
-        rule.excluded = nullValue;
-        rule.min = min;
-        rule.max = max;
+        rule.excluded = excluded;
         return rule;
     }
 
-    static FieldRule notZero(String name, int offset, int since) {
-        FieldRule rule = number(name, Kind.INT64, offset, since, false, Long.MIN_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
-        rule.excluded = 0;
+    /** Bounds a number. */
+    FieldRule within(long least, long greatest) {
+        min = least;
+        max = greatest;
+        return this;
+    }
+
+    static FieldRule enumeration(WireField field, int since, boolean optional, BitSet values) {
+        FieldRule rule = new FieldRule(field, Kind.ENUM, since, optional);
+        rule.nullValue = field.absent();
+        rule.values = values;
         return rule;
     }
 
-    static <E extends Enum<E>> FieldRule enumeration(
-            String name, int offset, int since, boolean optional, E[] values, E nullValue, ToIntFunction<E> raw) {
-        FieldRule rule = new FieldRule(name, Kind.ENUM, offset, Kind.ENUM.length, since, optional);
-        rule.nullValue = raw.applyAsInt(nullValue) & 0xFF;
-        rule.values = new long[4];
-        for (E value : values) {
-            int bits = raw.applyAsInt(value) & 0xFF;
-            rule.values[bits >>> 6] |= value == nullValue ? 0 : 1L << bits;
-        }
+    static FieldRule set(WireField field, int since, BitSet choices) {
+        FieldRule rule = new FieldRule(field, field.length() == 1 ? Kind.SET8 : Kind.SET16, since, false);
+        rule.unknownBits = ~choices.toLongArray()[0];
         return rule;
     }
 
-    static FieldRule set(String name, Kind kind, int offset, int since, int choices) {
-        FieldRule rule = new FieldRule(name, kind, offset, kind.length, since, false);
-        rule.unknownBits = -1 << choices;
-        return rule;
-    }
-
-    static FieldRule text(String name, int offset, int length, int since, boolean mayBeEmpty, boolean spaces) {
-        FieldRule rule = new FieldRule(name, Kind.TEXT, offset, length, since, mayBeEmpty);
+    static FieldRule text(WireField field, int since, boolean mayBeEmpty, boolean spaces) {
+        FieldRule rule = new FieldRule(field, Kind.TEXT, since, mayBeEmpty);
         rule.firstCharacter = spaces ? ' ' : FIRST_PRINTABLE;
         return rule;
     }
 
-    static FieldRule anyText(String name, int offset, int length, int since) {
-        return new FieldRule(name, Kind.TEXT, offset, length, since, true);
+    static FieldRule anyText(WireField field, int since) {
+        return new FieldRule(field, Kind.TEXT, since, true);
     }
 
     /** Whether any bytes at all are good. */
@@ -117,10 +111,18 @@ final class FieldRule {
             case INT64 -> checkNumber(buffer.getLong(index, LITTLE_ENDIAN));
             case INT32 -> checkNumber(buffer.getInt(index, LITTLE_ENDIAN));
             case UINT8 -> checkNumber(buffer.getByte(index) & 0xFF);
-            case ENUM -> checkEnum(buffer.getByte(index) & 0xFF);
-            case SET8 -> checkSet(buffer.getByte(index) & 0xFF);
-            case SET16 -> checkSet(buffer.getShort(index, LITTLE_ENDIAN) & 0xFFFF);
+            case ENUM -> checkEnum(unsigned(buffer, index));
+            case SET8, SET16 -> checkSet(unsigned(buffer, index));
             case TEXT -> checkText(buffer, index);
+        };
+    }
+
+    /** As a tagged term, an enumeration or a set has 64 bits. */
+    private long unsigned(DirectBuffer buffer, int index) {
+        return switch (length) {
+            case 1 -> buffer.getByte(index) & 0xFF;
+            case Short.BYTES -> buffer.getShort(index, LITTLE_ENDIAN) & 0xFFFF;
+            default -> buffer.getLong(index, LITTLE_ENDIAN);
         };
     }
 
@@ -131,14 +133,14 @@ final class FieldRule {
         return value < min || value > max || value == excluded ? RejectReason.BAD_VALUE : RejectReason.NONE;
     }
 
-    private RejectReason checkEnum(int raw) {
+    private RejectReason checkEnum(long raw) {
         if (raw == nullValue) {
             return optional ? RejectReason.NONE : RejectReason.MISSING_FIELD;
         }
-        return (values[raw >>> 6] >>> raw & 1) == 0 ? RejectReason.BAD_ENUM : RejectReason.NONE;
+        return raw >= 0 && raw < values.length() && values.get((int) raw) ? RejectReason.NONE : RejectReason.BAD_ENUM;
     }
 
-    private RejectReason checkSet(int raw) {
+    private RejectReason checkSet(long raw) {
         return (raw & unknownBits) == 0 ? RejectReason.NONE : RejectReason.BAD_ENUM;
     }
 
@@ -163,8 +165,18 @@ final class FieldRule {
         return RejectReason.NONE;
     }
 
+    /** The whole rule, so that two rules with one text accept the same bytes. */
     @Override
     public String toString() {
-        return name + " (" + kind + " at " + offset + ")";
+        String accepted = switch (kind) {
+            case ENUM -> values.toString();
+            case SET8, SET16 -> "bits " + Long.toBinaryString(~unknownBits);
+            case TEXT -> length + " characters from " + firstCharacter;
+            default ->
+                (min == Long.MIN_VALUE ? "" : min) + ".." + (max == Long.MAX_VALUE ? "" : max)
+                        + (excluded == nullValue ? "" : " but " + excluded);
+        };
+        return name + " " + kind + " at " + offset + " since " + sinceVersion + (optional ? " optional " : " ")
+                + accepted;
     }
 }

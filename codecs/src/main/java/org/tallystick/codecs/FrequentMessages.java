@@ -1,13 +1,9 @@
 package org.tallystick.codecs;
 
-import java.util.function.ToIntFunction;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestDecoder;
 import org.tallystick.codecs.entry.OrderCancelRequestDecoder;
-import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.QuantityMeaning;
-import org.tallystick.codecs.types.Side;
-import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.schema.WireSchema;
 
 /**
  * Tells at once that the fields of the most frequent messages are good, as far as the first version of the schema has
@@ -17,22 +13,17 @@ import org.tallystick.codecs.types.TimeInForce;
 final class FrequentMessages {
     private static final long NO_LONG = Long.MIN_VALUE;
 
-    private static final long SIDES = bits(Side.values(), Side.NULL_VAL, Side::value);
-    private static final long ORD_TYPES = bits(OrdType.values(), OrdType.NULL_VAL, OrdType::value);
-    private static final long TIMES_IN_FORCE = bits(TimeInForce.values(), TimeInForce.NULL_VAL, TimeInForce::value);
-    private static final long MEANINGS =
-            bits(QuantityMeaning.values(), QuantityMeaning.NULL_VAL, QuantityMeaning::value);
+    private static final long SIDES = bits("Side");
+    private static final long ORD_TYPES = bits("OrdType");
+    private static final long TIMES_IN_FORCE = bits("TimeInForce");
+    private static final long MEANINGS = bits("QuantityMeaning");
+    private static final long FLAGS = bits("OrderFlags");
 
     private FrequentMessages() {}
 
-    /** The values of an enumeration, one bit each; they are below 64, or never accepted here. */
-    private static <E extends Enum<E>> long bits(E[] values, E nullValue, ToIntFunction<E> raw) {
-        long bits = 0;
-        for (E value : ClientMessages.valuesOf(0, values)) {
-            int bit = raw.applyAsInt(value) & 0xFF;
-            bits |= value == nullValue || bit >= Long.SIZE ? 0 : 1L << bit;
-        }
-        return bits;
+    /** The values that an enumeration or a set had from the start, one bit each; they are below 64, or never accepted here. */
+    private static long bits(String typeName) {
+        return WireSchema.orderEntry().valuesIn(typeName, 0).toLongArray()[0];
     }
 
     /** Whether the fields behind the command header are certainly good. */
@@ -56,7 +47,7 @@ final class FrequentMessages {
                 && isOf(SIDES, fields.uint8(NewOrderSingleDecoder.sideEncodingOffset()))
                 && isOf(ORD_TYPES, fields.uint8(NewOrderSingleDecoder.ordTypeEncodingOffset()))
                 && isOf(TIMES_IN_FORCE, fields.uint8(NewOrderSingleDecoder.timeInForceEncodingOffset()))
-                && flags >>> ClientMessages.ORDER_FLAGS == 0;
+                && (flags & ~FLAGS) == 0;
     }
 
     private static boolean isGoodCancel(CommandFields fields) {

@@ -20,7 +20,7 @@ public final class MarketHash {
     private static final int INSTRUMENT_LENGTH = NAME_LENGTH + 2 * Long.BYTES;
     private static final int ORDER_LENGTH = NAME_LENGTH + 4 * Long.BYTES + Integer.BYTES;
 
-    private final UnsafeBuffer record = new UnsafeBuffer(new byte[Math.max(INSTRUMENT_LENGTH, ORDER_LENGTH)]);
+    private final UnsafeBuffer record = new UnsafeBuffer(new byte[Math.max(ORDER_LENGTH, TaggedTerms.MAX_LENGTH)]);
     private long hash;
 
     /** Begins anew. */
@@ -87,6 +87,14 @@ public final class MarketHash {
         int behindLinks = OrderTermsDecoder.selfTradeGroupEncodingOffset();
         hash = Xxh64.hash(buffer, offset, OrderTermsDecoder.ocoOrderIdEncodingOffset(), hash);
         hash = Xxh64.hash(buffer, offset + behindLinks, OrderTermsDecoder.ENCODED_LENGTH - behindLinks, hash);
+    }
+
+    /** Adds the tagged terms of the order that was added last, behind its other terms. None add nothing. */
+    public void taggedTerms(TaggedTerms terms) {
+        if (!terms.isEmpty()) {
+            terms.write(record, 0);
+            hash = Xxh64.hash(record, 0, terms.length(), hash);
+        }
     }
 
     private void putName(String name) {

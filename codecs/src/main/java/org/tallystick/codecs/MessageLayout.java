@@ -3,16 +3,13 @@ package org.tallystick.codecs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.ToIntFunction;
-import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
  * The fields of one message, or of one entry of its repeating group, as data, in the order of the schema and without
- * gaps. A layout that does not fill the block of the generated decoder cannot be built; a test compares every field
- * with the schema.
+ * gaps.
  *
  * <p>A schema grows at the end of a block: a field added later has a {@code sinceVersion}, and the block length of an
  * older version is where the fields of that version end.
@@ -47,12 +44,16 @@ final class MessageLayout {
     private final FieldRule[] bodyRules;
     private final FieldRule[] laterRules;
 
+    /** Null unless this is the layout of tagged terms. */
+    private final TaggedTermRules taggedTerms;
+
     private MessageLayout(Builder builder, int[] blockLengths) {
         this.name = builder.name;
         this.templateId = builder.templateId;
         this.sinceVersion = builder.sinceVersion;
         this.fields = List.copyOf(builder.fields);
         this.group = builder.group;
+        this.taggedTerms = builder.taggedTerms;
         this.blockLengths = blockLengths;
         this.headerRules = rules(0, builder.headerFields);
         this.bodyRules = rules(builder.headerFields, fields.size());
@@ -100,6 +101,17 @@ final class MessageLayout {
         return check(bodyRules, buffer, base, version);
     }
 
+    /** Checks an entry of the group that this is the layout of, whose first entry is at {@code first}. */
+    RejectReason checkEntry(DirectBuffer buffer, int first, int entry, int version) {
+        return taggedTerms == null ? checkBody(buffer, entry, version) : taggedTerms.check(buffer, first, entry);
+    }
+
+    /** Name of the bad field of an entry that {@link #checkEntry} refuses. */
+    String badEntryField(DirectBuffer buffer, int entry, int version) {
+        return name + "."
+                + (taggedTerms == null ? badField(buffer, entry, version) : taggedTerms.nameOf(buffer, entry));
+    }
+
     /** Checks the fields that came after the first version of the schema. */
     RejectReason checkLaterFields(DirectBuffer buffer, int base, int version) {
         return check(laterRules, buffer, base, version);
@@ -132,21 +144,16 @@ final class MessageLayout {
         return name;
     }
 
-    /** Collects the fields in the order of the schema; each begins where the one before it ends. */
+    /** Collects the fields in the order of the schema. */
     static final class Builder {
-        private static final boolean REQUIRED = false;
-        private static final boolean OPTIONAL = true;
-        private static final int UINT8_NULL = 255;
-
         private final String name;
         private final int templateId;
         private final int newestVersion;
         private final int sinceVersion;
         private final List<FieldRule> fields = new ArrayList<>();
         private int headerFields;
-        private int since;
-        private int end;
         private MessageLayout group;
+        private TaggedTermRules taggedTerms;
 
         Builder(String name, int templateId, int newestVersion) {
             this(name, templateId, newestVersion, 0);
@@ -157,13 +164,6 @@ final class MessageLayout {
             this.templateId = templateId;
             this.newestVersion = newestVersion;
             this.sinceVersion = sinceVersion;
-            this.since = sinceVersion;
-        }
-
-        private Builder add(FieldRule field) {
-            fields.add(field);
-            end += field.length;
-            return this;
         }
 
         private int offsetOf(String fieldName) {
@@ -175,118 +175,36 @@ final class MessageLayout {
             return ABSENT;
         }
 
-        /** The fields and groups that follow came with this version of the schema. */
-        Builder since(int version) {
-            since = version;
-            return this;
-        }
-
         /** The composite in front of every sequenced message. */
-        Builder commandHeader() {
-            int64("token").sequence("clientSeq").optionalInt64("transactTime").id("sessionId");
-            headerFields = fields.size();
+        Builder commandHeader(List<FieldRule> parts) {
+            headerFields = parts.size();
+            return fields(parts);
+        }
+
+        Builder fields(List<FieldRule> more) {
+            fields.addAll(more);
             return this;
-        }
-
-        /** A 64-bit number of which only the null value is bad. */
-        Builder int64(String field) {
-            return int64(field, Long.MIN_VALUE, Long.MAX_VALUE);
-        }
-
-        Builder int64(String field, long min, long max) {
-            return number(field, FieldRule.Kind.INT64, REQUIRED, Long.MIN_VALUE, min, max);
-        }
-
-        Builder sequence(String field) {
-            return int64(field, 1, MessageLimits.MAX_SEQUENCE);
-        }
-
-        /** Any 64-bit number but zero. */
-        Builder notZero(String field) {
-            return add(FieldRule.notZero(field, end, since));
-        }
-
-        /** An optional 64-bit number that may have any value. */
-        Builder optionalInt64(String field) {
-            return number(field, FieldRule.Kind.INT64, OPTIONAL, Long.MIN_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
-        }
-
-        /** An optional order id or client order id. */
-        Builder optionalId64(String field) {
-            return number(field, FieldRule.Kind.INT64, OPTIONAL, Long.MIN_VALUE, 1, Long.MAX_VALUE);
-        }
-
-        Builder id(String field) {
-            return int32(field, 1, Integer.MAX_VALUE);
-        }
-
-        Builder int32(String field, int min, int max) {
-            return number(field, FieldRule.Kind.INT32, REQUIRED, Integer.MIN_VALUE, min, max);
-        }
-
-        Builder optionalId(String field) {
-            return number(field, FieldRule.Kind.INT32, OPTIONAL, Integer.MIN_VALUE, 1, Integer.MAX_VALUE);
-        }
-
-        Builder uint8(String field, int max) {
-            return number(field, FieldRule.Kind.UINT8, REQUIRED, UINT8_NULL, 0, max);
-        }
-
-        private Builder number(
-                String field, FieldRule.Kind kind, boolean optional, long nullValue, long min, long max) {
-            return add(FieldRule.number(field, kind, end, since, optional, nullValue, min, max));
-        }
-
-        <E extends Enum<E>> Builder enumeration(String field, E[] values, E nullValue, ToIntFunction<E> raw) {
-            return add(FieldRule.enumeration(field, end, since, REQUIRED, values, nullValue, raw));
-        }
-
-        <E extends Enum<E>> Builder optionalEnumeration(String field, E[] values, E nullValue, ToIntFunction<E> raw) {
-            return add(FieldRule.enumeration(field, end, since, OPTIONAL, values, nullValue, raw));
-        }
-
-        /** A set whose first {@code choices} bits have a meaning. */
-        Builder set8(String field, int choices) {
-            return add(FieldRule.set(field, FieldRule.Kind.SET8, end, since, choices));
-        }
-
-        /** A set whose first {@code choices} bits have a meaning. */
-        Builder set16(String field, int choices) {
-            return add(FieldRule.set(field, FieldRule.Kind.SET16, end, since, choices));
-        }
-
-        /** Printable, no spaces, not empty. */
-        Builder text(String field, int length) {
-            return add(FieldRule.text(field, end, length, since, REQUIRED, false));
-        }
-
-        /** Printable, no spaces. */
-        Builder textOrEmpty(String field, int length) {
-            return add(FieldRule.text(field, end, length, since, OPTIONAL, false));
-        }
-
-        /** Printable with spaces; may be empty. */
-        Builder freeText(String field, int length) {
-            return add(FieldRule.text(field, end, length, since, OPTIONAL, true));
-        }
-
-        /** The text id of an order. The engine judges it, so that its refusal names the order. */
-        Builder orderText(String field) {
-            return add(FieldRule.anyText(field, end, MessageLimits.MAX_CL_ORD_TEXT_LENGTH, since));
         }
 
         /** The repeating group behind the block; a message has one at most. */
-        Builder group(String field, int entryLength, UnaryOperator<Builder> entry) {
-            group = entry.apply(new Builder(field, templateId, newestVersion, since))
-                    .build(entryLength);
+        Builder group(String field, int since, List<FieldRule> entry) {
+            group = new Builder(field, templateId, newestVersion, since)
+                    .fields(entry)
+                    .build();
             return this;
         }
 
-        /** The layout; its fields must fill the block, whose length is that of the newest version. */
-        MessageLayout build(int blockLength) {
-            if (end != blockLength) {
-                throw new IllegalStateException(name + ": fields end at " + end + ", block at " + blockLength);
-            }
+        /** The group of tagged terms, whose entries have rules by their tags. */
+        Builder taggedTerms(TaggedTermRules rules) {
+            Builder entry = new Builder("taggedTerms", templateId, newestVersion, TaggedTerms.VERSION);
+            entry.taggedTerms = rules;
+            int[] lengths = new int[newestVersion + 1];
+            Arrays.fill(lengths, TaggedTerms.ENTRY_LENGTH);
+            group = new MessageLayout(entry, lengths);
+            return this;
+        }
+
+        MessageLayout build() {
             int[] blockLengths = new int[newestVersion + 1];
             for (FieldRule field : fields) {
                 for (int version = field.sinceVersion; version <= newestVersion; version++) {

@@ -13,6 +13,9 @@ public final class MessageLimits {
     /** Greatest number of entries in a repeating group: the participants that a gateway represents. */
     public static final int MAX_GROUP_ENTRIES = 100;
 
+    /** Most tagged terms of one order. A bracket with so many fits a message. */
+    public static final int MAX_TAGGED_TERMS = 16;
+
     /** Greatest length in characters of the name of a participant, an account or a session. */
     public static final int MAX_NAME_LENGTH = 24;
 
@@ -62,7 +65,7 @@ public final class MessageLimits {
     public static final int MIN_RULES_VERSION = 1;
 
     /** Newest version of the rules that this release knows. */
-    public static final int MAX_RULES_VERSION = 2;
+    public static final int MAX_RULES_VERSION = 3;
 
     /** Greatest shard number; the least is 0. */
     public static final int MAX_SHARD = 4095;

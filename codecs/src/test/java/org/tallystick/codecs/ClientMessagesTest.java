@@ -1,11 +1,14 @@
 package org.tallystick.codecs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.entry.RequestKeyDecoder;
 
 /** The layouts say what the schema says. */
@@ -29,7 +33,7 @@ final class ClientMessagesTest {
 
     private static Map<Integer, MessageLayout> layouts() {
         Map<Integer, MessageLayout> layouts = new TreeMap<>();
-        for (MessageLayout layout : ClientMessages.all()) {
+        for (MessageLayout layout : ClientMessages.of(Rules.NEWEST)) {
             assertNull(layouts.put(layout.templateId, layout), layout.name);
         }
         return layouts;
@@ -51,10 +55,10 @@ final class ClientMessagesTest {
         MessageLayout layout = layouts().get(message.templateId());
 
         assertEquals(message.sequenced(), layout.isSequenced());
-        assertEquals(message.blockLength(), layout.blockLength(ClientMessages.VERSION));
+        assertEquals(message.blockLength(), layout.blockLength(Rules.NEWEST.schemaVersion()));
         assertSameFields(message.name(), message.fields(), layout);
         assertEquals(message.entry().isEmpty(), layout.group == null);
-        if (layout.group != null) {
+        if (layout.group != null && !layout.group.name.equals("taggedTerms")) {
             assertSameFields(message.name(), message.entry(), layout.group);
         }
     }
@@ -90,21 +94,33 @@ final class ClientMessagesTest {
 
     @Test
     void shouldKeepEveryMessageWithinTheLimit() {
-        for (MessageLayout layout : ClientMessages.all()) {
-            int length = 8 + layout.blockLength(ClientMessages.VERSION);
+        for (MessageLayout layout : ClientMessages.of(Rules.NEWEST)) {
+            int length = 8 + layout.blockLength(Rules.NEWEST.schemaVersion());
             if (layout.group != null) {
-                length += 4 + MessageLimits.MAX_GROUP_ENTRIES * layout.group.blockLength(ClientMessages.VERSION);
+                int entries = layout.group.name.equals("taggedTerms")
+                        ? 3 * MessageLimits.MAX_TAGGED_TERMS
+                        : MessageLimits.MAX_GROUP_ENTRIES;
+                length += 4 + entries * layout.group.blockLength(Rules.NEWEST.schemaVersion());
             }
             length += 8 + RequestKeyDecoder.BLOCK_LENGTH;
             assertTrue(length <= MessageLimits.MAX_CLIENT_MESSAGE_LENGTH, layout.name);
         }
     }
 
-    @Test
-    void shouldRefuseALayoutThatDoesNotFillTheBlock() {
-        MessageLayout.Builder builder = new MessageLayout.Builder("Sequence", 7, 0).int64("token");
+    /** A change of the schema or the dictionary must not change how the logs of a released version replay. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldAcceptUnderReleasedRulesWhatTheyAlwaysAccepted(int version) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (MessageLayout layout : ClientMessages.of(new Rules(version))) {
+            lines.add(layout.templateId + " " + layout.name);
+            layout.fields.forEach(field -> lines.add("  " + field));
+            if (layout.group != null) {
+                layout.group.fields.forEach(field -> lines.add("  " + layout.group.name + "." + field));
+            }
+        }
 
-        assertThrows(IllegalStateException.class, () -> builder.build(9));
-        assertNotNull(builder.build(8));
+        assertIterableEquals(
+                Files.readAllLines(Path.of("src/test/resources/accepted/rules-" + version + ".txt")), lines);
     }
 }

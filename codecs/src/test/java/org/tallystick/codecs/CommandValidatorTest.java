@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codecs.SampleMessages.Sample;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.types.RejectReason;
 
 final class CommandValidatorTest {
@@ -431,15 +433,20 @@ final class CommandValidatorTest {
         return validate(bytes);
     }
 
+    private static FieldRule positive(String name, int offset, int length, int since) {
+        long absent = length == Long.BYTES ? Long.MIN_VALUE : Integer.MIN_VALUE;
+        WireField field =
+                new WireField(name, "", FieldKind.NUMBER, offset, length, false, false, absent, List.of(), List.of());
+        return FieldRule.number(field, since, false, absent, absent).within(1, Long.MAX_VALUE);
+    }
+
     /** A message that grew by a field and by a group in version 1. */
     @Test
     void shouldExpectTheLengthOfTheVersionThatAMessageStates() {
         MessageLayout grown = new MessageLayout.Builder("Grown", 2, 1)
-                .id("first")
-                .since(1)
-                .int64("second")
-                .group("entries", 4, entry -> entry.id("id"))
-                .build(12);
+                .fields(List.of(positive("first", 0, 4, 0), positive("second", 4, 8, 1)))
+                .group("entries", 1, List.of(positive("id", 0, 4, 1)))
+                .build();
         CommandValidator newer = new CommandValidator(List.of(grown), 1);
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
         buffer.putShort(SCHEMA_OFFSET, (short) 710, LITTLE_ENDIAN);

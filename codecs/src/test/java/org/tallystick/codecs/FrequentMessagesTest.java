@@ -68,7 +68,7 @@ final class FrequentMessagesTest {
     }
 
     private static MessageLayout layoutOf(String name) {
-        Iterator<MessageLayout> layouts = ClientMessages.of(0).iterator();
+        Iterator<MessageLayout> layouts = ClientMessages.of(new Rules(1)).iterator();
         MessageLayout layout = layouts.next();
         while (!layout.name.equals(name)) {
             layout = layouts.next();

@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Topic;
 
 /** The form of a message's line, as {@code message-lines.txt} has it; others are fields that it does not name. */
-record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others) {
+record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List<Tagged> tagged) {
     private static final String FILE = "/sbe/message-lines.txt";
     private static final String VALUE = "value ";
     private static final String TOPIC = "topic ";
@@ -39,6 +40,9 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others) {
             long operand,
             WireField other,
             List<List<Part>> choices) {}
+
+    /** A tagged term that an order of the message may have. */
+    record Tagged(int leg, OrderField tag, Part part) {}
 
     private static final Map<String, String> LINES = new HashMap<>();
     private static final Map<String, String> VALUES = new HashMap<>();
@@ -146,7 +150,28 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others) {
                     }
                 }
             }
-            return new LinePattern(new Scale.Source(message), parts, List.copyOf(others));
+            return new LinePattern(
+                    new Scale.Source(message),
+                    parts,
+                    List.copyOf(others),
+                    message.hasTaggedTerms() ? tagged() : List.of());
+        }
+
+        /** Those of a pair or bracket are named behind their order. */
+        private List<Tagged> tagged() {
+            List<WireField> orders = message.orderEntries();
+            List<Tagged> tagged = new ArrayList<>();
+            for (int leg = 0; leg < Math.max(1, orders.size()); leg++) {
+                String order = orders.size() > 1 ? orders.get(leg).name() + '.' : "";
+                for (FieldDefinition field : DataDictionary.taggedFields()) {
+                    String text = " " + WireSchema.snake(order + field.name()) + "=";
+                    tagged.add(new Tagged(
+                            leg,
+                            field.tag(),
+                            part(field.wire(), text, field.wire().kind(), How.PLAIN, 0, null)));
+                }
+            }
+            return List.copyOf(tagged);
         }
 
         private List<Part> sequence(int end) {

@@ -3,6 +3,7 @@ package org.tallystick.codecs.schema;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 
 /**
@@ -24,6 +25,7 @@ public final class MessageLines {
     private final Names names;
     private final Scale scale;
     private final LinePattern[] patterns;
+    private final TaggedTerms tagged = new TaggedTerms();
     private DirectBuffer buffer;
     private int body;
     private int blockLength;
@@ -47,6 +49,12 @@ public final class MessageLines {
             out.put(part.text());
             if (!append(out, part)) {
                 out.length(begin);
+            }
+        }
+        for (LinePattern.Tagged term : pattern.tagged()) {
+            long value = tagged.read(source, offset, term.leg()).get(term.tag());
+            if (value != TaggedTerms.ABSENT) {
+                value(out.put(term.part().text()), term.part(), value);
             }
         }
     }

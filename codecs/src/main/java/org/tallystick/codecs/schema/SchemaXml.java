@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -50,6 +53,12 @@ final class SchemaXml {
     /** Names of enumerations' values, and of sets' bits; those that are not there are null. */
     final Map<String, List<String>> names = new HashMap<>();
 
+    /** The version that brought each value or bit, by its type, a point and its name. */
+    final Map<String, Integer> valueVersions = new HashMap<>();
+
+    /** The very fields: one that is equal in all else may be required in another message. */
+    final Set<WireField> optionalEnums = Collections.newSetFromMap(new IdentityHashMap<>());
+
     private final Map<String, Element> types = new HashMap<>();
 
     /** Reads a file of the codecs' jar, and adds its messages by their template ids. */
@@ -87,6 +96,8 @@ final class SchemaXml {
                 case "enum", "set" -> {
                     types.put(name, each);
                     names.put(name, names(each));
+                    children(each)
+                            .forEach(value -> valueVersions.put(name + '.' + value.getAttribute(NAME), since(value)));
                 }
                 default -> types.put(name, each);
             }
@@ -123,6 +134,9 @@ final class SchemaXml {
         List<WireField> fields = new ArrayList<>();
         int end = offset;
         for (Element each : children(parent)) {
+            if (WireMessage.TAGGED_TERMS.equals(each.getAttribute(NAME))) {
+                continue;
+            }
             if (each.getLocalName().equals("group")) {
                 List<WireField> entry = fields(each, 0);
                 fields.add(new WireField(
@@ -140,6 +154,9 @@ final class SchemaXml {
                 WireField field = field(each, end);
                 fields.add(field);
                 end += field.length();
+                if (field.kind() == FieldKind.ENUM && isOptional(each)) {
+                    optionalEnums.add(field);
+                }
             }
         }
         return List.copyOf(fields);
@@ -149,9 +166,21 @@ final class SchemaXml {
         return fields.stream().mapToInt(WireField::length).sum();
     }
 
+    /** A field of one of the schema's types, at offset 0. */
+    WireField ofType(String name, String typeName) {
+        Element type = types.getOrDefault(typeName, types.get("Optional" + typeName));
+        if (type == null) {
+            throw new IllegalStateException("the schema has no type " + typeName + ", which " + name + " needs");
+        }
+        return field(name, type.getAttribute(NAME), type, 0);
+    }
+
     private WireField field(Element field, int offset) {
-        String name = field.getAttribute(NAME);
         String typeName = field.getAttribute(field.hasAttribute("type") ? "type" : "primitiveType");
+        return field(field.getAttribute(NAME), typeName, field, offset);
+    }
+
+    private WireField field(String name, String typeName, Element field, int offset) {
         // A field without a type of the schema has a primitive one, and says the rest itself.
         Element type = types.getOrDefault(typeName, field);
         if (type.getLocalName().equals("composite")) {
@@ -161,7 +190,8 @@ final class SchemaXml {
         }
         boolean isEnum = type.getLocalName().equals("enum");
         boolean isNamed = names.containsKey(typeName);
-        String primitive = type == field ? typeName : type.getAttribute(isNamed ? "encodingType" : "primitiveType");
+        String primitive =
+                !types.containsKey(typeName) ? typeName : type.getAttribute(isNamed ? "encodingType" : "primitiveType");
         int count = type.hasAttribute(LENGTH) ? Integer.parseInt(type.getAttribute(LENGTH)) : 1;
         int length = LENGTHS.get(primitive) * count;
         boolean isCharacter = primitive.equals(CHARACTER);

@@ -4,6 +4,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /** A field of a message, a composite or a group's entry. Names are those of values or bits; some may be null. */
 public record WireField(
@@ -35,6 +36,21 @@ public record WireField(
                 yield isUnsigned ? Byte.toUnsignedInt(value) : value;
             }
         };
+    }
+
+    /**
+     * Writes a number, also that of an enumeration or a set. The block or the entry begins at the base.
+     *
+     * @throws IllegalArgumentException where the field cannot hold it
+     */
+    public void put(MutableDirectBuffer buffer, int base, long number) {
+        int unused = Long.SIZE - length * Byte.SIZE;
+        if (number != (isUnsigned ? number << unused >>> unused : number << unused >> unused)) {
+            throw new IllegalArgumentException(name + " cannot be " + number);
+        }
+        for (int i = 0; i < length; i++) {
+            buffer.putByte(base + offset + i, (byte) (number >>> i * Byte.SIZE));
+        }
     }
 
     /** Whether it holds the text id of an order, which is empty where there is none. */

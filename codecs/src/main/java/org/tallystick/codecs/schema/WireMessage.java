@@ -5,15 +5,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.types.GroupSizeEncodingDecoder;
+import org.tallystick.codecs.types.TaggedTermDecoder;
 
-/** A message of a schema, with its fields in their order; a group is the last. */
+/** A message of a schema, with its fields in their order; a group is the last. Tagged terms are not among the fields. */
 public record WireMessage(String name, int templateId, List<WireField> fields, Map<String, Integer> sinceVersions) {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
 
     /** Length in bytes of what stands in front of a group's entries. */
     public static final int GROUP_HEADER_LENGTH = GroupSizeEncodingDecoder.ENCODED_LENGTH;
+
+    /** Name of the group of tagged terms. */
+    static final String TAGGED_TERMS = "taggedTerms";
+
+    /** Whether it can carry {@link TaggedTerms}. */
+    public boolean hasTaggedTerms() {
+        return sinceVersions.containsKey(TAGGED_TERMS);
+    }
+
+    /** The orders that a client's message enters as {@code orderEntry}, in the order of their legs. */
+    public List<WireField> orderEntries() {
+        return fields.stream()
+                .filter(field -> "orderEntry".equals(field.typeName()))
+                .toList();
+    }
 
     /** The version of the schema that brought one of the {@link #fields}. */
     public int since(WireField field) {
@@ -72,7 +89,9 @@ public record WireMessage(String name, int templateId, List<WireField> fields, M
         int blockLength = blockLength(buffer, offset);
         int end = HEADER_LENGTH + blockLength;
         WireField last = fields.isEmpty() ? null : fields.get(fields.size() - 1);
-        if (last == null || last.kind() != FieldKind.GROUP || end > length) {
+        boolean isTagged = uint16(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) >= TaggedTerms.VERSION
+                && hasTaggedTerms();
+        if (!isTagged && (last == null || last.kind() != FieldKind.GROUP) || end > length) {
             return end <= length;
         }
         if (end + GROUP_HEADER_LENGTH > length) {
@@ -80,7 +99,8 @@ public record WireMessage(String name, int templateId, List<WireField> fields, M
         }
         int entryLength = uint16(buffer, offset + end);
         int count = uint16(buffer, offset + end + GroupSizeEncodingDecoder.numInGroupEncodingOffset());
-        return entryLength >= last.length() && end + GROUP_HEADER_LENGTH + (long) count * entryLength <= length;
+        return entryLength >= (isTagged ? TaggedTermDecoder.ENCODED_LENGTH : last.length())
+                && end + GROUP_HEADER_LENGTH + (long) count * entryLength <= length;
     }
 
     /** Length of a message's block in bytes, as its header says: fields beyond it are not there. */

@@ -1,10 +1,12 @@
 package org.tallystick.codecs.schema;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import org.tallystick.codecs.types.TaggedTermDecoder;
 import org.tallystick.codecs.types.Topic;
 
 /** The messages of a schema, read from the file that their codecs are made from, so that no field is left out. */
@@ -24,14 +26,16 @@ public final class WireSchema {
 
     private static final int EVENTS_PER_TOPIC = 10;
     private static final String COMMON = "/sbe/common-types.xml";
-    private static final WireSchema EVENTS = new WireSchema("/sbe/events.xml");
-    private static final WireSchema ORDER_ENTRY = new WireSchema("/sbe/order-entry.xml");
+    private static final String EVENTS = "/sbe/events.xml";
+
+    private final boolean isOfEvents;
 
     private final SchemaXml types = new SchemaXml();
     private final WireMessage[] byTemplate;
     private final List<WireMessage> messages;
 
     private WireSchema(String resource) {
+        isOfEvents = EVENTS.equals(resource);
         TreeMap<Integer, WireMessage> found = new TreeMap<>();
         types.read(COMMON, found);
         types.read(resource, found);
@@ -41,19 +45,27 @@ public final class WireSchema {
     }
 
     public static WireSchema events() {
-        return EVENTS;
+        return Events.SCHEMA;
     }
 
     /** The schema of order entry, which is what clients send and are sent. */
     public static WireSchema orderEntry() {
-        return ORDER_ENTRY;
+        return OrderEntry.SCHEMA;
     }
 
     public static WireSchema snapshot() {
         return Snapshot.SCHEMA;
     }
 
-    /** Read when it is first needed. */
+    /** Each schema is read when it is first needed. */
+    private static final class Events {
+        private static final WireSchema SCHEMA = new WireSchema(EVENTS);
+    }
+
+    private static final class OrderEntry {
+        private static final WireSchema SCHEMA = new WireSchema("/sbe/order-entry.xml");
+    }
+
     private static final class Snapshot {
         private static final WireSchema SCHEMA = new WireSchema("/sbe/snapshot.xml");
     }
@@ -88,7 +100,7 @@ public final class WireSchema {
 
     /** What an event is about, or the events that a client's message mostly leads to; null for other messages. */
     public Topic topicOf(WireMessage message) {
-        if (this == EVENTS) {
+        if (isOfEvents) {
             int topic = message.templateId() / EVENTS_PER_TOPIC % EVENTS_PER_TOPIC;
             return topic < EVENT_TOPICS.length ? EVENT_TOPICS[topic] : null;
         }
@@ -121,5 +133,47 @@ public final class WireSchema {
         List<String> names = names(typeName);
         String name = value >= 0 && value < names.size() ? names.get(value) : null;
         return name == null ? Integer.toString(value) : name;
+    }
+
+    /** The values of an enumeration, or the bits of a set, that a version of the schema has. */
+    public BitSet valuesIn(String typeName, int version) {
+        List<String> names = names(typeName);
+        BitSet values = new BitSet();
+        for (int i = 0; i < names.size(); i++) {
+            values.set(i, names.get(i) != null && types.valueVersions.get(typeName + '.' + names.get(i)) <= version);
+        }
+        return values;
+    }
+
+    /** Whether a field of one of its messages may be absent. */
+    public boolean isOptional(WireField field) {
+        return field.kind() == FieldKind.ENUM ? types.optionalEnums.contains(field) : field.hasAbsent();
+    }
+
+    /** A part of a composite that begins at offset 0, or null. */
+    WireField part(String composite, String name) {
+        return types.ofType(composite, composite).parts().stream()
+                .filter(part -> part.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The value of a tagged term: 64 bits that mean what a type of the schema means. */
+    WireField taggedValue(String name, String typeName) {
+        WireField plain = types.ofType(name, typeName);
+        if (plain.kind() == FieldKind.TEXT || plain.kind() == FieldKind.COMPOSITE) {
+            throw new IllegalStateException("the tagged term " + name + " must be a number or an enumeration");
+        }
+        return new WireField(
+                name,
+                typeName,
+                plain.kind(),
+                TaggedTermDecoder.valueEncodingOffset(),
+                Long.BYTES,
+                false,
+                true,
+                Long.MIN_VALUE,
+                plain.names(),
+                List.of());
     }
 }

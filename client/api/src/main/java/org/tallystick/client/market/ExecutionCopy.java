@@ -1,7 +1,9 @@
 package org.tallystick.client.market;
 
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
@@ -44,7 +46,8 @@ final class ExecutionCopy {
     private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
     private final OrderExpiredDecoder expired = new OrderExpiredDecoder();
 
-    private final byte[] bytes = new byte[BLOCK + ExecutionReportEncoder.BLOCK_LENGTH];
+    private final byte[] bytes = new byte[BLOCK + ExecutionReportEncoder.BLOCK_LENGTH + TaggedTerms.MAX_LENGTH];
+    private final TaggedTerms tagged = new TaggedTerms();
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -54,7 +57,8 @@ final class ExecutionCopy {
     /** A report of version 0 with everything absent that only some reports have. */
     private final byte[] blank;
 
-    private boolean isExtended;
+    /** The version of the schema that the report states. */
+    private int version;
 
     ExecutionCopy() {
         header.version(0).blockLength(TERMS);
@@ -71,7 +75,7 @@ final class ExecutionCopy {
         terms.ocoOrderId(ABSENT).bracketOrderId(ABSENT).selfTradeGroup(OrderTermsEncoder.selfTradeGroupNullValue());
         terms.trailUnit(TrailUnit.NULL_VAL).pegType(PegType.NULL_VAL);
         terms.selfTradePrevention(SelfTradePrevention.NULL_VAL).standing(Standing.NULL_VAL);
-        blank = bytes.clone();
+        blank = Arrays.copyOf(bytes, BLOCK + ExecutionReportEncoder.BLOCK_LENGTH);
     }
 
     ReportHeaderEncoder header() {
@@ -79,10 +83,7 @@ final class ExecutionCopy {
     }
 
     ExecutionReportDecoder decoder() {
-        return isExtended
-                ? decoder.wrap(
-                        buffer, BLOCK, ExecutionReportEncoder.BLOCK_LENGTH, ExecutionReportEncoder.SCHEMA_VERSION)
-                : decoder.wrap(buffer, BLOCK, TERMS, 0);
+        return decoder.wrap(buffer, BLOCK, version == 0 ? TERMS : ExecutionReportEncoder.BLOCK_LENGTH, version);
     }
 
     /** Of an event that begins with the state of an order. */
@@ -93,6 +94,7 @@ final class ExecutionCopy {
                 order.leavesQty(),
                 order.cumQty(),
                 order.flags().getRaw());
+        append(tagged.read(event, offset, 0));
         report.orderId(order.orderId()).clOrdId(order.clOrdId()).price(order.price());
         report.accountId(order.accountId()).instrumentId(order.instrumentId());
         report.side(order.side()).ordType(order.ordType()).timeInForce(order.timeInForce());
@@ -141,6 +143,9 @@ final class ExecutionCopy {
             extend();
             report.selfTrade((short) 1);
         }
+        if (order.taggedTerms() != null) {
+            append(order.taggedTerms());
+        }
     }
 
     void ofReject(OrderRejectedDecoder event) {
@@ -151,11 +156,12 @@ final class ExecutionCopy {
         report.execType(ExecType.REJECTED).ordStatus(OrdStatus.REJECTED);
         report.rejectReason(event.reason()).rejectField(event.rejectField());
         report.terms().stopPx(event.stopPx()).displayQty(event.displayQty());
+        append(tagged.read(event.buffer(), event.offset() - BLOCK, 0));
     }
 
     private void begin(OrderTermsDecoder terms, long leavesQty, long cumQty, int flags) {
         buffer.putBytes(0, blank);
-        isExtended = false;
+        version = 0;
         if (terms != null) {
             extend();
             buffer.putBytes(BLOCK + TERMS, terms.buffer(), terms.offset(), OrderTermsDecoder.ENCODED_LENGTH);
@@ -166,7 +172,15 @@ final class ExecutionCopy {
     }
 
     private void extend() {
-        isExtended = true;
-        header.version(ExecutionReportEncoder.SCHEMA_VERSION).blockLength(ExecutionReportEncoder.BLOCK_LENGTH);
+        version = ExecutionReportEncoder.SCHEMA_VERSION;
+        header.version(version).blockLength(ExecutionReportEncoder.BLOCK_LENGTH);
+    }
+
+    private void append(TaggedTerms terms) {
+        if (!terms.isEmpty()) {
+            terms.write(buffer, BLOCK + ExecutionReportEncoder.BLOCK_LENGTH);
+            version = TaggedTerms.VERSION;
+            header.version(version);
+        }
     }
 }

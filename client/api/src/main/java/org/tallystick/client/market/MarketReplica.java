@@ -10,6 +10,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.MarketHash;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
@@ -41,6 +42,7 @@ public final class MarketReplica {
     private final BookChanges journal;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderView state = new OrderView();
+    private final TaggedTerms tagged = new TaggedTerms();
     private final OrderReplacedDecoder replaced = new OrderReplacedDecoder();
     private final OrderRestatedDecoder restated = new OrderRestatedDecoder();
     private final TradeDecoder trade = new TradeDecoder();
@@ -82,7 +84,10 @@ public final class MarketReplica {
     public void onEvent(int templateId, DirectBuffer buffer, int offset) {
         switch (templateId) {
             case OrderAcceptedDecoder.TEMPLATE_ID ->
-                onAccepted(state.of(templateId, buffer, offset), state.terms(templateId, buffer, offset));
+                onAccepted(
+                        state.of(templateId, buffer, offset),
+                        state.terms(templateId, buffer, offset),
+                        tagged.read(buffer, offset, 0));
             case OrderRestatedDecoder.TEMPLATE_ID -> onRestated(restated.wrapAndApplyHeader(buffer, offset, header));
             case TradeDecoder.TEMPLATE_ID -> onTrade(trade.wrapAndApplyHeader(buffer, offset, header));
             case OrderCancelledDecoder.TEMPLATE_ID, OrderExpiredDecoder.TEMPLATE_ID ->
@@ -124,7 +129,7 @@ public final class MarketReplica {
         }
     }
 
-    private void onAccepted(OrderStateDecoder state, OrderTermsDecoder terms) {
+    private void onAccepted(OrderStateDecoder state, OrderTermsDecoder terms, TaggedTerms taggedTerms) {
         ReplicaOrder order = unused.isEmpty() ? new ReplicaOrder() : unused.pop();
         order.orderId = state.orderId();
         order.clOrdId = state.clOrdId();
@@ -136,6 +141,7 @@ public final class MarketReplica {
         order.ordType = state.ordType();
         order.timeInForce = state.timeInForce();
         order.book = book(state.instrumentId());
+        order.taggedTerms(taggedTerms);
         orders.put(order.orderId, order);
         place(order, state, terms);
     }
@@ -340,6 +346,9 @@ public final class MarketReplica {
                 order.flags);
         if (order.terms() != null) {
             hash.terms(order.terms().buffer(), 0);
+        }
+        if (order.taggedTerms() != null) {
+            hash.taggedTerms(order.taggedTerms());
         }
     }
 }

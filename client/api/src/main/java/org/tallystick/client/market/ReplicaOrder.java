@@ -1,6 +1,7 @@
 package org.tallystick.client.market;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
@@ -40,6 +41,9 @@ public final class ReplicaOrder {
     private OrderTermsEncoder ownTerms;
     private OrderTermsDecoder terms;
 
+    /** Null until an order that this object stood for had any. */
+    private TaggedTerms tagged;
+
     /** Takes the terms of an event, or null. */
     void terms(OrderTermsDecoder from) {
         hasTerms = from != null;
@@ -51,6 +55,21 @@ public final class ReplicaOrder {
             }
             ownTerms.buffer().putBytes(0, from.buffer(), from.offset(), OrderTermsDecoder.ENCODED_LENGTH);
         }
+    }
+
+    /** Takes the tagged terms of its acceptance; they never change. */
+    void taggedTerms(TaggedTerms from) {
+        if (tagged == null && !from.isEmpty()) {
+            tagged = new TaggedTerms();
+        }
+        if (tagged != null) {
+            tagged.copy(from);
+        }
+    }
+
+    /** {@return its tagged terms, for reading only; null where it has none} */
+    public TaggedTerms taggedTerms() {
+        return tagged == null || tagged.isEmpty() ? null : tagged;
     }
 
     /** A link ends with the other order, without an event about this one. */

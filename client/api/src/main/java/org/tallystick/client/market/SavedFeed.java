@@ -13,6 +13,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.Side;
@@ -23,6 +24,10 @@ import org.tallystick.codecs.types.TradingPhase;
 final class SavedFeed {
     /** {@code TSFEED01} in ASCII. */
     private static final long MARK = 0x5453_4645_4544_3031L;
+
+    // What follows the fixed fields of an order.
+    private static final int WITH_TERMS = 1;
+    private static final int WITH_TAGGED_TERMS = 2;
 
     private SavedFeed() {}
 
@@ -130,9 +135,16 @@ final class SavedFeed {
         out.writeByte(order.side.value());
         out.writeByte(order.ordType.value());
         out.writeByte(order.timeInForce.value());
-        out.writeBoolean(order.terms() != null);
+        TaggedTerms tagged = order.taggedTerms();
+        out.writeByte(tagged != null ? WITH_TAGGED_TERMS : order.terms() != null ? WITH_TERMS : 0);
         if (order.terms() != null) {
             out.write(order.terms().buffer().byteArray());
+        }
+        if (tagged != null) {
+            byte[] group = new byte[tagged.length()];
+            tagged.write(new UnsafeBuffer(group), 0);
+            out.writeInt(group.length);
+            out.write(group);
         }
     }
 
@@ -151,8 +163,12 @@ final class SavedFeed {
         order.side = Side.get(in.get());
         order.ordType = OrdType.get(in.get());
         order.timeInForce = TimeInForce.get(in.get());
-        if (in.get() != 0) {
+        int follows = in.get();
+        if (follows != 0) {
             order.terms(new OrderTermsDecoder().wrap(take(in, OrderTermsDecoder.ENCODED_LENGTH), 0));
+        }
+        if (follows == WITH_TAGGED_TERMS) {
+            order.taggedTerms(new TaggedTerms().readGroup(take(in, in.getInt()), 0, 0));
         }
         return order;
     }

@@ -1,18 +1,26 @@
 package org.tallystick.client.order;
 
 import java.nio.ByteOrder;
+import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NewOrderBracketEncoder;
 import org.tallystick.codecs.entry.NewOrderExtendedEncoder;
 import org.tallystick.codecs.entry.NewOrderPairEncoder;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
 import org.tallystick.codecs.entry.OrderEntryDecoder;
 import org.tallystick.codecs.entry.OrderEntryEncoder;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
@@ -53,6 +61,8 @@ public final class OrderBuilder {
     private final NewOrderPairEncoder pair = new NewOrderPairEncoder();
     private final NewOrderBracketEncoder bracket = new NewOrderBracketEncoder();
     private final long[] sentIds = new long[BRACKET];
+    private final TaggedTerms[] tagged = {new TaggedTerms(), new TaggedTerms(), new TaggedTerms()};
+    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private int accountId;
     private int count;
     private boolean isBracket;
@@ -280,6 +290,32 @@ public final class OrderBuilder {
         return this;
     }
 
+    /**
+     * States a tagged term, such as {@code OrderField.ALGO_ID}; it needs version 3 of the rules. The value of an enumeration is
+     * its {@code value()}. {@link Long#MIN_VALUE} removes the term.
+     */
+    public OrderBuilder term(OrderField tag, long value) {
+        tagged[count - 1].set(tag, value);
+        return this;
+    }
+
+    /**
+     * States any field but the text id, and implies nothing else. {@link Long#MIN_VALUE} removes an optional one.
+     *
+     * @throws IllegalArgumentException for a text, a field that only the exchange sets, or a value that the field cannot hold
+     */
+    public OrderBuilder set(FieldDefinition field, long value) {
+        WireField wire = field.wire();
+        if (wire.kind() == FieldKind.TEXT || field.role() == FieldDefinition.Role.STATE) {
+            throw new IllegalArgumentException(field.name() + " is no number that an order states");
+        }
+        if (field.isTagged()) {
+            return term(field.tag(), value);
+        }
+        wire.put(orders, order.offset(), value == ABSENT ? wire.absent() : value);
+        return this;
+    }
+
     /** Begins the other order of a pair, with the side, quantity and time in force of the first until others are said. */
     public OrderBuilder or() {
         require(count == 1, "a pair has two orders");
@@ -305,6 +341,7 @@ public final class OrderBuilder {
         inheritsShortSale = false;
         inheritsExpiry = false;
         orders.putBytes(count * LENGTH, orders, BRACKET * LENGTH, LENGTH);
+        tagged[count].clear();
         order.wrap(orders, count++ * LENGTH).instrumentId(instrumentId);
         return this;
     }
@@ -323,7 +360,19 @@ public final class OrderBuilder {
         }
         inheritsShortSale = !closes && first.flags().shortSale();
         order.flags().shortSale(inheritsShortSale);
+        if (!tagged[0].isEmpty()) {
+            inheritTaggedTerms();
+        }
         return this;
+    }
+
+    private void inheritTaggedTerms() {
+        List<FieldDefinition> fields = DataDictionary.taggedFields();
+        for (int i = 0; i < fields.size(); i++) {
+            if (fields.get(i).role() == FieldDefinition.Role.INHERITED) {
+                term(fields.get(i).tag(), tagged[0].get(fields.get(i).tag()));
+            }
+        }
     }
 
     /**
@@ -354,6 +403,7 @@ public final class OrderBuilder {
             writeSingle();
         } else {
             writeEntries(message);
+            writeTaggedTerms(message);
         }
         return sender.send(message);
     }
@@ -382,7 +432,8 @@ public final class OrderBuilder {
                 && view.trailUnit() == TrailUnit.NULL_VAL
                 && view.pegType() == PegType.NULL_VAL
                 && view.selfTradePrevention() == SelfTradePrevention.NULL_VAL
-                && view.clOrdText(0) == 0;
+                && view.clOrdText(0) == 0
+                && tagged[0].isEmpty();
     }
 
     private void writeSingle() {
@@ -413,6 +464,26 @@ public final class OrderBuilder {
                     first + i * LENGTH + OrderEntryEncoder.clOrdIdEncodingOffset(),
                     sentIds[i],
                     ByteOrder.LITTLE_ENDIAN);
+        }
+    }
+
+    /** Without any, the message stays one that exchanges of version 2 know. */
+    private void writeTaggedTerms(MessageEncoderFlyweight message) {
+        int terms = 0;
+        for (int leg = 0; leg < count; leg++) {
+            terms += tagged[leg].count();
+        }
+        if (terms == 0) {
+            return;
+        }
+        MutableDirectBuffer buffer = message.buffer();
+        messageHeader
+                .wrap(buffer, message.offset() - MessageHeaderEncoder.ENCODED_LENGTH)
+                .version(TaggedTerms.VERSION);
+        int group = message.limit();
+        TaggedTerms.beginGroup(buffer, group);
+        for (int leg = 0; leg < count; leg++) {
+            message.limit(tagged[leg].appendTo(buffer, group, leg));
         }
     }
 

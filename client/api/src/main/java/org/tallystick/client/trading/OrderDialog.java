@@ -90,9 +90,13 @@ final class OrderDialog implements Dialog {
         price = news.price();
         quantity = news.orderQty();
         isOver = news.leavesQty() == 0;
-        int length = Math.min(news.encodedLength(), reportBytes.capacity());
+        int blockLength = news.sbeRewind().encodedLength();
+        int length = news.sbeDecodedLength();
+        if (length > reportBytes.capacity()) {
+            reportBytes.wrap(new byte[length]);
+        }
         reportBytes.putBytes(0, news.buffer(), news.offset(), length);
-        report.wrap(reportBytes, 0, length, news.actingVersion());
+        report.wrap(reportBytes, 0, blockLength, news.actingVersion());
         hasReport = true;
     }
 

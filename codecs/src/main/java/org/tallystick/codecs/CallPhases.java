@@ -1,0 +1,15 @@
+package org.tallystick.codecs;
+
+import org.tallystick.codecs.types.TradingPhase;
+
+/** The trading phases in which orders rest without matching, until an uncross. */
+public final class CallPhases {
+    private CallPhases() {}
+
+    /** Whether a phase is one of them. */
+    public static boolean include(TradingPhase phase) {
+        return phase == TradingPhase.PRE_OPEN
+                || phase == TradingPhase.OPENING_AUCTION
+                || phase == TradingPhase.CLOSING_AUCTION;
+    }
+}

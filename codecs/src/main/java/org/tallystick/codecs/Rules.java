@@ -1,0 +1,50 @@
+package org.tallystick.codecs;
+
+/**
+ * A version of the rules. A log replays under the version that was in force, so code asks for a {@link Feature} and never
+ * compares version numbers.
+ *
+ * @param version from 1; 0 has no feature
+ */
+public record Rules(int version) {
+    /** The rules of a new exchange. */
+    public static final Rules NEWEST = new Rules(MessageLimits.MAX_RULES_VERSION);
+
+    /** What a version changed. */
+    public enum Feature {
+        /** Stops, icebergs, pegs, expiry times, flags, links, text ids, and orders for one auction. */
+        ORDER_TERMS(2),
+        /** A market order may state its worst price. */
+        MARKET_WITH_PROTECTION(2),
+        /** A market order may wait for an uncross. */
+        MARKET_ORDERS_IN_CALLS(2),
+        SELF_TRADE_PREVENTION(2),
+        /** An uncross is refused while the day orders of its instrument expire. */
+        UNCROSS_WAITS_FOR_EXPIRY(2),
+        /** A connection may prove a key, and gets the roles of that key. */
+        KEYS(2),
+        /** Orders and reports may carry {@link TaggedTerms}. */
+        TAGGED_TERMS(3);
+
+        private final int since;
+
+        Feature(int since) {
+            this.since = since;
+        }
+    }
+
+    /** Whether these rules have a feature. */
+    public boolean has(Feature feature) {
+        return version >= feature.since;
+    }
+
+    /** Whether this release can follow them. */
+    public boolean isKnown() {
+        return version >= MessageLimits.MIN_RULES_VERSION && version <= MessageLimits.MAX_RULES_VERSION;
+    }
+
+    /** The newest version of the SBE schemas that these rules accept. Each version of the rules brought one. */
+    public int schemaVersion() {
+        return version - 1;
+    }
+}

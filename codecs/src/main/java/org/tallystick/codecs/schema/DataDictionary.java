@@ -1,0 +1,164 @@
+package org.tallystick.codecs.schema;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.types.OrderField;
+
+/**
+ * The one table of order fields and commands, {@code sbe/dictionary.txt}: kind, role, version, and the name in each
+ * interface. Validation and all interfaces read it.
+ */
+public final class DataDictionary {
+    private static final String FILE = "/sbe/dictionary.txt";
+    private static final String FIELD = "field";
+    private static final String COMMAND = "command";
+    private static final String KIND = "kind";
+    private static final String ROLE = "role";
+    private static final String RULES = "rules";
+
+    private static final WireSchema SCHEMA = WireSchema.orderEntry();
+    private static final List<Map<String, String>> ROWS = readRows();
+    private static final List<FieldDefinition> FIELDS = ROWS.stream()
+            .filter(row -> row.containsKey(FIELD))
+            .map(DataDictionary::toField)
+            .toList();
+    private static final List<FieldDefinition> TAGGED =
+            FIELDS.stream().filter(FieldDefinition::isTagged).toList();
+    private static final List<CommandDefinition> COMMANDS = ROWS.stream()
+            .filter(row -> row.containsKey(COMMAND))
+            .map(DataDictionary::toCommand)
+            .toList();
+    private static final CommandDefinition[] BY_TEMPLATE = byTemplate();
+
+    private DataDictionary() {}
+
+    /** All fields of an order, in the order of the table. */
+    public static List<FieldDefinition> fields() {
+        return FIELDS;
+    }
+
+    /** The fields that travel as tagged terms. */
+    public static List<FieldDefinition> taggedFields() {
+        return TAGGED;
+    }
+
+    /** The field that has this name in the schemas, or null. */
+    public static FieldDefinition field(String name) {
+        return FIELDS.stream()
+                .filter(field -> field.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** All messages that clients send, in the order of the table. */
+    public static List<CommandDefinition> commands() {
+        return COMMANDS;
+    }
+
+    /** The command of a template, or null where clients send no such message. */
+    public static CommandDefinition command(int templateId) {
+        return templateId >= 0 && templateId < BY_TEMPLATE.length ? BY_TEMPLATE[templateId] : null;
+    }
+
+    private static CommandDefinition[] byTemplate() {
+        CommandDefinition[] commands = new CommandDefinition[SCHEMA.templates()];
+        COMMANDS.forEach(command -> commands[command.message().templateId()] = command);
+        return commands;
+    }
+
+    private static FieldDefinition toField(Map<String, String> row) {
+        String name = row.get(FIELD);
+        WireField fixed = SCHEMA.part("orderEntry", name);
+        if (fixed == null) {
+            fixed = SCHEMA.part("orderTerms", name);
+        }
+        if (fixed != null && !fixed.typeName().replace("Optional", "").equals(row.get(KIND))) {
+            throw new IllegalStateException(FILE + ": the schema gives " + name + " the kind " + fixed.typeName());
+        }
+        return new FieldDefinition(
+                fixed == null ? SCHEMA.taggedValue(name, row.get(KIND)) : fixed,
+                fixed == null ? constant(OrderField.class, WireSchema.snake(name)) : null,
+                constant(FieldDefinition.Role.class, row.get(ROLE)),
+                Integer.parseInt(row.get(RULES)),
+                row.get("flow"),
+                row.get("terminal"),
+                row.get("http"),
+                row.get("export"),
+                row.get("description"));
+    }
+
+    private static CommandDefinition toCommand(Map<String, String> row) {
+        return new CommandDefinition(
+                SCHEMA.message(row.get(COMMAND)),
+                constant(CommandDefinition.Kind.class, row.get(KIND)),
+                roles(row.get(ROLE)),
+                Integer.parseInt(row.get(RULES)));
+    }
+
+    private static int roles(String words) {
+        if (words == null) {
+            return 0;
+        }
+        return "any".equals(words)
+                ? KeyRole.ALL
+                : KeyRole.bits(Stream.of(words.split(" "))
+                        .map(word -> constant(KeyRole.class, word))
+                        .toList());
+    }
+
+    private static <E extends Enum<E>> E constant(Class<E> type, String word) {
+        String name = word.toUpperCase(Locale.ROOT);
+        return Stream.of(type.getEnumConstants())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(FILE + ": " + type.getSimpleName() + " has no " + name));
+    }
+
+    /** Each row by the headings of its section. A cell with a dash is left out. */
+    private static List<Map<String, String>> readRows() {
+        List<Map<String, String>> rows = new ArrayList<>();
+        String[] headings = {};
+        for (String line : readText().lines().toList()) {
+            if (line.isBlank() || line.startsWith("#")) {
+                continue;
+            }
+            String[] cells = Stream.of(line.split("\\|")).map(String::strip).toArray(String[]::new);
+            if (FIELD.equals(cells[0]) || COMMAND.equals(cells[0])) {
+                headings = cells;
+            } else {
+                rows.add(toRow(headings, cells));
+            }
+        }
+        return rows;
+    }
+
+    private static Map<String, String> toRow(String[] headings, String[] cells) {
+        if (cells.length != headings.length) {
+            throw new IllegalStateException(FILE + ": " + cells[0] + " needs " + headings.length + " cells");
+        }
+        Map<String, String> row = new HashMap<>();
+        for (int i = 0; i < cells.length; i++) {
+            if (!"-".equals(cells[i])) {
+                row.put(headings[i], cells[i]);
+            }
+        }
+        return row;
+    }
+
+    private static String readText() {
+        try (InputStream in = DataDictionary.class.getResourceAsStream(FILE)) {
+            return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
