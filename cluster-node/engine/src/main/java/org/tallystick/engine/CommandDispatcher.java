@@ -99,7 +99,7 @@ final class CommandDispatcher {
                 massCancel(session, massCancelRequest.wrap(buffer, body, blockLength, version));
             case NewOrderExtendedDecoder.TEMPLATE_ID -> {
                 newOrderExtended.wrap(buffer, body, blockLength, version);
-                read(session, newOrderExtended.accountId(), newOrderExtended.order(), extended);
+                read(session, newOrderExtended.accountId(), newOrderExtended.order(), 0, body, extended);
                 enter(session, extended);
             }
             case NewOrderPairDecoder.TEMPLATE_ID ->
@@ -185,7 +185,8 @@ final class CommandDispatcher {
         }
     }
 
-    private static void read(Session session, int accountId, OrderEntryDecoder from, NewOrder into) {
+    /** Reads one leg of the message whose block begins at {@code body}. */
+    private static void read(Session session, int accountId, OrderEntryDecoder from, int leg, int body, NewOrder into) {
         into.sessionId = session.id();
         into.accountId = accountId;
         into.clOrdId = from.clOrdId();
@@ -198,18 +199,19 @@ final class CommandDispatcher {
         into.flags = from.flags().getRaw();
         into.rejectField = null;
         TermsCodec.read(from, into.terms);
+        into.terms.tagged.read(from.buffer(), body - MessageHeaderDecoder.ENCODED_LENGTH, leg);
     }
 
     private void pair(Session session, NewOrderPairDecoder message) {
-        read(session, message.accountId(), message.first(), pair[0]);
-        read(session, message.accountId(), message.second(), pair[1]);
+        read(session, message.accountId(), message.first(), 0, message.offset(), pair[0]);
+        read(session, message.accountId(), message.second(), 1, message.offset(), pair[1]);
         enter(session, pair);
     }
 
     private void bracket(Session session, NewOrderBracketDecoder message) {
-        read(session, message.accountId(), message.parent(), bracket[0]);
-        read(session, message.accountId(), message.takeProfit(), bracket[1]);
-        read(session, message.accountId(), message.stopLoss(), bracket[2]);
+        read(session, message.accountId(), message.parent(), 0, message.offset(), bracket[0]);
+        read(session, message.accountId(), message.takeProfit(), 1, message.offset(), bracket[1]);
+        read(session, message.accountId(), message.stopLoss(), 2, message.offset(), bracket[2]);
         enter(session, bracket);
     }
 

@@ -4,6 +4,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
@@ -105,7 +107,7 @@ public final class ExchangeEngine {
     public void onConnectionOpen(
             long connectionId, long logTimeNs, long logPosition, DirectBuffer principal, int offset, int length) {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
-        keys.open(connectionId, venue.genesis().rulesVersion(), principal, offset, length);
+        keys.open(connectionId, venue.genesis().rules(), principal, offset, length);
         events.end();
     }
 
@@ -124,9 +126,7 @@ public final class ExchangeEngine {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
         counts.commands++;
         RejectReason reason = validator.validateFrame(buffer, offset, length);
-        if ((reason == RejectReason.UNKNOWN_TEMPLATE || reason == RejectReason.TRAILING_BYTES)
-                && validator != newest
-                && newest.validateFrame(buffer, offset, length) == RejectReason.NONE) {
+        if (reason != RejectReason.NONE && isOfNewerRules(reason, buffer, offset, length)) {
             applyNewer(connectionId, reason, buffer, offset);
         } else if (reason != RejectReason.NONE) {
             refuse(connectionId, reason);
@@ -260,13 +260,21 @@ public final class ExchangeEngine {
         }
     }
 
+    private boolean isOfNewerRules(RejectReason reason, DirectBuffer buffer, int offset, int length) {
+        return newest.validateFrame(buffer, offset, length) == RejectReason.NONE
+                && (reason == RejectReason.UNKNOWN_TEMPLATE
+                        || reason == RejectReason.TRAILING_BYTES
+                        || reason == RejectReason.UNSUPPORTED_VERSION && newest.version() >= TaggedTerms.VERSION);
+    }
+
     /**
      * A message that the rules in force do not know. Unless it upgrades them, its event is that of an older release, which
      * another node may still run. Only the reply, which is no part of the state, tells the client more.
      */
     private void applyNewer(long connectionId, RejectReason olderReason, DirectBuffer buffer, int offset) {
         int templateId = newest.templateId();
-        RejectReason reason = templateId == RulesUpgradeDecoder.TEMPLATE_ID
+        // Releases that know version 2 at most refuse an upgrade that states a later schema.
+        RejectReason reason = templateId == RulesUpgradeDecoder.TEMPLATE_ID && newest.version() < TaggedTerms.VERSION
                 ? applyUpgrade(connectionId, buffer, offset)
                 : RejectReason.UNSUPPORTED_RULES;
         if (reason != RejectReason.NONE) {
@@ -277,7 +285,7 @@ public final class ExchangeEngine {
 
     private RejectReason applyUpgrade(long connectionId, DirectBuffer buffer, int offset) {
         int version = upgrade.wrap(
-                        buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, newest.blockLength(), newest.version())
+                        buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, RulesUpgradeDecoder.BLOCK_LENGTH, 0)
                 .rulesVersion();
         if (!connections.isKnown(connectionId)) {
             return RejectReason.UNKNOWN_CONNECTION;
@@ -298,7 +306,7 @@ public final class ExchangeEngine {
         }
         venue = venue.upgrade(version);
         egress.onRules(venue.genesis());
-        validator = newest;
+        validator = CommandValidator.ofRules(version);
         events.rulesUpgraded(version);
         replies.rulesUpgraded(connectionId, version);
         return RejectReason.NONE;
@@ -326,7 +334,8 @@ public final class ExchangeEngine {
         }
         GenesisDecoder message = genesisMessage.wrap(
                 buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, validator.blockLength(), validator.version());
-        boolean isTooNew = message.rulesVersion() == 1 && validator.version() > 0;
+        Rules rules = new Rules(message.rulesVersion());
+        boolean isTooNew = rules.isKnown() && validator.version() > rules.schemaVersion();
         RejectReason reason = isTooNew ? RejectReason.UNSUPPORTED_VERSION : Genesis.check(message);
         if (reason != RejectReason.NONE) {
             return reason;
@@ -340,7 +349,7 @@ public final class ExchangeEngine {
         venue.participants().defineOperator(genesis.operator());
         events.participantDefined(venue.participants().get(1));
         replies.genesisAck(connectionId, genesis.clusterId(), logPosition);
-        if (genesis.rulesVersion() == 1) {
+        if (!rules.has(Rules.Feature.KEYS)) {
             keys.forgetProofs();
         }
         return RejectReason.NONE;
@@ -348,7 +357,7 @@ public final class ExchangeEngine {
 
     private void open(Genesis genesis) {
         connections.bound(genesis.maxConnections());
-        validator = genesis.rulesVersion() == 1 ? CommandValidator.ofRules(1) : newest;
+        validator = CommandValidator.ofRules(genesis.rules().version());
         venue = TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs);
         egress.onRules(genesis);
         keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
@@ -480,7 +489,7 @@ public final class ExchangeEngine {
             if (hasGenesis() || connections.count() > 0) {
                 throw new IllegalStateException("an engine with a past cannot take another's");
             }
-            snapshotReader = new SnapshotReader(connections, blocks, this::restore);
+            snapshotReader = new SnapshotReader(connections, orders, blocks, this::restore);
         }
         boolean isComplete = snapshotReader.onRecord(buffer, offset, length);
         if (isComplete) {

@@ -2,6 +2,7 @@ package org.tallystick.engine;
 
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
 import org.tallystick.codecs.types.ClockMode;
@@ -33,7 +34,12 @@ public record Genesis(
             new Genesis(0, 0, 0, null, "", 1, 1, 1, 1, LEAST_RING, LEAST_RING, 1, 1, 1, 1, 64);
 
     public static boolean isKnownRulesVersion(int rulesVersion) {
-        return rulesVersion >= MessageLimits.MIN_RULES_VERSION && rulesVersion <= MessageLimits.MAX_RULES_VERSION;
+        return new Rules(rulesVersion).isKnown();
+    }
+
+    /** The rules in force. Before the genesis, a client may use all that this release knows. */
+    public Rules rules() {
+        return rulesVersion == 0 ? Rules.NEWEST : new Rules(rulesVersion);
     }
 
     /** Why a command that is well formed cannot be a genesis, or {@code NONE}. */

@@ -2,6 +2,7 @@ package org.tallystick.engine;
 
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.book.Levels;
+import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.index.DueHeap;
 
 /**
@@ -31,7 +32,7 @@ public final class MemoryNeed {
     private static final long GROWTH_BYTES = 48;
 
     // For each order: rows in chunks.
-    private static final long TERMS_BYTES = 152;
+    private static final long TERMS_BYTES = OrderTerms.ROW_LENGTH;
     private static final long TEXT_ID_BYTES = 64;
     private static final long DUE_ENTRY_BYTES = 24;
     private static final long TRIE_NODE_BYTES = 292;

@@ -136,6 +136,7 @@ public record TradingVenue(
             if (orders.hasTerms(order)) {
                 codec.write(order, terms);
                 hash.terms(terms.buffer(), 0);
+                hash.taggedTerms(codec.of(order).tagged);
             }
         };
         List<Instrument> instruments = new ArrayList<>();

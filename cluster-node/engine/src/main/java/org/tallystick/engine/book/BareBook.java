@@ -13,8 +13,8 @@ public final class BareBook {
 
     private static final int INSTRUMENT = 1;
     private static final int NO_SESSION = 0;
-    private static final int BUY = attributes(Side.BUY);
-    private static final int SELL = attributes(Side.SELL);
+    private static final long BUY = attributes(Side.BUY);
+    private static final long SELL = attributes(Side.SELL);
 
     private final Orders orders = new Orders();
     private final Levels levels = new Levels();
@@ -35,7 +35,7 @@ public final class BareBook {
         };
     }
 
-    private static int attributes(Side side) {
+    private static long attributes(Side side) {
         return Orders.attributes(INSTRUMENT, side, OrdType.LIMIT, TimeInForce.GTC, 0);
     }
 

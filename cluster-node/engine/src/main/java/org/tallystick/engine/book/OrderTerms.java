@@ -3,21 +3,34 @@ package org.tallystick.engine.book;
 import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 
 import java.util.Arrays;
+import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Standing;
 
 /** The terms of all live orders, apart from their records: an order without any has no row here. */
 public final class OrderTerms {
-    // Behind the terms: columns that reach neither an event nor a snapshot.
-    static final int TEXT = Term.ALL.length;
+    // Behind the terms: a column for each tagged term of the dictionary.
+    private static final int FIRST_TAGGED = Term.ALL.length;
+    private static final OrderField[] TAGS =
+            DataDictionary.taggedFields().stream().map(FieldDefinition::tag).toArray(OrderField[]::new);
+
+    // Behind those: columns that reach neither an event nor a snapshot.
+    static final int TEXT = FIRST_TAGGED + TAGS.length;
     static final int PREVIOUS = TEXT + 1;
     static final int NEXT = TEXT + 2;
     private static final int MARK = TEXT + 3;
+
+    /** Length of a row in bytes. */
+    public static final int ROW_LENGTH = (MARK + 1) * Long.BYTES;
 
     private final Orders orders;
     private final SideTable table = new SideTable(MARK + 1);
     private final TextIds texts;
     private int[] rows = {};
     private int count;
+    private int taggedCount;
 
     OrderTerms(Orders orders, long indexSeed) {
         this.orders = orders;
@@ -62,9 +75,46 @@ public final class OrderTerms {
         if (!from.text.isEmpty()) {
             texts.name(order, from.text);
         }
+        tag(order, from.tagged);
+    }
+
+    /** Gives an order with a row, and without tagged terms, those that the dictionary knows. */
+    public void tag(int order, TaggedTerms from) {
+        if (from.isEmpty()) {
+            return;
+        }
+        for (int i = 0; i < TAGS.length; i++) {
+            cell(order, FIRST_TAGGED + i, from.get(TAGS[i]));
+        }
+        taggedCount += isTagged(order) ? 1 : 0;
+    }
+
+    /** Whether an order with a row has tagged terms. */
+    public boolean isTagged(int order) {
+        for (int i = 0; i < TAGS.length; i++) {
+            if (cell(order, FIRST_TAGGED + i) != ABSENT) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Number of the orders that have tagged terms. */
+    public int taggedCount() {
+        return taggedCount;
+    }
+
+    /** Fills in the tagged terms of any order. */
+    public TaggedTerms readTagged(int order, TaggedTerms into) {
+        into.clear();
+        for (int i = 0; taggedCount > 0 && i < TAGS.length && orders.hasTerms(order); i++) {
+            into.set(TAGS[i], cell(order, FIRST_TAGGED + i));
+        }
+        return into;
     }
 
     void free(int order) {
+        taggedCount -= isTagged(order) ? 1 : 0;
         texts.removeAll(order);
         table.free(rows[order]);
         count--;
@@ -79,6 +129,7 @@ public final class OrderTerms {
             into.set(Term.DISPLAYED_QTY, displayedQty(order));
         }
         texts.read(order, into.text);
+        readTagged(order, into.tagged);
     }
 
     public boolean has(int order, Term term) {

@@ -1,6 +1,7 @@
 package org.tallystick.engine.book;
 
 import java.util.Arrays;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
@@ -27,21 +28,22 @@ public final class Orders {
     static final int CUM = 4;
     /** Level handle in the low half, account id in the high half. */
     static final int LEVEL_ACCOUNT = 5;
-    /** Attributes in the low half, session id in the high half. */
-    static final int ATTRIBUTES_SESSION = 6;
+    /** Side, type, time in force and flags, a byte each as on the wire; instrument id in the high half. */
+    static final int ATTRIBUTES = 6;
 
-    // Attributes: instrument id in 20 bits, then side, type with time in force, flags, has terms, has old names.
-    private static final int INSTRUMENT_BITS = 20;
-    private static final int INSTRUMENT_MASK = (1 << INSTRUMENT_BITS) - 1;
-    private static final int SIDE_SHIFT = INSTRUMENT_BITS;
-    private static final int TYPE_SHIFT = SIDE_SHIFT + 1;
-    private static final int PAIRS = 64;
-    private static final int FLAGS_SHIFT = TYPE_SHIFT + 6;
-    private static final int FLAGS_MASK = 7;
-    private static final long HAS_TERMS = 1L << 30;
-    private static final long ALIASED = 1L << 31;
+    /** Marks in the low half, of which 30 bits are free; session id in the high half. */
+    static final int MARKS_SESSION = 7;
 
-    public static final int MAX_INSTRUMENT_ID = INSTRUMENT_MASK;
+    private static final int TYPE_SHIFT = 8;
+    private static final int TIF_SHIFT = 16;
+    private static final int FLAGS_SHIFT = 24;
+    private static final int BYTE_MASK = 0xFF;
+
+    private static final long HAS_TERMS = 1;
+    private static final long ALIASED = 2;
+
+    public static final int MAX_INSTRUMENT_ID = MessageLimits.MAX_INSTRUMENTS;
+
     public static final int LEAST_ORDERS = 1 << 13;
 
     private static final int CHUNK_BITS = 20;
@@ -49,20 +51,18 @@ public final class Orders {
 
     private static final Side[] SIDES = Side.values();
 
-    // Nine types and seven times in force share six bits. No live order has the tenth type, DARK.
-    private static final int TIF_COUNT = TimeInForce.NULL_VAL.ordinal();
-    private static final OrdType[] TYPES = new OrdType[PAIRS];
-    private static final TimeInForce[] TIFS = new TimeInForce[PAIRS];
+    // By their values on the wire.
+    private static final OrdType[] TYPES = new OrdType[BYTE_MASK + 1];
+    private static final TimeInForce[] TIFS = new TimeInForce[BYTE_MASK + 1];
 
     static {
-        Arrays.setAll(TYPES, pair -> OrdType.values()[pair / TIF_COUNT]);
-        Arrays.setAll(TIFS, pair -> TimeInForce.values()[pair % TIF_COUNT]);
+        for (OrdType type : OrdType.values()) {
+            TYPES[type.value()] = type;
+        }
+        for (TimeInForce timeInForce : TimeInForce.values()) {
+            TIFS[timeInForce.value()] = timeInForce;
+        }
     }
-
-    /** A bit for each of the 64 pairs of type and time in force. */
-    private static final long IMMEDIATE = immediateBits();
-
-    private static final int[] KIND_BYTES = kindBytes();
 
     /** Records of the first orders, an array that grows up to a chunk: most books never have more. */
     private long[] first = new long[LEAD_LONGS + LEAST_ORDERS * RECORD_LONGS];
@@ -232,11 +232,11 @@ public final class Orders {
     }
 
     public boolean hasTerms(int order) {
-        return (get(order, ATTRIBUTES_SESSION) & HAS_TERMS) != 0;
+        return (get(order, MARKS_SESSION) & HAS_TERMS) != 0;
     }
 
     void markTerms(int order) {
-        records(order)[at(order) + ATTRIBUTES_SESSION] |= HAS_TERMS;
+        records(order)[at(order) + MARKS_SESSION] |= HAS_TERMS;
     }
 
     /** Order behind this one in its level, or {@link #NONE}. */
@@ -254,7 +254,7 @@ public final class Orders {
     }
 
     public int sessionId(int order) {
-        return (int) (get(order, ATTRIBUTES_SESSION) >>> 32);
+        return (int) (get(order, MARKS_SESSION) >>> 32);
     }
 
     public void lowerLeaves(int order, long quantity) {
@@ -285,14 +285,15 @@ public final class Orders {
             long price,
             long quantity,
             int accountId,
-            int attributes,
+            long attributes,
             int sessionId) {
         long[] records = records(order);
         int at = at(order);
         records[at + ORDER_ID] = orderId;
         records[at + CL_ORD_ID] = clOrdId;
         records[at + LEVEL_ACCOUNT] = pack(Levels.NONE, accountId);
-        records[at + ATTRIBUTES_SESSION] = pack(attributes, sessionId);
+        records[at + ATTRIBUTES] = attributes;
+        records[at + MARKS_SESSION] = pack(0, sessionId);
         records[at + CUM] = 0;
         reprice(order, price, quantity);
     }
@@ -313,29 +314,25 @@ public final class Orders {
         long[] records = records(order);
         int at = at(order);
         records[at + CL_ORD_ID] = clOrdId;
-        records[at + ATTRIBUTES_SESSION] |= ALIASED;
+        records[at + MARKS_SESSION] |= ALIASED;
     }
 
     /** Whether the order also goes by names it had before a replace. */
     public boolean isAliased(int order) {
-        return (get(order, ATTRIBUTES_SESSION) & ALIASED) != 0;
+        return (get(order, MARKS_SESSION) & ALIASED) != 0;
     }
 
     /** Not 0 where the order has terms or old names. */
     public int extras(int order) {
-        return attributes(order) & (int) (HAS_TERMS | ALIASED);
+        return (int) (get(order, MARKS_SESSION) & (HAS_TERMS | ALIASED));
     }
 
     public void markAliased(int order) {
-        records(order)[at(order) + ATTRIBUTES_SESSION] |= ALIASED;
-    }
-
-    private int attributes(int order) {
-        return (int) get(order, ATTRIBUTES_SESSION);
+        records(order)[at(order) + MARKS_SESSION] |= ALIASED;
     }
 
     public int instrumentId(int order) {
-        return attributes(order) & INSTRUMENT_MASK;
+        return (int) (get(order, ATTRIBUTES) >>> 32);
     }
 
     public boolean isBuy(int order) {
@@ -349,7 +346,8 @@ public final class Orders {
 
     /** The same, from where the order stands in {@link #records}. */
     static int sideIndex(long[] records, int at) {
-        return (int) records[at + ATTRIBUTES_SESSION] >>> SIDE_SHIFT & 1;
+        // The sides are '1' and '2'.
+        return (int) records[at + ATTRIBUTES] >>> 1 & 1;
     }
 
     public Side side(int order) {
@@ -357,16 +355,16 @@ public final class Orders {
     }
 
     public OrdType ordType(int order) {
-        return TYPES[attributes(order) >>> TYPE_SHIFT & PAIRS - 1];
+        return TYPES[kindBytes(order) >>> TYPE_SHIFT & BYTE_MASK];
     }
 
     public TimeInForce timeInForce(int order) {
-        return TIFS[attributes(order) >>> TYPE_SHIFT & PAIRS - 1];
+        return TIFS[kindBytes(order) >>> TIF_SHIFT & BYTE_MASK];
     }
 
     /** Whether an active order may not rest: it has no limit, or is immediate-or-cancel or fill-or-kill. */
     public boolean isImmediate(int order) {
-        return (IMMEDIATE >>> (attributes(order) >>> TYPE_SHIFT) & 1) != 0;
+        return isImmediate(ordType(order), timeInForce(order));
     }
 
     public static boolean isImmediate(OrdType type, TimeInForce timeInForce) {
@@ -377,46 +375,24 @@ public final class Orders {
                 || timeInForce == TimeInForce.FOK;
     }
 
-    private static long immediateBits() {
-        long bits = 0;
-        for (int pair = 0; pair < PAIRS; pair++) {
-            bits |= isImmediate(TYPES[pair], TIFS[pair]) ? 1L << pair : 0;
-        }
-        return bits;
-    }
-
     /** The values of side, type, time in force and flags, a byte each from the lowest, as messages have them in a row. */
     public int kindBytes(int order) {
-        return KIND_BYTES[attributes(order) >>> SIDE_SHIFT & KIND_BYTES.length - 1];
-    }
-
-    private static int[] kindBytes() {
-        int[] table = new int[(int) HAS_TERMS >>> SIDE_SHIFT];
-        for (int i = 0; i < table.length; i++) {
-            int of = i << SIDE_SHIFT;
-            table[i] = SIDES[i & 1].value()
-                    | TYPES[of >>> TYPE_SHIFT & PAIRS - 1].value() << 8
-                    | TIFS[of >>> TYPE_SHIFT & PAIRS - 1].value() << 16
-                    | of >>> FLAGS_SHIFT << 24;
-        }
-        return table;
+        return (int) get(order, ATTRIBUTES);
     }
 
     /** Whether the order is of this instrument and has neither flags nor terms nor old names: it rests in the book then. */
     public boolean isOrdinary(int order, int instrumentId) {
-        return (attributes(order) & (INSTRUMENT_MASK | -1 << FLAGS_SHIFT)) == instrumentId;
+        return get(order, ATTRIBUTES) >>> FLAGS_SHIFT == (long) instrumentId << Byte.SIZE && extras(order) == 0;
     }
 
     /** Flags of the order, as on the wire. */
     public int flags(int order) {
-        return attributes(order) >>> FLAGS_SHIFT & FLAGS_MASK;
+        return kindBytes(order) >>> FLAGS_SHIFT;
     }
 
-    public static int attributes(int instrumentId, Side side, OrdType type, TimeInForce timeInForce, int flags) {
-        return instrumentId
-                | side.ordinal() << SIDE_SHIFT
-                | type.ordinal() * TIF_COUNT + timeInForce.ordinal() << TYPE_SHIFT
-                | flags << FLAGS_SHIFT;
+    public static long attributes(int instrumentId, Side side, OrdType type, TimeInForce timeInForce, int flags) {
+        int kind = side.value() | type.value() << TYPE_SHIFT | timeInForce.value() << TIF_SHIFT | flags << FLAGS_SHIFT;
+        return pack(kind, instrumentId);
     }
 
     static long pack(int low, int high) {

@@ -1,9 +1,10 @@
 package org.tallystick.engine.book;
 
 import java.util.Arrays;
+import java.util.function.ObjIntConsumer;
 
 /** Rows of longs for what is seldom needed. It grows by chunks, so that growth copies no row; freed rows are used again. */
-public final class SideTable {
+public final class SideTable implements Rows {
     public static final int NONE = -1;
     private static final int CHUNK_BITS = 10;
     private static final int CHUNK_ROWS = 1 << CHUNK_BITS;
@@ -39,6 +40,7 @@ public final class SideTable {
         freeHead = row;
     }
 
+    @Override
     public long get(int row, int column) {
         return chunks[row >>> CHUNK_BITS][(row & CHUNK_ROWS - 1) * columns + column];
     }
@@ -47,7 +49,18 @@ public final class SideTable {
         chunks[row >>> CHUNK_BITS][(row & CHUNK_ROWS - 1) * columns + column] = value;
     }
 
-    long memoryBytes() {
+    public int columns() {
+        return columns;
+    }
+
+    /** Visits the arrays that hold the rows, one behind the other, each with the number of longs that were ever used. */
+    public void forEachChunk(ObjIntConsumer<long[]> visitor) {
+        for (int first = 0; first < firstUnused; first += CHUNK_ROWS) {
+            visitor.accept(chunks[first >>> CHUNK_BITS], Math.min(CHUNK_ROWS, firstUnused - first) * columns);
+        }
+    }
+
+    public long memoryBytes() {
         return (long) firstUnused * columns * Long.BYTES;
     }
 }

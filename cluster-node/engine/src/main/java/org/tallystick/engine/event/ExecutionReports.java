@@ -5,6 +5,7 @@ import static org.tallystick.engine.event.OwnBytes.putInt;
 import static org.tallystick.engine.event.OwnBytes.putLong;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.ReportHeaderEncoder;
@@ -18,6 +19,7 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.engine.Transaction;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.book.SpecialTerms;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.session.ReportRing;
 
@@ -40,7 +42,7 @@ abstract class ExecutionReports implements EventSink {
     private final TermsCodec terms;
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final ExecutionReportEncoder encoder = new ExecutionReportEncoder();
-    private int rulesVersion;
+    private Rules rules = new Rules(0);
 
     ExecutionReports(ReportSink sink, Orders orders) {
         this.sink = sink;
@@ -49,7 +51,11 @@ abstract class ExecutionReports implements EventSink {
     }
 
     final void rulesVersion(int rulesVersion) {
-        this.rulesVersion = rulesVersion;
+        rules = new Rules(rulesVersion);
+    }
+
+    final Rules rules() {
+        return rules;
     }
 
     /** Null where a report goes to nobody. */
@@ -82,8 +88,8 @@ abstract class ExecutionReports implements EventSink {
         if (ring == null) {
             return;
         }
-        boolean isExtended = TermsCodec.isExtended(request, rulesVersion);
-        int block = claim(ring, request.sessionId, isExtended);
+        SpecialTerms repeated = TermsCodec.repeated(request, rules);
+        int block = claim(ring, request.sessionId, repeated);
         ExecutionReportEncoder report = wrap(ring, block)
                 .execType(ExecType.REJECTED)
                 .ordStatus(OrdStatus.REJECTED)
@@ -100,9 +106,8 @@ abstract class ExecutionReports implements EventSink {
                 .timeInForce(request.timeInForce)
                 .rejectReason(reason);
         putByte(ring.bytes(), block + ExecutionReportEncoder.flagsEncodingOffset(), request.flags);
-        if (isExtended) {
-            extend(report).rejectField(TermsCodec.optional(request.rejectField));
-            TermsCodec.write(request.terms, report.terms());
+        if (repeated != null) {
+            extend(ring, block, repeated).rejectField(TermsCodec.optional(request.rejectField));
         }
         sink.onReport(request.sessionId);
     }
@@ -240,8 +245,8 @@ abstract class ExecutionReports implements EventSink {
 
     /** Writes a report of the order as it stands, with terms if it has some or they are wanted; answers where its block is. */
     private int begin(ReportRing ring, int sessionId, int order, byte execType, byte status, boolean wantsTerms) {
-        boolean isExtended = wantsTerms || orders.hasTerms(order);
-        int block = claim(ring, sessionId, isExtended);
+        SpecialTerms of = wantsTerms || orders.hasTerms(order) ? terms.of(order) : null;
+        int block = claim(ring, sessionId, of);
         long orderId = orders.orderId(order);
         long clOrdId = orders.clOrdId(order);
         long price = orders.price(order);
@@ -262,19 +267,19 @@ abstract class ExecutionReports implements EventSink {
         putByte(bytes, block + ExecutionReportEncoder.execTypeEncodingOffset(), execType);
         putByte(bytes, block + ExecutionReportEncoder.ordStatusEncodingOffset(), status);
         putInt(bytes, block + ExecutionReportEncoder.sideEncodingOffset(), kind);
-        if (isExtended) {
-            terms.write(order, extend(wrap(ring, block)).terms());
+        if (of != null) {
+            extend(ring, block, of);
         }
         return block;
     }
 
     /** Takes the place of the next report, and writes its headers and, as absent, what only some reports have. */
-    private int claim(ReportRing ring, int sessionId, boolean isExtended) {
-        int blockLength = isExtended ? ExecutionReportEncoder.BLOCK_LENGTH : PLAIN_LENGTH;
+    private int claim(ReportRing ring, int sessionId, SpecialTerms of) {
+        int blockLength = of == null ? PLAIN_LENGTH : ExecutionReportEncoder.BLOCK_LENGTH;
         long reportSeq = ring.nextSeq();
-        int at = ring.claim(HEADER_LENGTH + blockLength);
+        int at = ring.claim(HEADER_LENGTH + blockLength + (of == null ? 0 : of.tagged.length()));
         byte[] bytes = ring.bytes();
-        int version = isExtended ? 1 : 0;
+        int version = TermsCodec.versionOf(of);
         putLong(
                 bytes,
                 at,
@@ -308,8 +313,11 @@ abstract class ExecutionReports implements EventSink {
         return encoder.wrap(view, block);
     }
 
-    /** Writes the fields of schema version 1 as absent; the terms are the caller's to write. */
-    private static ExecutionReportEncoder extend(ExecutionReportEncoder report) {
+    /** Writes the terms, and the other fields of schema version 1 as absent. */
+    private ExecutionReportEncoder extend(ReportRing ring, int block, SpecialTerms of) {
+        ExecutionReportEncoder report = wrap(ring, block);
+        TermsCodec.write(of, report.terms());
+        of.tagged.write(view, block + ExecutionReportEncoder.BLOCK_LENGTH);
         return report.putOrigClOrdText(TermsCodec.NO_TEXT, 0)
                 .restateReason(RestateReason.NULL_VAL)
                 .rejectField(OrderField.NULL_VAL)

@@ -27,6 +27,7 @@ import org.tallystick.codecs.types.Topic;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.book.SpecialTerms;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.book.TextIds;
 import org.tallystick.engine.request.NewOrder;
@@ -75,14 +76,23 @@ abstract class OrderEventEncoder implements EventSink {
         return writer.claim(topic, templateId, isExtended ? 1 : 0, isExtended ? blockLength : firstLength, 0);
     }
 
+    /** Begins an event about an order whose terms may be null, and writes the tagged ones; answers where the block is. */
+    private int claim(int templateId, SpecialTerms of, int termsOffset, int blockLength) {
+        if (of == null) {
+            return writer.claim(Topic.ORDERS, templateId, 0, termsOffset, 0);
+        }
+        int body = writer.claim(Topic.ORDERS, templateId, TermsCodec.versionOf(of), blockLength, of.tagged.length());
+        TermsCodec.write(of, orderTerms.wrap(buffer, body + termsOffset));
+        of.tagged.write(buffer, body + blockLength);
+        return body;
+    }
+
     /** Begins an event with the state of an order, and with its terms if it has any; answers where the block is. */
     private int claimOrder(int order, int templateId, int termsOffset, int blockLength) {
-        boolean hasTerms = orders.hasTerms(order);
-        int body = claim(Topic.ORDERS, templateId, hasTerms, termsOffset, blockLength);
+        int body = orders.hasTerms(order)
+                ? claim(templateId, terms.of(order), termsOffset, blockLength)
+                : writer.claim(Topic.ORDERS, templateId, 0, termsOffset, 0);
         putState(body, order);
-        if (hasTerms) {
-            terms.write(order, orderTerms.wrap(buffer, body + termsOffset));
-        }
         return body;
     }
 
@@ -98,11 +108,10 @@ abstract class OrderEventEncoder implements EventSink {
 
     @Override
     public void orderRejected(NewOrder request, RejectReason reason) {
-        boolean isExtended = TermsCodec.isExtended(request, writer.rulesVersion());
+        SpecialTerms repeated = TermsCodec.repeated(request, reports.rules());
         int body = claim(
-                Topic.ORDERS,
                 OrderRejectedEncoder.TEMPLATE_ID,
-                isExtended,
+                repeated,
                 OrderRejectedEncoder.termsEncodingOffset(),
                 OrderRejectedEncoder.BLOCK_LENGTH);
         orderRejected
@@ -120,8 +129,7 @@ abstract class OrderEventEncoder implements EventSink {
                 .timeInForce(request.timeInForce)
                 .reason(counted(reason));
         putByte(bytes, body + OrderRejectedEncoder.flagsEncodingOffset(), request.flags);
-        if (isExtended) {
-            TermsCodec.write(request.terms, orderRejected.terms());
+        if (repeated != null) {
             orderRejected.terms().stopPx(NewOrder.ABSENT).displayQty(NewOrder.ABSENT);
             orderRejected.rejectField(TermsCodec.optional(request.rejectField));
         }

@@ -6,13 +6,13 @@ import org.tallystick.codecs.entry.AdminReportEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeEncoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectEncoder;
 import org.tallystick.codecs.entry.HashReportEncoder;
-import org.tallystick.codecs.entry.KeyListRequestDecoder;
 import org.tallystick.codecs.entry.KeyReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.OrderCancelRejectEncoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportEncoder;
-import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.schema.CommandDefinition;
+import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
@@ -32,9 +32,6 @@ import org.tallystick.engine.session.RingBudget;
 public final class ReportEncoder extends ExecutionReports {
     /** Where the block of a report begins. */
     private static final int BLOCK = HEADER_LENGTH;
-
-    private static final int FIRST_ADMIN_TEMPLATE = ParticipantDefinitionDecoder.TEMPLATE_ID;
-    private static final int LAST_ADMIN_TEMPLATE = KeyListRequestDecoder.TEMPLATE_ID;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
@@ -124,7 +121,8 @@ public final class ReportEncoder extends ExecutionReports {
 
     @Override
     public void commandRejected(int sessionId, int templateId, int entityId, RejectReason reason) {
-        if (templateId >= FIRST_ADMIN_TEMPLATE && templateId <= LAST_ADMIN_TEMPLATE) {
+        CommandDefinition command = DataDictionary.command(templateId);
+        if (command != null && command.kind() == CommandDefinition.Kind.ADMIN) {
             reportAdmin(sessionId, templateId, entityId, reason);
         } else {
             businessReject

@@ -2,6 +2,8 @@ package org.tallystick.engine.event;
 
 import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.OrderEntryDecoder;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.OrderTermsDecoder;
@@ -32,8 +34,21 @@ public final class TermsCodec {
     }
 
     public void write(int order, OrderTermsEncoder to) {
+        write(of(order), to);
+    }
+
+    /** The terms of an order as they stand, until the next call. */
+    public SpecialTerms of(int order) {
         terms.read(order, ofOrder);
-        write(ofOrder, to);
+        return ofOrder;
+    }
+
+    /** The version of the schema that a message with these terms states; null stands for none. */
+    static int versionOf(SpecialTerms terms) {
+        if (terms == null) {
+            return 0;
+        }
+        return terms.tagged.isEmpty() ? 1 : TaggedTerms.VERSION;
     }
 
     static void write(SpecialTerms from, OrderTermsEncoder to) {
@@ -114,8 +129,10 @@ public final class TermsCodec {
         return request.rejectField != null || !request.origText.isEmpty() || !request.text.isEmpty();
     }
 
-    static boolean isExtended(NewOrder request, int rulesVersion) {
-        return rulesVersion > 1 && (request.rejectField != null || !request.terms.areAbsent());
+    /** The terms that the refusal of an order repeats; null where it needs no fields of schema version 1. */
+    static SpecialTerms repeated(NewOrder request, Rules rules) {
+        boolean isExtended = request.rejectField != null || !request.terms.areAbsent();
+        return isExtended && rules.has(Rules.Feature.ORDER_TERMS) ? request.terms : null;
     }
 
     private static short toEnum(SpecialTerms from, Term term) {

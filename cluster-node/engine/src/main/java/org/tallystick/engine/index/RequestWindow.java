@@ -1,9 +1,11 @@
 package org.tallystick.engine.index;
 
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.book.HandleTable;
+import org.tallystick.engine.book.Rows;
 import org.tallystick.engine.book.SideTable;
 import org.tallystick.engine.request.KeyedRequest;
 
@@ -70,7 +72,7 @@ public final class RequestWindow {
             if (rows.get(row, KEY_HIGH) == request.keyHigh
                     && rows.get(row, KEY_LOW) == request.keyLow
                     && ownerOf(row) == request.participantId) {
-                read(row, request);
+                read(rows, row, request);
                 return true;
             }
         }
@@ -147,9 +149,40 @@ public final class RequestWindow {
     /** Visits all requests, the oldest first, in one object. */
     public void forEach(Consumer<KeyedRequest> visitor) {
         KeyedRequest request = new KeyedRequest();
-        for (int row = oldest; row != NONE; row = (int) rows.get(row, NEWER)) {
-            read(row, request);
+        Cursor cursor = cursor(table -> table);
+        while (cursor.next(request)) {
             visitor.accept(request);
+        }
+    }
+
+    /** Reads the requests as they are now, from the copy that a function makes of their table. */
+    public Cursor cursor(Function<SideTable, Rows> copier) {
+        return new Cursor(oldest == NONE ? rows : copier.apply(rows), oldest);
+    }
+
+    /** Bytes that such a copy takes. */
+    public long copyLength() {
+        return oldest == NONE ? 0 : rows.memoryBytes();
+    }
+
+    /** Walks through requests, the oldest first. */
+    public static final class Cursor {
+        private final Rows rows;
+        private int row;
+
+        private Cursor(Rows rows, int first) {
+            this.rows = rows;
+            this.row = first;
+        }
+
+        /** Fills in the next request; false where none is left. */
+        public boolean next(KeyedRequest into) {
+            if (row == NONE) {
+                return false;
+            }
+            read(rows, row, into);
+            row = (int) rows.get(row, NEWER);
+            return true;
         }
     }
 
@@ -172,14 +205,14 @@ public final class RequestWindow {
                         | from.reason.value());
     }
 
-    private void read(int row, KeyedRequest into) {
+    private static void read(Rows rows, int row, KeyedRequest into) {
         into.keyHigh = rows.get(row, KEY_HIGH);
         into.keyLow = rows.get(row, KEY_LOW);
         into.bodyHash = rows.get(row, BODY_HASH);
         into.timeNs = rows.get(row, TIME);
         into.eventSeq = rows.get(row, EVENT_SEQ);
         into.createdId = rows.get(row, CREATED_ID);
-        into.participantId = ownerOf(row);
+        into.participantId = (int) (rows.get(row, WHO_AND_WHAT) >>> Integer.SIZE);
         into.templateId = (int) rows.get(row, WHO_AND_WHAT) >>> Short.SIZE;
         into.reason = RejectReason.get((short) rows.get(row, WHO_AND_WHAT));
     }

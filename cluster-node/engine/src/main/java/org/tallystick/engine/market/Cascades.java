@@ -14,13 +14,21 @@ final class Cascades {
     private final Executions executions;
     private final LinkedOrders links;
     private final Pegs pegs;
+    private final TradingPhases phases;
     private final TrailingStops trailingStops;
     private final MarketEvents events;
     private long budget;
     private long workBefore;
     private long electionsLeft;
 
-    Cascades(LiveOrders live, Executions executions, LinkedOrders links, Pegs pegs, MarketEvents events) {
+    Cascades(
+            LiveOrders live,
+            Executions executions,
+            LinkedOrders links,
+            Pegs pegs,
+            TradingPhases phases,
+            MarketEvents events) {
+        this.phases = phases;
         this.live = live;
         this.instruments = live.instruments();
         this.unsettled = instruments.unsettled();
@@ -64,18 +72,36 @@ final class Cascades {
 
     private void settle(Instrument instrument, boolean mayRun) {
         SpecialOrders special = instrument.special();
-        if (instrument.phase() != TradingPhase.CONTINUOUS) {
+        if (isTrading(instrument)) {
+            runCascade(instrument, mayRun);
+        }
+        // An order of the cascade may have been interrupted. Those that are elected then wait for continuous trading.
+        if (!isTrading(instrument)) {
             trailingStops.trail(instrument);
             special.hasCascade = false;
-            return;
         }
+        if (special.isInterrupted) {
+            special.isInterrupted = false;
+            phases.followPhase(instrument);
+        }
+    }
+
+    private static boolean isTrading(Instrument instrument) {
+        return instrument.phase() == TradingPhase.CONTINUOUS;
+    }
+
+    private void runCascade(Instrument instrument, boolean mayRun) {
+        SpecialOrders special = instrument.special();
         if (hasBudget()) {
             pegs.follow(instrument);
         }
         do {
             elect(instrument);
             int order;
-            while (mayRun && hasBudget() && (order = special.waiting.firstElected()) != Orders.NONE) {
+            while (mayRun
+                    && isTrading(instrument)
+                    && hasBudget()
+                    && (order = special.waiting.firstElected()) != Orders.NONE) {
                 live.leave(instrument, order);
                 executions.move(instrument, order, Standing.ACTIVE, RestateReason.ACTIVATED);
                 elect(instrument);
@@ -92,6 +118,7 @@ final class Cascades {
         long price = instrument.lastPrice();
         int order;
         while (electionsLeft > 0
+                && isTrading(instrument)
                 && price != Instrument.NO_PRICE
                 && (order = instrument.special().waiting.firstReachedBy(price)) != Orders.NONE) {
             electionsLeft--;

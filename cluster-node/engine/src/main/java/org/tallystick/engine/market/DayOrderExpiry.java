@@ -14,8 +14,8 @@ final class DayOrderExpiry extends LongWork {
     private final Instrument instrument;
     private final OrderBook book;
 
-    DayOrderExpiry(LiveOrders live, Withdrawals withdrawals, Instrument instrument) {
-        super(live, withdrawals, WorkState.Kind.EXPIRY, MassCancel.absent());
+    DayOrderExpiry(LiveOrders live, Cancellations cancellations, Instrument instrument) {
+        super(live, cancellations, WorkState.Kind.EXPIRY, MassCancel.absent());
         scope.instrumentId = instrument.id();
         this.instrument = instrument;
         this.book = instrument.book();
@@ -59,7 +59,7 @@ final class DayOrderExpiry extends LongWork {
 
     @Override
     void end(int order) {
-        withdrawals.expire(order);
+        cancellations.expire(order);
     }
 
     @Override

@@ -11,8 +11,8 @@ final class DisconnectCancel extends LongWork {
 
     /** It is among the {@code pending}, by session, until it has finished. */
     DisconnectCancel(
-            LiveOrders live, Withdrawals withdrawals, int sessionId, Int2ObjectHashMap<DisconnectCancel> pending) {
-        super(live, withdrawals, WorkState.Kind.DISCONNECT, MassCancel.absent());
+            LiveOrders live, Cancellations cancellations, int sessionId, Int2ObjectHashMap<DisconnectCancel> pending) {
+        super(live, cancellations, WorkState.Kind.DISCONNECT, MassCancel.absent());
         scope.sessionId = sessionId;
         this.sessionId = sessionId;
         this.pending = pending;
@@ -36,7 +36,7 @@ final class DisconnectCancel extends LongWork {
 
     @Override
     void end(int order) {
-        withdrawals.withdraw(order, CancelReason.DISCONNECT);
+        cancellations.withdraw(order, CancelReason.DISCONNECT);
     }
 
     @Override

@@ -3,6 +3,8 @@ package org.tallystick.engine.market;
 import static org.tallystick.codecs.types.RejectReason.NONE;
 
 import java.util.function.IntConsumer;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -26,9 +28,12 @@ public final class Exchange {
     private final Executions executions;
     private final PendingWork work;
     private final FrequentRequests frequent;
+    private final NewOrderRules newOrders;
+    private final PreTradeChecks checks;
+    private final PostTradeEffects effects;
     private final OrderEntry entry;
     private final OrderChanges changes;
-    private final Withdrawals withdrawals;
+    private final Cancellations cancellations;
     private final SelfTrades selfTrades;
     private final Cascades cascades;
     private final Expiries expiries;
@@ -44,15 +49,20 @@ public final class Exchange {
         instruments = live.instruments();
         expiries = live.expiries();
         selfTrades = new SelfTrades(orders);
-        withdrawals = new Withdrawals(live, events);
-        executions = new Executions(live, withdrawals, selfTrades, events);
-        Pegs pegs = new Pegs(live, executions);
-        work = new PendingWork(live, withdrawals, events);
+        PegPrices pegPrices = new PegPrices(orders);
+        ReplaceRules replaces = new ReplaceRules(live, pegPrices);
+        newOrders = new NewOrderRules(live);
+        checks = new PreTradeChecks(orders, newOrders, replaces, pegPrices);
+        cancellations = new Cancellations(live, checks, events);
+        effects = new PostTradeEffects(cancellations.links(), events);
+        executions = new Executions(live, cancellations, selfTrades, checks, effects, events);
+        Pegs pegs = new Pegs(live, pegPrices, executions);
+        work = new PendingWork(live, cancellations, events);
         frequent = new FrequentRequests(live, executions, work, events);
-        entry = new OrderEntry(live, executions, withdrawals.links(), pegs, events);
-        changes = new OrderChanges(live, executions, withdrawals, pegs, events);
-        cascades = new Cascades(live, executions, withdrawals.links(), pegs, events);
-        phases = new TradingPhases(live, executions, withdrawals, pegs, work, events);
+        entry = new OrderEntry(live, executions, cancellations.links(), pegPrices, events);
+        changes = new OrderChanges(live, executions, cancellations, replaces, events);
+        phases = new TradingPhases(live, executions, cancellations, pegs, work, events);
+        cascades = new Cascades(live, executions, cancellations.links(), pegs, phases, events);
     }
 
     /** Fixes what a genesis fixes; in clock mode {@code FLOW}, long work is finished within its command. */
@@ -65,31 +75,32 @@ public final class Exchange {
             long maxWorkPerStep) {
         live.begin(shard, maxOpenOrders);
         instruments.begin(maxInstruments);
-        executions.begin(shard, maxFillsPerCommand);
+        effects.tradeIds().begin(shard);
+        executions.begin(maxFillsPerCommand);
         isTimerClock = clockMode != ClockMode.FLOW;
         stepBudget = isTimerClock ? maxWorkPerStep : Long.MAX_VALUE;
         work.bound(stepBudget);
         cascades.bound(stepBudget);
-        entry.maxFollowers = maxWorkPerStep;
+        newOrders.maxFollowers = maxWorkPerStep;
         phases.begin(maxWorkPerStep);
     }
 
     /** Bounds the orders that rest in one book in a call phase, and so the trades of its uncross. */
     public void boundAuctions(long maxAuctionOrders) {
-        entry.maxAuctionOrders = maxAuctionOrders;
+        newOrders.maxAuctionOrders = maxAuctionOrders;
     }
 
     /** Fixes the version of the rules, which is 1 unless something else is said. */
     public void follow(int rulesVersion, SelfTrades.AccountOwners owners) {
-        entry.rulesVersion = rulesVersion;
-        selfTrades.owners(rulesVersion > 1 ? owners : null);
+        newOrders.rules = new Rules(rulesVersion);
+        selfTrades.owners(newOrders.rules.has(Rules.Feature.SELF_TRADE_PREVENTION) ? owners : null);
     }
 
     /** Begins a transaction at this engine time: orders that are due expire. */
     public void advance(long nowNs) {
-        entry.nowNs = nowNs;
+        newOrders.nowNs = nowNs;
         if (expiries.areDue(nowNs)) {
-            expiries.expire(nowNs, stepBudget, withdrawals);
+            expiries.expire(nowNs, stepBudget, cancellations);
         }
     }
 
@@ -104,12 +115,22 @@ public final class Exchange {
         cascades.afterCommand();
     }
 
+    /** Where a limit or a band is added. */
+    public PreTradeChecks checks() {
+        return checks;
+    }
+
+    /** Where a ledger is added. */
+    public PostTradeEffects effects() {
+        return effects;
+    }
+
     public SelfTrades selfTrades() {
         return selfTrades;
     }
 
     LinkedOrders links() {
-        return withdrawals.links();
+        return cancellations.links();
     }
 
     public ListedInstruments instruments() {
@@ -121,7 +142,7 @@ public final class Exchange {
     }
 
     IdCounter tradeIds() {
-        return executions.tradeIds();
+        return effects.tradeIds();
     }
 
     PendingWork work() {
@@ -130,12 +151,29 @@ public final class Exchange {
 
     /** A new order; answers with {@link MarketEvents#orderAccepted} and what follows, or {@link MarketEvents#orderRejected}. */
     public RejectReason newOrder(NewOrder request) {
-        return frequent.enter(request) ? NONE : entry.newOrder(request);
+        Instrument instrument = instruments.get(request.instrumentId);
+        RejectReason reason = checks.newOrder(request, instrument);
+        if (reason != NONE) {
+            events.orderRejected(request, reason);
+        } else if (!frequent.enter(request, instrument)) {
+            entry.enter(request, instrument);
+        }
+        return reason;
     }
 
     /** Two orders of one account as a pair, or three as a bracket: entry, take-profit, stop. All are accepted, or none. */
     public RejectReason newLinkedOrders(NewOrder[] requests) {
-        return entry.newLinkedOrders(requests);
+        Instrument instrument = instruments.get(requests[0].instrumentId);
+        RejectReason reason = checks.linkedOrders(requests, instrument);
+        if (reason == NONE) {
+            entry.enterLinked(requests, instrument);
+        } else {
+            for (int leg = 0; leg < requests.length; leg++) {
+                events.orderRejected(
+                        requests[leg], leg == checks.refusedLeg() ? reason : RejectReason.LINKED_ORDER_REJECTED);
+            }
+        }
+        return reason;
     }
 
     public RejectReason cancel(OrderChange request) {
@@ -143,7 +181,18 @@ public final class Exchange {
     }
 
     public RejectReason replace(OrderChange request) {
-        return frequent.move(request) ? NONE : changes.replace(request);
+        Instrument instrument = instruments.get(request.instrumentId);
+        int order = changes.find(request);
+        RejectReason reason = changes.checkFound(request, order);
+        if (reason == NONE) {
+            reason = checks.replace(request, order, instrument);
+        }
+        if (reason != NONE) {
+            events.orderChangeRejected(request, ChangeKind.REPLACE, reason);
+        } else if (!frequent.move(request, order, instrument)) {
+            changes.replace(request, order, instrument);
+        }
+        return reason;
     }
 
     public RejectReason reduce(OrderChange request) {
@@ -195,7 +244,7 @@ public final class Exchange {
 
     /** Uncrosses a book at a price, {@link NewOrder#ABSENT} to compute it; answers why not, or {@code NONE}. */
     public RejectReason uncross(int instrumentId, long price) {
-        return phases.uncross(instrumentId, price, entry.rulesVersion);
+        return phases.uncross(instrumentId, price, newOrders.rules);
     }
 
     public RejectReason indicative(int instrumentId) {
@@ -229,7 +278,7 @@ public final class Exchange {
     }
 
     public long nextTradeId() {
-        return executions.tradeIds().next();
+        return effects.tradeIds().next();
     }
 
     public int pendingWork() {

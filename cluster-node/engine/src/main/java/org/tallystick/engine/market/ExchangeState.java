@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 import org.agrona.collections.IntIntConsumer;
 import org.agrona.collections.LongArrayList;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
@@ -166,6 +167,17 @@ public final class ExchangeState {
                 "old text id of order",
                 orderId);
         orders.terms().texts().restoreOld(order, text);
+    }
+
+    public void restoreTaggedTerms(long orderId, TaggedTerms terms) {
+        int order = live.find(orderId);
+        require(
+                order != Orders.NONE
+                        && orders.hasTerms(order)
+                        && !orders.terms().isTagged(order),
+                "tagged terms of order",
+                orderId);
+        orders.terms().tag(order, terms);
     }
 
     private boolean isFree(int accountId, OrderText text) {

@@ -14,41 +14,45 @@ import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Sum128;
 import org.tallystick.engine.book.Term;
-import org.tallystick.engine.index.IdCounter;
+import org.tallystick.engine.risk.OrderCandidate;
 
 /** Carries out fills: continuous matching within the bound of fills, and the allocation of an auction at one price. */
 final class Executions {
     private final LiveOrders live;
     private final Orders orders;
     private final OrderTerms terms;
-    private final Withdrawals withdrawals;
+    private final Cancellations cancellations;
     private final LinkedOrders links;
     private final SelfTrades selfTrades;
     private final FillForecast forecast;
     private final MarketEvents events;
-    private final IdCounter tradeIds = new IdCounter();
+    private final PreTradeChecks checks;
+    private final PostTradeEffects effects;
     private final Sum128 volume = new Sum128();
     private long maxFillsPerCommand;
     private long work;
 
-    Executions(LiveOrders live, Withdrawals withdrawals, SelfTrades selfTrades, MarketEvents events) {
+    Executions(
+            LiveOrders live,
+            Cancellations cancellations,
+            SelfTrades selfTrades,
+            PreTradeChecks checks,
+            PostTradeEffects effects,
+            MarketEvents events) {
+        this.checks = checks;
+        this.effects = effects;
         this.live = live;
         this.orders = live.orders();
         this.terms = orders.terms();
-        this.withdrawals = withdrawals;
-        this.links = withdrawals.links();
+        this.cancellations = cancellations;
+        this.links = cancellations.links();
         this.selfTrades = selfTrades;
         this.events = events;
         forecast = new FillForecast(orders, selfTrades, links);
     }
 
-    void begin(int shard, long maxFillsPerCommand) {
-        tradeIds.begin(shard);
+    void begin(long maxFillsPerCommand) {
         this.maxFillsPerCommand = maxFillsPerCommand;
-    }
-
-    IdCounter tradeIds() {
-        return tradeIds;
     }
 
     /** Rises with every order that is met or moved; only differences mean anything. */
@@ -56,9 +60,18 @@ final class Executions {
         return work;
     }
 
-    /** The exchange moves an order that has left its place: says why, and places it. */
+    /** The exchange moves an order that has left its place: says why, and places it. A check may cancel it instead. */
     void move(Instrument instrument, int order, Standing standing, RestateReason reason) {
         work++;
+        if (standing == Standing.ACTIVE || standing == Standing.IN_AUCTION) {
+            OrderCandidate.Way way =
+                    reason == RestateReason.REPEGGED ? OrderCandidate.Way.REPEGGED : OrderCandidate.Way.ACTIVATED;
+            CancelReason refused = checks.move(way, order, standing, orders.leavesQty(order));
+            if (refused != null) {
+                cancellations.withdraw(order, refused);
+                return;
+            }
+        }
         terms.standing(order, standing);
         events.orderRestated(order, orders.leavesQty(order), reason);
         place(instrument, order);
@@ -100,15 +113,19 @@ final class Executions {
         boolean buy = orders.isBuy(taker);
         long price = orders.price(taker);
         long limit = price != Instrument.NO_PRICE ? price : buy ? Long.MAX_VALUE : Long.MIN_VALUE;
+        long furthest = checks.furthestPrice(instrument, buy, limit);
         CancelReason ended = null;
         if (orders.timeInForce(taker) == TimeInForce.FOK || terms.has(taker, Term.MIN_QTY)) {
-            ended = forecast.whyNotFillable(instrument.book(), taker, limit, maxFillsPerCommand);
+            ended = forecast.whyNotFillable(instrument.book(), taker, furthest, maxFillsPerCommand);
         }
         if (ended == null) {
-            ended = match(instrument, taker, buy, limit);
+            ended = match(instrument, taker, buy, furthest);
         }
         if (orders.leavesQty(taker) == 0) {
             return false;
+        }
+        if (furthest != limit && ended == null && instrument.book().isMarketable(buy, limit)) {
+            interrupt(instrument, instrument.book().side(!buy).bestPrice());
         }
         if (ended == null && orders.isImmediate(taker)) {
             ended = OrderRules.hasLimit(orders.ordType(taker))
@@ -116,9 +133,15 @@ final class Executions {
                     : CancelReason.MARKET_REMAINDER;
         }
         if (ended != null) {
-            withdrawals.end(taker, ended);
+            cancellations.end(taker, ended);
         }
         return ended == null;
+    }
+
+    /** Nothing more trades. Pegs and orders for one auction follow the phase when the transaction is settled. */
+    private void interrupt(Instrument instrument, long price) {
+        instrument.interrupt(checks.interrupt(instrument, price));
+        events.phaseChanged(instrument, TradingPhase.CONTINUOUS);
     }
 
     /** Answers why the rest of the taker ends although more could trade, or null. */
@@ -150,7 +173,8 @@ final class Executions {
             fillResting(instrument, maker, quantity);
             orders.fill(taker, quantity);
             AggressorSide aggressor = buy ? AggressorSide.BUY : AggressorSide.SELL;
-            trade(instrument, price, quantity, buy ? taker : maker, buy ? maker : taker, aggressor, isSelfTrade);
+            effects.trade(
+                    instrument, price, quantity, buy ? taker : maker, buy ? maker : taker, aggressor, isSelfTrade);
             afterFill(book, maker);
         }
         return null;
@@ -172,7 +196,7 @@ final class Executions {
         orders.fill(maker, quantity);
         orders.fill(taker, quantity);
         AggressorSide aggressor = buy ? AggressorSide.BUY : AggressorSide.SELL;
-        trade(instrument, price, quantity, buy ? taker : maker, buy ? maker : taker, aggressor, false);
+        effects.trade(instrument, price, quantity, buy ? taker : maker, buy ? maker : taker, aggressor, false);
         if (quantity == open) {
             live.retire(maker);
         }
@@ -183,13 +207,13 @@ final class Executions {
         SelfTradePrevention mode = selfTrades.modeOf(taker);
         if (mode != SelfTradePrevention.DECREMENT) {
             if (mode != SelfTradePrevention.CANCEL_AGGRESSOR) {
-                withdrawals.withdraw(maker, CancelReason.SELF_TRADE);
+                cancellations.withdraw(maker, CancelReason.SELF_TRADE);
             }
             return mode != SelfTradePrevention.CANCEL_RESTING;
         }
         long quantity = Math.min(orders.leavesQty(taker), orders.leavesQty(maker));
         if (quantity == orders.leavesQty(maker)) {
-            withdrawals.withdraw(maker, CancelReason.SELF_TRADE);
+            cancellations.withdraw(maker, CancelReason.SELF_TRADE);
         } else {
             book.reduce(maker, quantity);
             decremented(maker, quantity);
@@ -225,7 +249,8 @@ final class Executions {
                     : Math.min(orders.leavesQty(buy), orders.leavesQty(sell));
             fillResting(instrument, buy, quantity);
             fillResting(instrument, sell, quantity);
-            trade(instrument, price, quantity, buy, sell, AggressorSide.NONE, selfTrades.haveOneOwner(buy, sell));
+            effects.trade(
+                    instrument, price, quantity, buy, sell, AggressorSide.NONE, selfTrades.haveOneOwner(buy, sell));
             afterFill(instrument.book(), buy);
             afterFill(instrument.book(), sell);
             volume.add(0, quantity);
@@ -254,22 +279,6 @@ final class Executions {
             instrument.book().levels().subtract(orders.level(order), quantity);
         }
         orders.fill(order, quantity);
-    }
-
-    private void trade(
-            Instrument instrument,
-            long price,
-            long quantity,
-            int buy,
-            int sell,
-            AggressorSide aggressor,
-            boolean isSelfTrade) {
-        instrument.traded(price);
-        events.trade(tradeIds.take(), price, quantity, buy, sell, aggressor, isSelfTrade);
-        if (instrument.special() != null) {
-            links.traded(buy, quantity);
-            links.traded(sell, quantity);
-        }
     }
 
     /** A resting order ends, or shows its next slice, or stays as it is. */

@@ -52,11 +52,11 @@ final class Expiries {
     }
 
     /** Expires at most so many due orders; instruments that have more wait for {@link #resume}. */
-    void expire(long nowNs, long most, Withdrawals withdrawals) {
+    void expire(long nowNs, long most, Cancellations cancellations) {
         for (long left = most; next.isDue(nowNs); left--) {
             Instrument instrument = instruments.get(next.first());
             if (left > 0) {
-                withdrawals.expire(instrument.special().expiries.first());
+                cancellations.expire(instrument.special().expiries.first());
             } else {
                 postpone(instrument);
             }

@@ -12,9 +12,9 @@ import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
 
 /**
- * The short way of most requests: an ordinary limit order, and its cancel or move by client order id. It
- * only ever accepts. Where a method answers false nothing has changed, and {@link OrderEntry} or {@link OrderChanges}
- * judges the request by all rules.
+ * The short way of most requests: an ordinary limit order, and its cancel or move. An order or a move has passed the
+ * {@link PreTradeChecks}. Where a method answers false nothing has changed, and {@link OrderEntry} or {@link OrderChanges}
+ * carries the request out. Both ways cause the same bytes.
  */
 final class FrequentRequests {
     private final LiveOrders live;
@@ -38,17 +38,11 @@ final class FrequentRequests {
         this.events = events;
     }
 
-    boolean enter(NewOrder request) {
-        Instrument instrument = instruments.get(request.instrumentId);
-        long price = request.price;
-        if (instrument == null
-                || !isOrdinary(request)
-                || !instrument.tradesAt(price)
-                || !instrument.isOrderQuantity(request.quantity)
-                || !live.hasRoom(1)
-                || !names.isFree(request.accountId, request.clOrdId)) {
+    boolean enter(NewOrder request, Instrument instrument) {
+        if (!isOrdinary(request)) {
             return false;
         }
+        long price = request.price;
         long orderId = live.ids().take();
         int order = live.record(request, orderId);
         events.orderAccepted(order);
@@ -88,11 +82,9 @@ final class FrequentRequests {
         return true;
     }
 
-    boolean move(OrderChange request) {
-        Instrument instrument = instruments.get(request.instrumentId);
-        int order = isMove(request) ? names.find(request.accountId, request.origClOrdId) : Orders.NONE;
+    boolean move(OrderChange request, int order, Instrument instrument) {
         long price = request.price;
-        if (!isOrdinary(order, instrument) || !instrument.tradesAt(price)) {
+        if (!isMove(request) || !isOrdinary(order, instrument)) {
             return false;
         }
         OrderBook book = instrument.book();
@@ -100,28 +92,23 @@ final class FrequentRequests {
         long previousPrice = orders.price(order);
         long previousOpen = orders.leavesQty(order);
         boolean keepsQuantity = request.quantity == NewOrder.ABSENT;
-        if (price == previousPrice
-                || book.isMarketable(side, price)
-                || !keepsQuantity && !isWhole(request, order, instrument)) {
+        // Where nothing is filled, both meanings of the quantity agree.
+        if (price == previousPrice || book.isMarketable(side, price) || !keepsQuantity && orders.cumQty(order) > 0) {
             return false;
         }
         book.remove(order);
         orders.reprice(order, price, keepsQuantity ? previousOpen : request.quantity);
         book.rest(order, side, price);
         instrument.touched();
-        events.orderReplaced(order, request.origClOrdId, previousPrice, previousOpen, false, noText);
+        events.orderReplaced(order, orders.clOrdId(order), previousPrice, previousOpen, false, noText);
         return true;
     }
 
-    /** Where nothing is filled, both meanings of the quantity agree. */
-    private boolean isWhole(OrderChange request, int order, Instrument instrument) {
-        return orders.cumQty(order) == 0
-                && request.assumedCumQty == NewOrder.ABSENT
-                && instrument.isOrderQuantity(request.quantity);
-    }
-
     private static boolean isMove(OrderChange request) {
-        return request.clOrdId == NewOrder.ABSENT && request.stopPrice == NewOrder.ABSENT && request.text.isEmpty();
+        return request.price != NewOrder.ABSENT
+                && request.clOrdId == NewOrder.ABSENT
+                && request.stopPrice == NewOrder.ABSENT
+                && request.text.isEmpty();
     }
 
     private boolean isOrdinary(int order, Instrument instrument) {

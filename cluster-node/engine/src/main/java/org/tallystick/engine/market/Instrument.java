@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Standing;
@@ -26,9 +27,7 @@ public final class Instrument {
     private final Divisor tick;
     private final Divisor lot;
     private final int id;
-    private final long mostTicks;
-    private final long leastLots;
-    private final long mostLots;
+
     private TradingPhase phase = TradingPhase.CLOSED;
     private long lastPrice = NO_PRICE;
     private final OrderBook book;
@@ -61,9 +60,6 @@ public final class Instrument {
         this.lot = new Divisor(definition.lotSize());
         this.book = book;
         id = definition.id();
-        mostTicks = Long.MAX_VALUE / definition.tickSize();
-        leastLots = definition.minQty() / definition.lotSize();
-        mostLots = definition.maxQty() / definition.lotSize();
     }
 
     public InstrumentDefinition definition() {
@@ -114,11 +110,18 @@ public final class Instrument {
         }
     }
 
+    /** Leaves continuous trading within the execution of an aggressor. */
+    void interrupt(TradingPhase next) {
+        phase(next);
+        touched();
+        if (special != null) {
+            special.isInterrupted = true;
+        }
+    }
+
     /** Whether orders rest without matching in the present phase. */
     boolean isCall() {
-        return phase == TradingPhase.PRE_OPEN
-                || phase == TradingPhase.OPENING_AUCTION
-                || phase == TradingPhase.CLOSING_AUCTION;
+        return CallPhases.include(phase);
     }
 
     public void watch(LongConsumer tradePrices) {
@@ -232,16 +235,5 @@ public final class Instrument {
         boolean fits = ((ticks ^ sum) & (offset ^ sum)) >= 0
                 && Math.multiplyHigh(sum, definition.tickSize()) == price >> Long.SIZE - 1;
         return fits && allowsSignOf(price) ? price : NO_PRICE;
-    }
-
-    /** Whether orders match now, and this is a positive price on the tick. */
-    boolean tradesAt(long price) {
-        long ticks = tick.exactQuotient(price);
-        return phase == TradingPhase.CONTINUOUS && ticks > 0 && ticks <= mostTicks && !hasDueOrders();
-    }
-
-    boolean isOrderQuantity(long quantity) {
-        long lots = lot.exactQuotient(quantity);
-        return lots >= leastLots && lots <= mostLots;
     }
 }

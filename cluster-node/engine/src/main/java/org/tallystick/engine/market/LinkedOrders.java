@@ -8,23 +8,26 @@ import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.risk.OrderCandidate;
 
 /** Pairs of which one cancels the other, and brackets. A leg has a partner; an entry has only its take-profit. */
 final class LinkedOrders {
     private final LiveOrders live;
     private final Orders orders;
     private final OrderTerms terms;
-    private final Withdrawals withdrawals;
+    private final Cancellations cancellations;
+    private final PreTradeChecks checks;
     private final MarketEvents events;
 
     /** The order that stays although its partner ends. */
     private int spared = Orders.NONE;
 
-    LinkedOrders(LiveOrders live, Withdrawals withdrawals, MarketEvents events) {
+    LinkedOrders(LiveOrders live, Cancellations cancellations, PreTradeChecks checks, MarketEvents events) {
+        this.checks = checks;
         this.live = live;
         this.orders = live.orders();
         this.terms = orders.terms();
-        this.withdrawals = withdrawals;
+        this.cancellations = cancellations;
         this.events = events;
     }
 
@@ -58,7 +61,7 @@ final class LinkedOrders {
             return false;
         }
         spared = other;
-        withdrawals.withdraw(cancelled, CancelReason.OCO);
+        cancellations.withdraw(cancelled, CancelReason.OCO);
         spared = Orders.NONE;
         return true;
     }
@@ -68,8 +71,9 @@ final class LinkedOrders {
             cancel(dissolve(order));
         } else if (terms.has(order, Term.BRACKET_ORDER_ID)) {
             int takeProfit = linked(order, Term.BRACKET_ORDER_ID);
-            grow(takeProfit, quantity, Standing.ELECTED);
-            grow(partner(takeProfit), quantity, Standing.SLEEPING);
+            if (grow(takeProfit, quantity, Standing.ELECTED)) {
+                grow(partner(takeProfit), quantity, Standing.SLEEPING);
+            }
             if (orders.leavesQty(order) == 0) {
                 ended(order);
             }
@@ -121,22 +125,27 @@ final class LinkedOrders {
 
     private void cancel(int order) {
         if (order != Orders.NONE && order != spared) {
-            withdrawals.withdraw(order, CancelReason.OCO);
+            cancellations.withdraw(order, CancelReason.OCO);
         }
     }
 
-    private void grow(int leg, long quantity, Standing standing) {
+    /** False where a check refuses the leg: it is cancelled then, and its partner with it. */
+    private boolean grow(int leg, long quantity, Standing standing) {
         Instrument instrument = live.instruments().of(leg);
         long open = terms.standing(leg) == Standing.HELD ? 0 : orders.leavesQty(leg);
         long before = orders.leavesQty(leg);
+        long grown = open + Math.min(quantity, instrument.definition().maxQty() - open);
+        CancelReason refused = checks.move(OrderCandidate.Way.GROWN, leg, standing, grown);
+        if (refused != null) {
+            cancellations.withdraw(leg, refused);
+            return false;
+        }
         live.leave(instrument, leg);
-        orders.reprice(
-                leg,
-                orders.price(leg),
-                open + Math.min(quantity, instrument.definition().maxQty() - open));
+        orders.reprice(leg, orders.price(leg), grown);
         terms.standing(leg, standing);
         live.rest(instrument, leg);
         events.orderRestated(leg, before, RestateReason.ENTRY_FILLED);
+        return true;
     }
 
     /** Whether the links of an order of a snapshot lead to orders of its instrument that lead back. */

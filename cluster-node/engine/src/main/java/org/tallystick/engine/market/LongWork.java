@@ -7,7 +7,7 @@ import org.tallystick.engine.request.MassCancel;
 abstract class LongWork {
     final LiveOrders live;
     final Orders orders;
-    final Withdrawals withdrawals;
+    final Cancellations cancellations;
     final WorkState.Kind kind;
 
     /** The orders that it means. */
@@ -21,8 +21,8 @@ abstract class LongWork {
 
     boolean started;
 
-    LongWork(LiveOrders live, Withdrawals withdrawals, WorkState.Kind kind, MassCancel scope) {
-        this.withdrawals = withdrawals;
+    LongWork(LiveOrders live, Cancellations cancellations, WorkState.Kind kind, MassCancel scope) {
+        this.cancellations = cancellations;
         this.kind = kind;
         this.scope = scope;
         this.live = live;

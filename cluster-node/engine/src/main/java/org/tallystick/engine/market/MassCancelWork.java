@@ -8,8 +8,8 @@ final class MassCancelWork extends LongWork {
     private final MassCancel request;
     private final MarketEvents events;
 
-    MassCancelWork(LiveOrders live, Withdrawals withdrawals, MarketEvents events, MassCancel request) {
-        super(live, withdrawals, WorkState.Kind.MASS_CANCEL, request);
+    MassCancelWork(LiveOrders live, Cancellations cancellations, MarketEvents events, MassCancel request) {
+        super(live, cancellations, WorkState.Kind.MASS_CANCEL, request);
         this.request = request;
         this.events = events;
     }
@@ -33,7 +33,7 @@ final class MassCancelWork extends LongWork {
 
     @Override
     void end(int order) {
-        withdrawals.withdraw(order, CancelReason.MASS_CANCEL);
+        cancellations.withdraw(order, CancelReason.MASS_CANCEL);
     }
 
     @Override

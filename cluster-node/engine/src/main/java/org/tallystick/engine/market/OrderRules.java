@@ -2,6 +2,7 @@ package org.tallystick.engine.market;
 
 import static org.tallystick.codecs.types.RejectReason.NONE;
 
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
@@ -59,45 +60,45 @@ final class OrderRules {
     }
 
     /** All checks of a new order that need no other order. */
-    static RejectReason checkNew(NewOrder request, Instrument instrument, int rulesVersion, long nowNs) {
+    static RejectReason checkNew(NewOrder request, Instrument instrument, Rules rules, long nowNs) {
         if (isPlain(request)) {
-            return checkBasics(request, instrument, rulesVersion);
+            return checkBasics(request, instrument, rules);
         }
-        if (rulesVersion == 1 || (request.flags & REDUCE_ONLY) != 0) {
+        if (!rules.has(Rules.Feature.ORDER_TERMS) || (request.flags & REDUCE_ONLY) != 0) {
             return RejectReason.UNSUPPORTED;
         }
         RejectReason reason = TermRules.checkContradictions(request);
         if (reason == NONE) {
-            reason = checkBasics(request, instrument, rulesVersion);
+            reason = checkBasics(request, instrument, rules);
         }
         return reason == NONE ? TermRules.checkValues(request, instrument, nowNs) : reason;
     }
 
-    private static RejectReason checkBasics(NewOrder request, Instrument instrument, int rulesVersion) {
-        if (instrument.phase() != TradingPhase.CONTINUOUS
-                && !(instrument.isCall() && mayJoinCall(request, rulesVersion))) {
+    private static RejectReason checkBasics(NewOrder request, Instrument instrument, Rules rules) {
+        if (instrument.phase() != TradingPhase.CONTINUOUS && !(instrument.isCall() && mayJoinCall(request, rules))) {
             return RejectReason.NOT_ALLOWED_IN_PHASE;
         }
         if (instrument.hasDueOrders()) {
             return RejectReason.WORK_PENDING;
         }
         RejectReason reason = checkOrderQuantity(request.quantity, instrument);
-        return reason == NONE ? checkPrice(request, instrument, rulesVersion) : reason;
+        return reason == NONE ? checkPrice(request, instrument, rules) : reason;
     }
 
-    private static boolean mayJoinCall(NewOrder request, int rulesVersion) {
+    private static boolean mayJoinCall(NewOrder request, Rules rules) {
         if (isImmediate(request.timeInForce) || request.ordType == OrdType.MARKET_TO_LIMIT) {
             return false;
         }
-        return request.ordType != OrdType.MARKET || rulesVersion > 1 && request.price == NewOrder.ABSENT;
+        return request.ordType != OrdType.MARKET
+                || rules.has(Rules.Feature.MARKET_ORDERS_IN_CALLS) && request.price == NewOrder.ABSENT;
     }
 
-    private static RejectReason checkPrice(NewOrder request, Instrument instrument, int rulesVersion) {
+    private static RejectReason checkPrice(NewOrder request, Instrument instrument, Rules rules) {
         if (request.ordType != OrdType.LIMIT && request.ordType != OrdType.STOP_LIMIT) {
             if (request.price == NewOrder.ABSENT) {
                 return NONE;
             }
-            if (rulesVersion == 1) {
+            if (!rules.has(Rules.Feature.MARKET_WITH_PROTECTION)) {
                 return RejectReason.PRICE_NOT_ALLOWED;
             }
         }

@@ -15,7 +15,7 @@ final class PendingWork {
 
     private final LiveOrders live;
     private final Orders orders;
-    private final Withdrawals withdrawals;
+    private final Cancellations cancellations;
     private final MarketEvents events;
     private final ArrayDeque<LongWork> queue = new ArrayDeque<>();
 
@@ -30,10 +30,10 @@ final class PendingWork {
     /** Order that the oldest work visits next. */
     private int next = Orders.NONE;
 
-    PendingWork(LiveOrders live, Withdrawals withdrawals, MarketEvents events) {
+    PendingWork(LiveOrders live, Cancellations cancellations, MarketEvents events) {
         this.live = live;
         this.orders = live.orders();
-        this.withdrawals = withdrawals;
+        this.cancellations = cancellations;
         this.events = events;
         live.departures(this);
     }
@@ -53,12 +53,12 @@ final class PendingWork {
     }
 
     void massCancel(MassCancel request) {
-        add(new MassCancelWork(live, withdrawals, events, request));
+        add(new MassCancelWork(live, cancellations, events, request));
         begin();
     }
 
     void expire(Instrument instrument) {
-        add(new DayOrderExpiry(live, withdrawals, instrument));
+        add(new DayOrderExpiry(live, cancellations, instrument));
         begin();
     }
 
@@ -66,7 +66,7 @@ final class PendingWork {
     void disconnect(int sessionId) {
         LongWork pending = disconnects.get(sessionId);
         if (pending == null) {
-            add(new DisconnectCancel(live, withdrawals, sessionId, disconnects));
+            add(new DisconnectCancel(live, cancellations, sessionId, disconnects));
         } else {
             pending.endOrderId = live.ids().next();
             // It may have visited its last order already, and there are more now.
@@ -161,9 +161,9 @@ final class PendingWork {
             return false;
         }
         LongWork work = switch (state.kind()) {
-            case MASS_CANCEL -> new MassCancelWork(live, withdrawals, events, scope);
-            case EXPIRY -> new DayOrderExpiry(live, withdrawals, instrument);
-            case DISCONNECT -> new DisconnectCancel(live, withdrawals, scope.sessionId, disconnects);
+            case MASS_CANCEL -> new MassCancelWork(live, cancellations, events, scope);
+            case EXPIRY -> new DayOrderExpiry(live, cancellations, instrument);
+            case DISCONNECT -> new DisconnectCancel(live, cancellations, scope.sessionId, disconnects);
         };
         work.endOrderId = state.endOrderId();
         work.affected = state.affected();

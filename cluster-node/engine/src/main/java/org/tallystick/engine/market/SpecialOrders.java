@@ -23,6 +23,9 @@ final class SpecialOrders {
     boolean hasDueOrders;
     boolean hasCascade;
 
+    /** Matching was interrupted, and this transaction is not settled yet. */
+    boolean isInterrupted;
+
     // The range of the trades that trailing stops have not seen; empty between transactions.
     long high = Long.MIN_VALUE;
     long low = Long.MAX_VALUE;

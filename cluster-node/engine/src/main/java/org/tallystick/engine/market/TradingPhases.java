@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import static org.tallystick.codecs.types.RejectReason.NONE;
 
 import org.agrona.collections.IntArrayList;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
@@ -19,7 +20,7 @@ final class TradingPhases {
     private final LiveOrders live;
     private final Orders orders;
     private final Executions executions;
-    private final Withdrawals withdrawals;
+    private final Cancellations cancellations;
     private final Pegs pegs;
     private final PendingWork work;
     private final MarketEvents events;
@@ -30,14 +31,14 @@ final class TradingPhases {
     TradingPhases(
             LiveOrders live,
             Executions executions,
-            Withdrawals withdrawals,
+            Cancellations cancellations,
             Pegs pegs,
             PendingWork work,
             MarketEvents events) {
         this.instruments = live.instruments();
         this.live = live;
         this.orders = live.orders();
-        this.withdrawals = withdrawals;
+        this.cancellations = cancellations;
         this.pegs = pegs;
         this.executions = executions;
         this.work = work;
@@ -64,26 +65,31 @@ final class TradingPhases {
         instrument.phase(phase);
         instrument.touched();
         events.phaseChanged(instrument, previous);
-        if (phase != TradingPhase.HALTED) {
-            reviewAuctionOrders(instrument, false);
-        }
-        if (instrument.isCall()) {
-            pegs.follow(instrument);
-        }
+        followPhase(instrument);
         if (phase == TradingPhase.CLOSED) {
             work.expire(instrument);
         }
         return NONE;
     }
 
+    /** Lets the orders for one auction and the pegs follow a new phase. */
+    void followPhase(Instrument instrument) {
+        if (instrument.phase() != TradingPhase.HALTED) {
+            reviewAuctionOrders(instrument, false);
+        }
+        if (instrument.isCall()) {
+            pegs.follow(instrument);
+        }
+    }
+
     /** Uncrosses at a price, or at {@link NewOrder#ABSENT} to compute it. */
-    RejectReason uncross(int instrumentId, long price, int rulesVersion) {
+    RejectReason uncross(int instrumentId, long price, Rules rules) {
         Instrument instrument = instruments.get(instrumentId);
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
         // New slices and trailing stops would move orders past the walk of an expiry.
-        if (instrument.hasDueOrders() || instrument.isExpiring() && rulesVersion > 1) {
+        if (instrument.hasDueOrders() || instrument.isExpiring() && rules.has(Rules.Feature.UNCROSS_WAITS_FOR_EXPIRY)) {
             return RejectReason.WORK_PENDING;
         }
         if (price != NewOrder.ABSENT) {
@@ -121,7 +127,7 @@ final class TradingPhases {
             boolean hasJoined = orders.terms().standing(order) != Standing.AWAITING_AUCTION;
             boolean belongs = !isUncrossed && OrderRules.isItsAuction(orders.timeInForce(order), instrument);
             if (hasJoined && !belongs) {
-                withdrawals.withdraw(order, CancelReason.AUCTION_REMAINDER);
+                cancellations.withdraw(order, CancelReason.AUCTION_REMAINDER);
             } else if (belongs && !hasJoined) {
                 live.leave(instrument, order);
                 Standing standing = orders.ordType(order) == OrdType.MARKET ? Standing.IN_AUCTION : Standing.ACTIVE;

@@ -2,6 +2,7 @@ package org.tallystick.engine.session;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.KeyListRequestDecoder;
 import org.tallystick.codecs.entry.KeyRegistrationDecoder;
 import org.tallystick.codecs.entry.KeyRevocationDecoder;
@@ -25,9 +26,9 @@ public record KeyCommands(
     private static final int PAGE = 16;
 
     /** Takes a new connection in, unless a command has ruled it out since the leader admitted it. */
-    public void open(long connectionId, int rulesVersion, DirectBuffer principal, int offset, int length) {
+    public void open(long connectionId, Rules rules, DirectBuffer principal, int offset, int length) {
         KeyPrincipal proof = KeyPrincipal.decode(principal, offset, length);
-        if (proof != null && rulesVersion == 1) {
+        if (proof != null && !rules.has(Rules.Feature.KEYS)) {
             connections.open(connectionId, "");
             replies.connectionCut(connectionId, RejectReason.UNSUPPORTED_RULES);
             return;

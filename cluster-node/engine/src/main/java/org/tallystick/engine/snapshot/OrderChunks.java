@@ -5,9 +5,11 @@ import java.util.function.IntConsumer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.snapshot.AliasChunkEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.OrderChunkEncoder;
+import org.tallystick.codecs.snapshot.TaggedTermsRecordEncoder;
 import org.tallystick.codecs.snapshot.TermsChunkEncoder;
 import org.tallystick.codecs.snapshot.TextAliasRecordEncoder;
 import org.tallystick.engine.SnapshotSink;
@@ -16,7 +18,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.TextIds;
 
 /**
- * Writes the orders of a snapshot, a chunk at a time: all in book order, then their old names, then their old texts. The
+ * Writes the orders of a snapshot, a chunk at a time: all in book order, then their old names, their old texts and their tagged terms. The
  * market itself is read by the constructor only.
  */
 final class OrderChunks {
@@ -26,13 +28,15 @@ final class OrderChunks {
     private static final int TERMS_CHUNK_ENTRIES = 64;
 
     private final OrderSource source;
-    private final SnapshotSink sink;
+
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[SnapshotSink.MAX_MESSAGE_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OrderChunkEncoder orderChunk = new OrderChunkEncoder();
     private final TermsChunkEncoder termsChunk = new TermsChunkEncoder();
     private final AliasChunkEncoder aliasChunk = new AliasChunkEncoder();
     private final TextAliasRecordEncoder textAlias = new TextAliasRecordEncoder();
+    private final TaggedTermsRecordEncoder taggedRecord = new TaggedTermsRecordEncoder();
+    private final TaggedTerms tagged = new TaggedTerms();
     private final OrderText text = new OrderText();
     private final IntConsumer oldTexts = this::writeOldText;
     private final LongArrayList names = new LongArrayList();
@@ -46,6 +50,7 @@ final class OrderChunks {
     /** Instrument id and first order of each level in turn. */
     private final IntArrayList levels = new IntArrayList();
 
+    private SnapshotSink sink;
     private int nextLevel;
     private int nextOrder = Orders.NONE;
 
@@ -59,9 +64,9 @@ final class OrderChunks {
     long orderCount;
     long aliasCount;
 
-    OrderChunks(OrderSource.Live market, OrderSource source, SnapshotSink sink) {
+    OrderChunks(OrderSource.Live market, OrderSource source) {
         this.source = source;
-        this.sink = sink;
+
         market.state().forEachLevel((instrument, first) -> {
             levels.addInt(instrument);
             levels.addInt(first);
@@ -74,10 +79,14 @@ final class OrderChunks {
         if (texts.oldCount() > 0) {
             walks.add(this::writeOldTexts);
         }
+        if (market.orders().terms().taggedCount() > 0) {
+            walks.add(this::writeTaggedTerms);
+        }
     }
 
     /** Goes on by one chunk; false where all was written before. */
-    boolean writeNext() {
+    boolean writeNext(SnapshotSink to) {
+        sink = to;
         if (walks.isEmpty()) {
             return false;
         }
@@ -208,6 +217,16 @@ final class OrderChunks {
                 .putClOrdText(text.bytes(), 0);
         aliasCount++;
         emit(textAlias.encodedLength());
+    }
+
+    private void writeTaggedTerms() {
+        for (int i = 0; i < count; i++) {
+            if (!source.taggedTerms(handles[i], tagged).isEmpty()) {
+                taggedRecord.wrapAndApplyHeader(buffer, 0, header).orderId(orderIds[i]);
+                tagged.write(buffer, taggedRecord.limit());
+                emit(taggedRecord.encodedLength() + tagged.length());
+            }
+        }
     }
 
     private void emit(int bodyLength) {

@@ -2,6 +2,7 @@ package org.tallystick.engine.snapshot;
 
 import java.util.function.IntConsumer;
 import org.agrona.collections.LongArrayList;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
@@ -21,6 +22,9 @@ interface OrderSource {
     void write(int order, byte[] array, long place);
 
     void writeTerms(int order, OrderTermsEncoder to);
+
+    /** Fills in its tagged terms, and answers them. */
+    TaggedTerms taggedTerms(int order, TaggedTerms into);
 
     /** Fills the list with the client order ids that it had, the latest given up last. */
     void oldNames(int order, LongArrayList names);
@@ -53,6 +57,11 @@ interface OrderSource {
         @Override
         public void writeTerms(int order, OrderTermsEncoder to) {
             terms.write(order, to);
+        }
+
+        @Override
+        public TaggedTerms taggedTerms(int order, TaggedTerms into) {
+            return orders.terms().readTagged(order, into);
         }
 
         @Override

@@ -1,44 +1,47 @@
 package org.tallystick.engine.snapshot;
 
+import java.util.List;
 import java.util.function.BiFunction;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
+import org.tallystick.codecs.snapshot.SnapshotFooterEncoder;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.block.Blocks;
+import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.session.Connections;
-import org.tallystick.engine.session.KeySnapshot;
-import org.tallystick.engine.session.SessionCounts;
-import org.tallystick.engine.session.SessionSnapshotReader;
 
 /** Reads a snapshot back, message by message, and checks everything, in the end the hash over all bytes. */
 public final class SnapshotReader {
     private final Connections connections;
-    private final BlockSnapshotReader blocks;
+    private final Orders orders;
+    private final Blocks blocks;
     private final BiFunction<Genesis, SnapshotHeaderDecoder, TradingVenue> restorer;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SnapshotHeaderDecoder snapshotHeader = new SnapshotHeaderDecoder();
     private final SnapshotFooterDecoder footer = new SnapshotFooterDecoder();
 
-    private SessionSnapshotReader sessions;
-    private KeySnapshot keys;
-    private MarketSnapshotReader market;
-    private AlertAndRequestRecords alertsAndRequests;
+    private List<SnapshotPart> parts;
     private long messages;
     private long hash;
     private boolean finished;
 
     /** The restorer takes over the header, gives the blocks their numbers, and answers what the rest goes into. */
     public SnapshotReader(
-            Connections connections, Blocks blocks, BiFunction<Genesis, SnapshotHeaderDecoder, TradingVenue> restorer) {
+            Connections connections,
+            Orders orders,
+            Blocks blocks,
+            BiFunction<Genesis, SnapshotHeaderDecoder, TradingVenue> restorer) {
         this.connections = connections;
-        this.blocks = new BlockSnapshotReader(blocks);
+        this.orders = orders;
+        this.blocks = blocks;
         this.restorer = restorer;
     }
 
@@ -77,11 +80,10 @@ public final class SnapshotReader {
         if (templateId == SnapshotHeaderDecoder.TEMPLATE_ID) {
             readHeader(buffer, offset);
         } else {
-            boolean known = market.onRecord(templateId, buffer, offset)
-                    || alertsAndRequests.onRecord(templateId, buffer, offset)
-                    || blocks.onRecord(templateId, buffer, offset)
-                    || keys.onRecord(templateId, buffer, offset)
-                    || sessions.onRecord(templateId, buffer, offset, length);
+            boolean known = false;
+            for (int i = 0; !known && i < parts.size(); i++) {
+                known = parts.get(i).read(templateId, buffer, offset, length);
+            }
             require(known, "a record of a snapshot, not template " + templateId);
         }
         return false;
@@ -101,11 +103,8 @@ public final class SnapshotReader {
                         && IdCounter.isNext(genesis.shard(), from.nextTradeId()),
                 "next ids of its shard");
         TradingVenue venue = restorer.apply(genesis, from);
-        sessions = new SessionSnapshotReader(venue.participants(), venue.accounts(), connections, venue.sessions());
-        keys = new KeySnapshot(venue.participants(), connections, venue.sessions());
         new ExchangeState(venue.exchange()).restoreCounters(from.nextOrderId(), from.nextTradeId());
-        market = new MarketSnapshotReader(venue);
-        alertsAndRequests = new AlertAndRequestRecords(venue);
+        parts = SnapshotParts.of(venue, connections, orders, blocks);
     }
 
     /** Throws where the restored engine's hash is another than that of what was read. */
@@ -118,19 +117,24 @@ public final class SnapshotReader {
 
     private void readFooter(DirectBuffer buffer, int offset) {
         SnapshotFooterDecoder expected = footer.wrapAndApplyHeader(buffer, offset, header);
-        market.finishOrders();
-        SessionCounts counts = sessions.complete();
-        check("participants", expected.participants(), counts.participants());
-        check("accounts", expected.accounts(), counts.accounts());
-        check("connections", expected.connections(), counts.connections());
-        check("sessions", expected.sessions(), counts.sessions());
-        check("reports", expected.reports(), counts.reports());
-        check("instruments", expected.instruments(), market.instrumentCount);
-        check("orders", expected.orders(), market.orderCount);
-        check("old names", expected.aliases(), market.aliasCount);
-        check("pending works", expected.works(), market.workCount);
-        check("blocks", expected.blocks(), blocks.blockCount);
-        check("members", expected.members(), blocks.memberCount);
+        UnsafeBuffer bytes = new UnsafeBuffer(new byte[SnapshotFooterEncoder.BLOCK_LENGTH]);
+        SnapshotFooterEncoder counts = new SnapshotFooterEncoder().wrap(bytes, 0);
+        for (SnapshotPart part : parts) {
+            part.finish();
+            part.count(counts);
+        }
+        SnapshotFooterDecoder found = new SnapshotFooterDecoder().wrap(bytes, 0, bytes.capacity(), 0);
+        check("participants", expected.participants(), found.participants());
+        check("accounts", expected.accounts(), found.accounts());
+        check("connections", expected.connections(), found.connections());
+        check("sessions", expected.sessions(), found.sessions());
+        check("reports", expected.reports(), found.reports());
+        check("instruments", expected.instruments(), found.instruments());
+        check("orders", expected.orders(), found.orders());
+        check("old names", expected.aliases(), found.aliases());
+        check("pending works", expected.works(), found.works());
+        check("blocks", expected.blocks(), found.blocks());
+        check("members", expected.members(), found.members());
         if (expected.hash() != hash) {
             throw new SnapshotException("hash of the snapshot is " + Long.toHexString(hash) + ", its footer says "
                     + Long.toHexString(expected.hash()));

@@ -3,24 +3,29 @@ package org.tallystick.engine.snapshot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 import org.agrona.collections.LongArrayList;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
-import org.tallystick.codecs.snapshot.RequestKeyRecordEncoder;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.book.Rows;
+import org.tallystick.engine.book.SideTable;
 
 /**
  * The state at one moment, outside the heap, for a snapshot that is written while the market goes on. Orders are copied as
- * they lie in memory, by handle, which is many times faster than reading them in book order. Behind them come items, each
- * with its length and kind: what only some orders have, and all other messages of the snapshot.
+ * they lie in memory, by handle, which is many times faster than reading them in book order. So are large tables. Items,
+ * each with its length and kind, hold what only some orders have, and all other messages of the snapshot.
  *
  * <p>Its blocks are taken beforehand and kept, since the first touch of memory can cost more than all the rest.
  */
@@ -38,17 +43,19 @@ public final class StateCopy implements OrderSource, AutoCloseable {
     private static final int TERMS = 1;
     private static final int OLD_NAME = 2;
     private static final int OLD_TEXT = 3;
-    private static final int END = 4;
-    private static final int MESSAGE = 5;
+    private static final int TAGGED = 4;
+    private static final int END = 5;
+    private static final int MESSAGE = 6;
 
     /** The next item is in the next block. */
-    private static final int SKIP = 6;
+    private static final int SKIP = 7;
 
     private static final int ITEM_HEADER = Integer.BYTES;
     private static final int TEXT_LENGTH = new OrderText().bytes().length;
 
     private final List<UnsafeBuffer> blocks = new ArrayList<>();
     private final OrderTermsEncoder terms = new OrderTermsEncoder();
+    private final TaggedTerms tagged = new TaggedTerms();
     private final LongArrayList oldNames = new LongArrayList();
     private final OrderText oldText = new OrderText();
     private final IntConsumer oldTexts = order -> {
@@ -59,7 +66,7 @@ public final class StateCopy implements OrderSource, AutoCloseable {
     private final Runnable betweenBlocks;
 
     private long end;
-    private long nextMessage;
+    private int firstOrderBlock;
 
     /** {@code betweenBlocks} runs often while a state is copied, for work that cannot wait. It must not touch the engine. */
     public StateCopy(Runnable betweenBlocks) {
@@ -68,13 +75,14 @@ public final class StateCopy implements OrderSource, AutoCloseable {
 
     /** About the bytes that a copy of this state takes. */
     public static long lengthOf(TradingVenue venue, Orders orders) {
-        int requestKey = ITEM_HEADER + MessageHeaderEncoder.ENCODED_LENGTH + RequestKeyRecordEncoder.BLOCK_LENGTH;
-        return 2 * BLOCK_LENGTH
+
+        return 3 * BLOCK_LENGTH
                 + (long) orders.handleCount() * ORDER_LENGTH
                 + (long) orders.terms().count() * (2 * ITEM_HEADER + OrderTermsEncoder.ENCODED_LENGTH)
                 + (long) venue.exchange().oldNames() * (2 * ITEM_HEADER + Long.BYTES)
                 + (long) orders.terms().texts().oldCount() * (ITEM_HEADER + TEXT_LENGTH)
-                + (long) venue.requests().count() * requestKey
+                + (long) orders.terms().taggedCount() * (ITEM_HEADER + TaggedTerms.MAX_LENGTH)
+                + venue.requests().copyLength()
                 + venue.sessions().budget().bytes() * 5 / 4;
     }
 
@@ -86,34 +94,45 @@ public final class StateCopy implements OrderSource, AutoCloseable {
     /** Takes one more block between snapshots. Copying orders into it has that code compiled before it is needed. */
     public void grow(Orders orders) {
         addBlock();
-        copyOrders(orders, blocks.size() - 1);
+        copyOrders(orders, blocks.size() - 1, blocks.get(blocks.size() - 1));
     }
 
     private void addBlock() {
         blocks.add(new UnsafeBuffer(ByteBuffer.allocateDirect(BLOCK_LENGTH)));
     }
 
-    /** Forgets what it held, and copies all orders; it grows where it must. */
-    void take(OrderSource.Live market) {
-        Orders orders = market.orders();
-        int orderBlocks = (orders.handleCount() + BLOCK_ORDERS - 1) / BLOCK_ORDERS;
-        while (blocks.size() <= orderBlocks) {
+    /** Forgets what it held. */
+    void clear() {
+        end = 0;
+        reachEnd();
+    }
+
+    /** Grows until it has the block of its end. */
+    private void reachEnd() {
+        while (capacity() <= end) {
             betweenBlocks.run();
             addBlock();
         }
-        end = (long) orderBlocks * BLOCK_LENGTH;
+    }
+
+    /** Copies all orders. */
+    void take(OrderSource.Live market) {
+        Orders orders = market.orders();
+        int orderBlocks = (orders.handleCount() + BLOCK_ORDERS - 1) / BLOCK_ORDERS;
+        firstOrderBlock = (int) (nextBlock(end) >>> BLOCK_BITS);
+        end = (long) (firstOrderBlock + orderBlocks) * BLOCK_LENGTH;
+        reachEnd();
         for (int block = 0; block < orderBlocks; block++) {
             betweenBlocks.run();
-            if (copyOrders(orders, block) != 0) {
+            if (copyOrders(orders, block, blocks.get(firstOrderBlock + block)) != 0) {
                 copyItems(market, block * BLOCK_ORDERS, endOf(block, orders));
             }
         }
-        nextMessage = end;
     }
 
     /** Answers 0 where none has terms or old names. Free records are copied too: a branch would cost more. */
-    private int copyOrders(Orders orders, int block) {
-        long place = blocks.get(block).addressOffset();
+    private int copyOrders(Orders orders, int block, UnsafeBuffer into) {
+        long place = into.addressOffset();
         int extras = 0;
         for (int order = block * BLOCK_ORDERS, to = endOf(block, orders); order < to; order++, place += ORDER_LENGTH) {
             extras |= orders.extras(order);
@@ -148,28 +167,59 @@ public final class StateCopy implements OrderSource, AutoCloseable {
             block(place).putLong(offset(place), oldNames.getLong(i));
         }
         market.forEachOldText(order, oldText, oldTexts);
+        if (!market.taggedTerms(order, tagged).isEmpty()) {
+            long place = claim(TAGGED, tagged.length());
+            tagged.write(block(place), offset(place));
+        }
         claim(END, 0);
     }
 
-    void addMessage(DirectBuffer buffer, int offset, int length) {
+    /** Copies a table as it lies in memory. */
+    Rows keepRows(SideTable table) {
+        long first = BitUtil.align(end, Long.BYTES);
+        int columns = table.columns();
+        end = first;
+        table.forEachChunk(this::addLongs);
+        reachEnd();
+        return (row, column) -> {
+            long place = first + ((long) row * columns + column) * Long.BYTES;
+            return block(place).getLong(offset(place));
+        };
+    }
+
+    private void addLongs(long[] values, int count) {
+        betweenBlocks.run();
+        int done = 0;
+        while (done < count) {
+            reachEnd();
+            int part = Math.min(count - done, (BLOCK_LENGTH - offset(end)) / Long.BYTES);
+            long from = UnsafeApi.arrayBaseOffset(long[].class) + (long) done * Long.BYTES;
+            UnsafeApi.copyMemory(
+                    values, from, null, block(end).addressOffset() + offset(end), (long) part * Long.BYTES);
+            done += part;
+            end += (long) part * Long.BYTES;
+        }
+    }
+
+    /** Keeps all that a writer writes. Each call of the result hands over the next message, and is false where none is left. */
+    Predicate<SnapshotSink> keepMessages(Consumer<SnapshotSink> writer) {
+        MutableLong next = new MutableLong(end);
+        writer.accept(this::addMessage);
+        long limit = end;
+        return sink -> {
+            if (next.get() >= limit) {
+                return false;
+            }
+            long item = item(next.get());
+            next.set(item + length(item));
+            sink.onMessage(block(item), offset(item), length(item));
+            return true;
+        };
+    }
+
+    private void addMessage(DirectBuffer buffer, int offset, int length) {
         long place = claim(MESSAGE, length);
         block(place).putBytes(offset(place), buffer, offset, length);
-    }
-
-    /** Place behind the last message that was added. */
-    long end() {
-        return end;
-    }
-
-    /** Hands over the next message; false where none is left before this place. */
-    boolean nextMessage(long limit, SnapshotSink sink) {
-        if (nextMessage >= limit) {
-            return false;
-        }
-        long item = item(nextMessage);
-        nextMessage = item + length(item);
-        sink.onMessage(block(item), offset(item), length(item));
-        return true;
     }
 
     /** Answers the place for an item's content. The header of another still fits behind it. */
@@ -229,7 +279,7 @@ public final class StateCopy implements OrderSource, AutoCloseable {
     }
 
     private long address(int order) {
-        return blocks.get(order / BLOCK_ORDERS).addressOffset() + order % BLOCK_ORDERS * ORDER_LENGTH;
+        return blocks.get(firstOrderBlock + order / BLOCK_ORDERS).addressOffset() + order % BLOCK_ORDERS * ORDER_LENGTH;
     }
 
     @Override
@@ -256,6 +306,12 @@ public final class StateCopy implements OrderSource, AutoCloseable {
     public void writeTerms(int order, OrderTermsEncoder to) {
         long item = first(TERMS, order);
         to.buffer().putBytes(to.offset(), block(item), offset(item), length(item));
+    }
+
+    @Override
+    public TaggedTerms taggedTerms(int order, TaggedTerms into) {
+        long item = first(TAGGED, order);
+        return item == 0 ? into.clear() : into.readGroup(block(item), offset(item), 0);
     }
 
     @Override

@@ -33,7 +33,7 @@ class OrdersTest {
 
     private void checkFields(Side side, OrdType type, TimeInForce timeInForce, int flags) {
         int order = orders.allocate();
-        int attributes = Orders.attributes(Orders.MAX_INSTRUMENT_ID, side, type, timeInForce, flags);
+        long attributes = Orders.attributes(Orders.MAX_INSTRUMENT_ID, side, type, timeInForce, flags);
         orders.initialize(
                 order, Long.MAX_VALUE, Long.MAX_VALUE - 1, 3, Long.MAX_VALUE, Integer.MAX_VALUE, attributes, -1);
         orders.rename(order, 4);
@@ -124,7 +124,7 @@ class OrdersTest {
 
     private int allocate() {
         int order = orders.allocate();
-        int attributes = Orders.attributes(1, Side.BUY, OrdType.LIMIT, TimeInForce.DAY, 0);
+        long attributes = Orders.attributes(1, Side.BUY, OrdType.LIMIT, TimeInForce.DAY, 0);
         orders.initialize(order, 1, 1, 1, 100, 1, attributes, 1);
         return order;
     }

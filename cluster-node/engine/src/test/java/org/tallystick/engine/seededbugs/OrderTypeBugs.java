@@ -104,7 +104,7 @@ final class OrderTypeBugs {
                         "void traded(int order, long quantity) { if (isLeg(order) && orders.leavesQty(order) > 0) return;");
         bug(bugs, "OCO leg left after an election").in("market/Cascades.java", "links.elected(order);", "");
         bug(bugs, "OCO leg left after an expiry")
-                .in("market/Withdrawals.java", "links.ended(order); live.retire(order);", "live.retire(order);");
+                .in("market/Cancellations.java", "links.ended(order); live.retire(order);", "live.retire(order);");
         bug(bugs, "legs of a bracket forget earlier fills")
                 .in("market/LinkedOrders.java", "? 0 : orders.leavesQty(leg)", "? 0 : 0");
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.SigningKey;
@@ -178,7 +179,7 @@ public final class Gate {
 
     boolean mayStay(byte[] principal) {
         KeyPrincipal proof = KeyPrincipal.decode(new UnsafeBuffer(principal), 0, principal.length);
-        if (genesis.rulesVersion() == 1) {
+        if (!genesis.rules().has(Rules.Feature.KEYS)) {
             return proof == null;
         }
         if (proof != null) {

@@ -6,6 +6,7 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.security.AuthorisationService;
 import java.nio.charset.StandardCharsets;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.RejectReason;
 
 /** Admits connections to order entry, and decides who may ask the consensus module for more. */
@@ -30,7 +31,7 @@ public final class IngressAuthenticator extends KeyAuthenticator implements Auth
     /** Under rules 1 another node may run an older release, which reads nothing but a name. */
     @Override
     byte[] proven(String name, String publicKey, long token) {
-        return NodePrincipal.isReserved(name) || gate.genesis().rulesVersion() == 1
+        return NodePrincipal.isReserved(name) || !gate.genesis().rules().has(Rules.Feature.KEYS)
                 ? name.getBytes(StandardCharsets.US_ASCII)
                 : gate.principal(name, publicKey, token).encode();
     }

@@ -4,17 +4,17 @@ import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.engine.book.Orders;
 
 /** Ends orders that are not filled: on request, with their time, or because what was left of them may not rest. */
-final class Withdrawals {
+final class Cancellations {
     private final LiveOrders live;
     private final Orders orders;
     private final MarketEvents events;
     private final LinkedOrders links;
 
-    Withdrawals(LiveOrders live, MarketEvents events) {
+    Cancellations(LiveOrders live, PreTradeChecks checks, MarketEvents events) {
         this.live = live;
         this.orders = live.orders();
         this.events = events;
-        links = new LinkedOrders(live, this, events);
+        links = new LinkedOrders(live, this, checks, events);
     }
 
     LinkedOrders links() {

@@ -1,28 +1,79 @@
 package org.tallystick.engine.snapshot;
 
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.snapshot.BlockHashesRecordDecoder;
+import org.tallystick.codecs.snapshot.BlockHashesRecordEncoder;
 import org.tallystick.codecs.snapshot.MemberRecordDecoder;
+import org.tallystick.codecs.snapshot.MemberRecordEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
+import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
+import org.tallystick.codecs.snapshot.SnapshotFooterEncoder;
+import org.tallystick.engine.SnapshotSink;
+import org.tallystick.engine.block.BlockHashes;
 import org.tallystick.engine.block.Blocks;
 
-/** Reads back what the nodes stated of the last blocks, into blocks whose numbers the header of the snapshot gave. */
-final class BlockSnapshotReader {
+/** What the nodes stated of the last blocks, by block, and what was found about them, by member id. */
+final class BlockRecords implements SnapshotPart {
     private final Blocks blocks;
+    private final UnsafeBuffer out = new UnsafeBuffer(new byte[1024]);
+    private final MessageHeaderEncoder head = new MessageHeaderEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final BlockHashesRecordDecoder hashesRecord = new BlockHashesRecordDecoder();
     private final MemberRecordDecoder memberRecord = new MemberRecordDecoder();
     private long lastBlock;
     private int lastMemberId = -1;
-    long blockCount;
-    long memberCount;
+    private long blockCount;
+    private long memberCount;
 
-    BlockSnapshotReader(Blocks blocks) {
+    BlockRecords(Blocks blocks) {
         this.blocks = blocks;
     }
 
-    /** Takes a record whose header, block length and bounds were checked; answers whether it is about blocks. */
-    boolean onRecord(int templateId, DirectBuffer buffer, int offset) {
+    @Override
+    public void write(SnapshotSink sink) {
+        for (int i = 0; i < Blocks.WINDOW; i++) {
+            BlockHashes report = blocks.report(blocks.firstInWindow() + i);
+            if (report != null) {
+                write(report, sink);
+            }
+        }
+        for (int member = 0; member <= MessageLimits.MAX_MEMBER_ID; member++) {
+            if (blocks.judgedBlock(member) != Blocks.NONE) {
+                MemberRecordEncoder record = new MemberRecordEncoder()
+                        .wrapAndApplyHeader(out, 0, head)
+                        .judgedBlock(blocks.judgedBlock(member))
+                        .divergedBlock(blocks.divergedBlock(member))
+                        .memberId(member);
+                SnapshotParts.emit(record, sink);
+                memberCount++;
+            }
+        }
+    }
+
+    private void write(BlockHashes report, SnapshotSink sink) {
+        BlockHashesRecordEncoder record = new BlockHashesRecordEncoder()
+                .wrapAndApplyHeader(out, 0, head)
+                .block(report.block())
+                .memberCount(report.memberCount());
+        BlockHashesRecordEncoder.HashesEncoder hashes = record.hashesCount(report.reported());
+        for (int member = 0; member <= MessageLimits.MAX_MEMBER_ID; member++) {
+            if (report.hasStated(member)) {
+                hashes.next().hash(report.hash(member)).memberId(member);
+            }
+        }
+        SnapshotParts.emit(record, sink);
+        blockCount++;
+    }
+
+    @Override
+    public void count(SnapshotFooterEncoder footer) {
+        footer.blocks(blockCount).members(memberCount);
+    }
+
+    @Override
+    public boolean read(int templateId, DirectBuffer buffer, int offset, int length) {
         switch (templateId) {
             case BlockHashesRecordDecoder.TEMPLATE_ID -> read(hashesRecord.wrapAndApplyHeader(buffer, offset, header));
             case MemberRecordDecoder.TEMPLATE_ID -> read(memberRecord.wrapAndApplyHeader(buffer, offset, header));

@@ -1,0 +1,138 @@
+package org.tallystick.engine.market;
+
+import static org.tallystick.codecs.types.RejectReason.NONE;
+
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.engine.book.BookSide;
+import org.tallystick.engine.book.EntryList;
+import org.tallystick.engine.book.OrderTerms;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.request.NewOrder;
+
+/** What the matching rules ask of a new order in the market as it is, in the order of {@code docs/matching-rules.md}. */
+final class NewOrderRules {
+    /** Orders of a bracket: entry, take-profit and stop. */
+    static final int BRACKET = 3;
+
+    // Set by the exchange.
+    long maxAuctionOrders = Long.MAX_VALUE;
+    long maxFollowers;
+    Rules rules = new Rules(1);
+    long nowNs;
+
+    private final ListedInstruments instruments;
+    private final LiveOrders live;
+    private final OrderTerms terms;
+
+    NewOrderRules(LiveOrders live) {
+        this.instruments = live.instruments();
+        this.live = live;
+        this.terms = live.orders().terms();
+    }
+
+    /** An order that comes alone; its instrument is null where that is unknown. */
+    RejectReason check(NewOrder request, Instrument instrument) {
+        RejectReason reason = checkOrder(request, instrument);
+        if (reason == NONE) {
+            reason = checkText(request);
+        }
+        return reason == NONE ? checkMarket(request, instrument, 1) : reason;
+    }
+
+    /** One order of a pair or bracket, after those before it. */
+    RejectReason checkLinked(NewOrder[] requests, int index, Instrument instrument) {
+        NewOrder request = requests[index];
+        RejectReason reason =
+                requests.length == BRACKET && index == 0 ? NONE : TermRules.checkLeg(request, requests[0]);
+        if (reason == NONE) {
+            reason = checkOrder(request, instrument);
+        }
+        for (int i = 0; reason == NONE && i < index; i++) {
+            if (requests[i].clOrdId == request.clOrdId) {
+                reason = RejectReason.DUPLICATE_CL_ORD_ID;
+            }
+        }
+        for (int i = 0; reason == NONE && i < index && !request.terms.text.isEmpty(); i++) {
+            if (requests[i].terms.text.isSameAs(request.terms.text)) {
+                reason = request.refuse(OrderField.CL_ORD_TEXT, RejectReason.DUPLICATE_CL_ORD_ID);
+            }
+        }
+        if (reason == NONE) {
+            reason = checkText(request);
+        }
+        return reason == NONE ? checkMarket(request, instrument, requests.length) : reason;
+    }
+
+    private RejectReason checkOrder(NewOrder request, Instrument instrument) {
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        RejectReason reason = OrderRules.checkNew(request, instrument, rules, nowNs);
+        return reason == NONE && !live.names().isFree(request.accountId, request.clOrdId)
+                ? RejectReason.DUPLICATE_CL_ORD_ID
+                : reason;
+    }
+
+    private RejectReason checkText(NewOrder request) {
+        boolean isFree = request.terms.text.isEmpty()
+                || terms.texts().find(request.accountId, request.terms.text) == Orders.NONE;
+        return isFree ? NONE : request.refuse(OrderField.CL_ORD_TEXT, RejectReason.DUPLICATE_CL_ORD_ID);
+    }
+
+    /** Whether there is room for so many orders, and the prices that this one needs. */
+    private RejectReason checkMarket(NewOrder request, Instrument instrument, int count) {
+        // An uncross is one transaction: the orders that wait for it are bounded, and with them its trades.
+        if (!live.hasRoom(count) || instrument.isCall() && instrument.book().orderCount() + count > maxAuctionOrders) {
+            return RejectReason.BOUND_REACHED;
+        }
+        OrdType type = request.ordType;
+        Standing standing = standingOf(request, instrument);
+        if (standing != Standing.ACTIVE || OrderRules.isForOneAuction(request.timeInForce)) {
+            SpecialOrders special = instruments.special(instrument);
+            EntryList list = special.listOf(type, request.timeInForce, standing);
+            if (list != null
+                    && list.size() + count > (list == special.auctionOrders ? maxAuctionOrders : maxFollowers)) {
+                return RejectReason.BOUND_REACHED;
+            }
+            boolean lacksPrice =
+                    (type == OrdType.MARKET || type == OrdType.DARK) && instrument.lastPrice() == Instrument.NO_PRICE
+                            || type == OrdType.TRAILING_STOP
+                                    && TrailingStops.firstStop(instrument, request) == Instrument.NO_PRICE;
+            return lacksPrice ? RejectReason.NO_REFERENCE_PRICE : NONE;
+        }
+        if (type == OrdType.MARKET_TO_LIMIT && opposite(request, instrument).isEmpty()) {
+            return RejectReason.NO_LIQUIDITY;
+        }
+        return OrderRules.isPostOnly(request.flags)
+                ? OrderRules.checkPassive(instrument, request.side, request.price)
+                : NONE;
+    }
+
+    static BookSide opposite(NewOrder request, Instrument instrument) {
+        return instrument.book().side(request.side != Side.BUY);
+    }
+
+    /** Where a new order goes; a peg is parked until it has its price. */
+    static Standing standingOf(NewOrder request, Instrument instrument) {
+        if (OrderRules.isForOneAuction(request.timeInForce)
+                && !OrderRules.isItsAuction(request.timeInForce, instrument)) {
+            return Standing.AWAITING_AUCTION;
+        }
+        return switch (request.ordType) {
+            case STOP, STOP_LIMIT, TRAILING_STOP, DARK_ABOVE, DARK_BELOW, DARK -> Standing.SLEEPING;
+            case PEGGED -> Standing.PARKED;
+            case MARKET -> instrument.isCall() ? Standing.IN_AUCTION : Standing.ACTIVE;
+            default -> Standing.ACTIVE;
+        };
+    }
+
+    /** Where an order of a pair or bracket goes. */
+    static Standing standingOf(NewOrder[] requests, int index, Instrument instrument) {
+        return requests.length == BRACKET && index > 0 ? Standing.HELD : standingOf(requests[index], instrument);
+    }
+}
