@@ -114,7 +114,10 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
             return first;
         }
         long[] result = {first};
-        await("the exchange takes a message", () -> (result[0] = writer.getAsLong()) > 0);
+        await("the exchange takes a message", () -> {
+            result[0] = writer.getAsLong();
+            return result[0] > 0;
+        });
         return result[0];
     }
 

@@ -50,7 +50,9 @@ public final class RequestOutcome {
     private long logPosition;
     private boolean hasLostReports;
 
-    RequestOutcome() {}
+    RequestOutcome() {
+        // Only a RequestClient makes one.
+    }
 
     /** {@return what became of the request} */
     public Status status() {
