@@ -278,7 +278,7 @@ final class ClusterCommands {
                 "Empties the folder of a stopped node, so that the other nodes fill it again.",
                 "For a node whose data is damaged or missing. Its vote stays; the old data moves to a dated folder",
                 "beside it, and 'start' starts the node. Reseed a node only while the others have everything that was",
-                "acknowledged: see 'Reseeding a node' in docs/operations.md."
+                "acknowledged: see 'Reseeding a node' in docs/failures.md."
             },
             exitCodeList = {"0:the folder is ready to be filled", "1:the node runs, or nobody could fill it"},
             footerHeading = "%nExample:%n",

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program of the README, as a reader copies it: the source, the flags for Java, and what it prints. */
+/** The program of docs/install.md, as a reader copies it: the source, the flags for Java, and what it prints. */
 class FirstOrderTest {
     private static final String FENCE = "```";
 
@@ -19,7 +19,7 @@ class FirstOrderTest {
     private Path folder;
 
     @Test
-    void shouldTradeFromTheProgramOfTheReadme() throws Exception {
+    void shouldTradeFromTheProgramOfTheManual() throws Exception {
         List<String> blocks = blocksFrom("## In your own program");
         Path source = folder.resolve("FirstOrder.java");
         Files.writeString(source, blocks.get(0));
@@ -37,8 +37,8 @@ class FirstOrderTest {
     }
 
     private static List<String> blocksFrom(String heading) throws IOException {
-        String readme = Files.readString(Path.of(System.getProperty("tallystick.root"), "README.md"));
-        String[] parts = readme.substring(readme.indexOf(heading)).split("(?m)^" + FENCE);
+        String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs", "install.md"));
+        String[] parts = page.substring(page.indexOf(heading)).split("(?m)^" + FENCE);
         List<String> blocks = new ArrayList<>();
         for (int i = 1; i < parts.length; i += 2) {
             blocks.add(parts[i].substring(parts[i].indexOf('\n') + 1));

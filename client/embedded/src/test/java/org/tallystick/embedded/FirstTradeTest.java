@@ -7,7 +7,7 @@ import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
 
-/** The test that docs/trader.md begins with. */
+/** The first example of docs/client.md. */
 class FirstTradeTest {
     @Test
     void shouldTrade() {

@@ -44,7 +44,7 @@ public final class NodeSettings {
                 "none: a node alone, over shared memory",
                 "1 to 9 members",
                 "base ports of all members in the order of their ids; each takes five UDP ports in a row"),
-        OPEN_NETWORK("openNetwork", "true or false", "false", "", "whether other addresses than loopback may be bound"),
+        OPEN_NETWORK("openNetwork", "true or false", "false", "", "whether the node may listen beyond loopback"),
         REQUIRE_KEYS(
                 "requireKeys",
                 "true or false",
@@ -56,13 +56,13 @@ public final class NodeSettings {
                 "public key,...",
                 "none",
                 "64 hexadecimal digits each",
-                "administers the exchange without being registered, until it is revoked"),
+                "key that administers the exchange without being registered, until it is revoked"),
         NODE_KEY(
                 "nodeKey",
                 "path",
                 "none",
                 "a readable private key",
-                "with which the nodes prove themselves to each other; the same on all"),
+                "key with which the nodes authenticate each other; the same on all nodes"),
         DURABILITY("durability", "", "disk", "disk, memory", "what an acknowledged command survives"),
         THREADING("threading", "", "local", "local, quiet, dedicated", "how the node uses the cores"),
         CPUS(
@@ -84,20 +84,29 @@ public final class NodeSettings {
                 "duration",
                 "60s",
                 "heartbeatTimeout to 1h, above 1s",
-                "after which a part or a client of the media driver that does nothing is given up"),
-        MAX_CONNECTIONS("maxConnections", "number", "1024", "1 to 10000", "connections at once"),
+                "time after which a stalled part of the node, or client of its media driver, counts as dead"),
+        MAX_CONNECTIONS("maxConnections", "number", "1024", "1 to 10000", "most connections at once"),
         MTU("mtu", "bytes", "8k", "1408 to 65504, by 32", "greatest length of a frame on the network"),
-        LOG_TERM_LENGTH("logTermLength", "bytes", "16m", "64k to 1g, a power of two", "term of the Raft log"),
-        TERM_LENGTH("termLength", "bytes", "1m", "64k to 1g, a power of two", "term of other streams"),
+        LOG_TERM_LENGTH(
+                "logTermLength",
+                "bytes",
+                "16m",
+                "64k to 1g, a power of two",
+                "length of Aeron's term buffers for the Raft log"),
+        TERM_LENGTH(
+                "termLength",
+                "bytes",
+                "1m",
+                "64k to 1g, a power of two",
+                "length of Aeron's term buffers for other streams"),
         SEGMENT_LENGTH(
                 "segmentLength",
                 "bytes",
                 "64m",
                 "logTermLength to 1g, a power of two",
-                "file of a recording; fixed with the first start"),
+                "length of a recording's files; fixed at the first start"),
         SNAPSHOT_INTERVAL("snapshotInterval", "duration", "0", "0 for never, to 30d", "time between two snapshots"),
-        SNAPSHOT_LOG_LENGTH(
-                "snapshotLogLength", "bytes", "512m", "0 for never", "log after which the next snapshot is taken"),
+        SNAPSHOT_LOG_LENGTH("snapshotLogLength", "bytes", "512m", "0 for never", "bytes of log between two snapshots"),
         SNAPSHOT_ON_STOP("snapshotOnStop", "true or false", "false", "", "whether stopping takes a snapshot first"),
         SNAPSHOTS_KEPT("snapshotsKept", "number", "2", "2 or more, 0 for all", "newest snapshots that are kept"),
         SNAPSHOT_COPY_LENGTH(
@@ -123,14 +132,14 @@ public final class NodeSettings {
                 "log position",
                 "none",
                 "the one that the node names when it refuses to start",
-                "accepts that all after it is lost; to be removed again after the start"),
+                "accepts the loss of all log after this position; remove it after the start"),
         METRICS("metrics", "host:port", "none", "a loopback address unless openNetwork", "where the metrics page is"),
         LOG(
                 "log",
                 "path",
                 "node.log in the folder",
                 "none for no file",
-                "file of elections, warnings and errors; put aside at 8 MiB, four of those are kept");
+                "file of elections, warnings and errors; rotated at 8 MiB, and four old files are kept");
 
         public final String text;
         public final String unit;

@@ -18,9 +18,9 @@ import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportTable;
 
-/** What docs/sql-store.md says of tables and views is what stores have. */
+/** What docs/sql-tables.md says of tables and views is what stores have. */
 final class SqlStorePageTest {
-    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs", "sql-store.md");
+    private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs", "sql-tables.md");
     private static final Pattern VIEW = Pattern.compile("CREATE OR REPLACE (?:VIEW|MACRO|FUNCTION) (\\w+)");
 
     @ParameterizedTest
