@@ -23,17 +23,18 @@ record MainSource(String module, String text) {
 
     /** The folders of all modules that have main sources, apart from the test support. */
     static List<String> modules() throws IOException {
-        List<String> folders = new ArrayList<>(List.of(""));
-        for (int i = 0; i < folders.size(); i++) {
-            Path parent = Path.of(folders.get(i));
-            Matcher module =
-                    MODULE.matcher(Files.readString(ROOT.resolve(parent).resolve("pom.xml")));
-            module.results()
-                    .forEach(found -> folders.add(parent.resolve(found.group(1)).toString()));
-        }
-        return folders.stream()
+        return modulesFrom(Path.of("")).stream()
                 .filter(folder -> Files.isDirectory(sources(folder)) && !folder.equals("test-support"))
                 .toList();
+    }
+
+    private static List<String> modulesFrom(Path folder) throws IOException {
+        List<String> folders = new ArrayList<>(List.of(folder.toString()));
+        Matcher module = MODULE.matcher(Files.readString(ROOT.resolve(folder).resolve("pom.xml")));
+        while (module.find()) {
+            folders.addAll(modulesFrom(folder.resolve(module.group(1))));
+        }
+        return folders;
     }
 
     /** All files, by the full names of their classes. */

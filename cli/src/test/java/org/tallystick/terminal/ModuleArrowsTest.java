@@ -66,6 +66,13 @@ class ModuleArrowsTest {
     private static final Pattern DEPENDENCY = Pattern.compile(
             "(?s)<dependency>\\s*<groupId>org.tallystick</groupId>\\s*<artifactId>tallystick-([^<]*)<(.*?)</dependency>");
 
+    /** The packages of the generated codecs, which have no source in the repository. */
+    private static final Set<String> GENERATED = Set.of(
+            "org.tallystick.codecs.entry",
+            "org.tallystick.codecs.events",
+            "org.tallystick.codecs.snapshot",
+            "org.tallystick.codecs.types");
+
     private static final Map<String, String> MODULE_OF_FILE = new HashMap<>();
     private static JavaClasses all;
 
@@ -171,9 +178,10 @@ class ModuleArrowsTest {
     /** The module that has the source of a class; empty if it is no class of the product. */
     private static String moduleOf(JavaClass type) {
         String name = type.getBaseComponentType().getName();
-        // The generated codecs have no source in the repository.
-        boolean isGenerated = name.matches("org\\.tallystick\\.codecs\\.(entry|events|snapshot|types)\\..*");
-        return isGenerated ? "codecs" : MODULE_OF_FILE.getOrDefault(name.split("\\$")[0], "");
+        int nested = name.indexOf('$');
+        String file = nested < 0 ? name : name.substring(0, nested);
+        return MODULE_OF_FILE.getOrDefault(
+                file, GENERATED.contains(type.getBaseComponentType().getPackageName()) ? "codecs" : "");
     }
 
     private static Set<String> words(String text) {
