@@ -100,6 +100,9 @@
     <fuzz.instrumented>false</fuzz.instrumented>
     <fuzz.jvm></fuzz.jvm>
 
+    <!-- Set by the profile quick. -->
+    <quick.jvm/>
+
     <!-- Where tests look for recorded market data: -Dtallystick.data, else TALLYSTICK_DATA, else beside the checkout. -->
     <tallystick.root>${maven.multiModuleProjectDirectory}</tallystick.root>
     <tallystick.data>${tallystick.root}/../shared/data</tallystick.data>
@@ -398,7 +401,7 @@
             <forkCount>${test.forks}</forkCount>
             <!-- Jazzer brings its agent along when it runs. -->
             <argLine>${jvm.opens} --add-opens java.base/sun.nio.ch=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.jvm}
-              -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${fuzz.jvm}</argLine>
+              -XX:+UseSerialGC -Dtallystick.ports=${test.ports} ${fuzz.jvm} ${quick.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <tallystick.root>${tallystick.root}</tallystick.root>
@@ -527,6 +530,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Leaves out the tests that start a process or take several seconds, the archive and the format check. Campaigns run fewer seeds. -->
+      <id>quick</id>
+      <properties>
+        <excludedGroups>process,slow</excludedGroups>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <spotless.check.skip>true</spotless.check.skip>
+        <!-- The JDK knows no such launch mechanism, so a test that starts a process fails with this name in its error. -->
+        <quick.jvm>-Djdk.lang.Process.launchMechanism=this_test_needs_the_tag_process -Djdk.attach.allowAttachSelf=true
+          -Dtallystick.random.flows=40 -Dtallystick.elections.seeds=40 -Dtallystick.lossy.seeds=10 -Dtallystick.seeds=2</quick.jvm>
+      </properties>
+    </profile>
     <profile>
       <!-- PMD on the Java files that .ci/lint-exempt.txt does not name. -->
       <id>lint</id>

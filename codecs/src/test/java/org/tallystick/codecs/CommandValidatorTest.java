@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -266,6 +267,7 @@ final class CommandValidatorTest {
     /** An enumeration has exactly the values of the schema, a set exactly its choices. */
     @ParameterizedTest
     @MethodSource("fields")
+    @Tag("slow")
     void shouldRefuseUnknownValuesOfEnumerationsAndSets(String message, SchemaReader.Field field) {
         boolean isSet = field.type().equals("SET");
         if (!isSet && !field.type().equals("ENUM")) {

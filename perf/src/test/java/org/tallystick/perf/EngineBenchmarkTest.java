@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.flow.generate.FlowGenerator;
@@ -17,6 +18,7 @@ import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 
 /** The compared books do the same work, and the figures of the benchmarks without a cluster are plausible. */
+@Tag("process")
 final class EngineBenchmarkTest {
     private static final int OPERATIONS = 20_000;
 

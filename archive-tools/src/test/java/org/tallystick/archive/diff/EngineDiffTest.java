@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.tallystick.node.storage.StorageException;
 
 /** What was recorded, against another build of the engine in a process of its own. */
 @Timeout(120)
+@Tag("process")
 class EngineDiffTest {
     @TempDir
     private static Path shared;

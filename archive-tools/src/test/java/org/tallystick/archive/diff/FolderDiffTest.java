@@ -9,6 +9,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.replay.EventFrame;
@@ -23,6 +24,7 @@ import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.StoredRecording;
 
 /** The records of two nodes, byte for byte. */
+@Tag("slow")
 class FolderDiffTest {
     @TempDir
     private static Path shared;

@@ -18,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.tallystick.testing.Polling;
 
 @Timeout(180)
 @Order(1)
+@Tag("slow")
 final class EventTailTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 

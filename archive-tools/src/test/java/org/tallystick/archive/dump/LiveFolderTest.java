@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.tallystick.testing.Polling;
 
 /** A node's folder read again and again while the node is under load. */
 @Timeout(120)
+@Tag("slow")
 final class LiveFolderTest {
     private static final int ROUNDS = 8;
     private static final int BURSTS = 20;

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.tallystick.codecs.types.TradingPhase;
 
 /** Prices, quantities, their products and sums, for instruments at the limits of what the engine accepts. */
 @Timeout(120)
+@Tag("process")
 final class AmountsTest {
     private static final long MAX = Long.MAX_VALUE;
     private static final BigDecimal GREATEST = BigDecimal.valueOf(MAX);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 
 /** A book at any multiple of the interval is its last sample before. */
 @Timeout(60)
+@Tag("slow")
 final class BookSamplesTest {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int DEPTH = 2;

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.RowBatch;
 
 /** Feeding a DuckDB file. */
+@Tag("slow")
 final class DuckDbExportTest extends StoreExportContract {
     @TempDir
     private Path folder;
@@ -53,6 +55,7 @@ final class DuckDbExportTest extends StoreExportContract {
     }
 
     @Test
+    @Tag("process")
     void shouldRefuseAFileThatAnotherProcessFeeds() throws Exception {
         try (ExportProcess other = ExportProcess.start(recorded(), address(), ExportOptions.ALL, 1)) {
             // It has the file then, and a batch for every event takes longer than this test.

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 
 /** Tables as files. */
 @Timeout(120)
+@Tag("slow")
 final class FileExportTest {
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
 

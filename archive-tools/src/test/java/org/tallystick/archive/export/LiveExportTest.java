@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.tallystick.testing.Polling;
 /** Following a node that is a process of its own. */
 @Timeout(240)
 @Order(1)
+@Tag("process")
 final class LiveExportTest {
     private static final int ROWS = 4_000;
     private static final long ROWS_PER_SECOND = 2_500;

@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
@@ -24,6 +25,7 @@ import org.tallystick.archive.table.ExportTable;
 
 /** Feeding a PostgreSQL schema, of a real server. */
 @Order(1)
+@Tag("process")
 final class PostgresExportTest extends StoreExportContract {
     @Override
     String newAddress() {

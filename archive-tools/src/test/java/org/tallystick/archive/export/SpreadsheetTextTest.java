@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.dump.CommandDump;
@@ -30,6 +31,7 @@ import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** Users' text that a spreadsheet would take for a formula gets an apostrophe in CSV, and nowhere else. */
+@Tag("slow")
 final class SpreadsheetTextTest {
     private static final List<String> TEXTS =
             List.of("=SYM", "+description", "@firm", "-account", "=session", "=1+1", "'=2", "@SUM(1)");

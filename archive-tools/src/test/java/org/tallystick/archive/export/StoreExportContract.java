@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,11 +133,13 @@ abstract class StoreExportContract {
     }
 
     @Test
+    @Tag("process")
     void shouldLoseAndRepeatNothingWhenKilled() throws Exception {
         shouldSurviveKills(ExportOptions.ALL);
     }
 
     @Test
+    @Tag("process")
     void shouldSampleTheSameBooksWhenKilled() throws Exception {
         shouldSurviveKills(WITH_BOOKS);
 

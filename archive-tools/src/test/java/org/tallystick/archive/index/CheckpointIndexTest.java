@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.index.CheckpointIndex.Spacing;
@@ -35,6 +36,7 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.StorageException;
 
 /** An index of a log: made, found again, extended, damaged, of another log. */
+@Tag("slow")
 class CheckpointIndexTest {
     private static final Spacing EVERY_100 = new Spacing(100, 0);
 

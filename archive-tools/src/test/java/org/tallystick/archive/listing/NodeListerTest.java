@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.StoredRecording;
 
 @Timeout(120)
+@Tag("process")
 final class NodeListerTest {
     @TempDir
     private static Path recorded;

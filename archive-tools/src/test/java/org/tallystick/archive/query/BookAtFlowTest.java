@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.index.Checkpoint;
@@ -37,6 +38,7 @@ import org.tallystick.node.Durability;
 import org.tallystick.testing.ShanghaiDay;
 
 /** The book at a time is that of the engine alone after all rows of the flow up to that time. */
+@Tag("slow")
 class BookAtFlowTest {
     private static final long TIME_STEP_NS = 20_000_000;
 

@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.diff.FolderDiff;
@@ -150,6 +151,7 @@ final class EveryEventTest {
     }
 
     @Test
+    @Tag("process")
     void shouldExportAndCheckInPostgres() {
         assertExportsAndChecks(TestPostgres.newAddress());
     }
@@ -278,6 +280,7 @@ final class EveryEventTest {
     }
 
     @Test
+    @Tag("process")
     void shouldReadInPython() throws IOException, InterruptedException {
         Path script = Path.of(System.getProperty("tallystick.root", ".."), "client/python/read_recording.py");
         Process python;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.index.CheckpointIndex;
@@ -28,6 +29,7 @@ import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
 
 /** Whatever an exchange recorded in a day can be explained. */
+@Tag("slow")
 class ExplainAnythingTest {
     private static final int TRADES = 25;
     private static final int OTHERS = 40;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class StateAtTest {
     @EnumSource(
             value = ClockMode.class,
             names = {"LOG", "FLOW"})
+    @Tag("slow")
     void shouldReachEveryPlaceOfALog(ClockMode clock) {
         market(clock);
         history(120);

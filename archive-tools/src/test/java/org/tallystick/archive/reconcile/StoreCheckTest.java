@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.tallystick.archive.table.ExportTable;
 
 /** What a check finds in stores that were tampered with, and that it finds nothing in one that was not. */
 @Timeout(300)
+@Tag("slow")
 final class StoreCheckTest {
     private static final ExportOptions OPTIONS =
             new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), 3);
@@ -268,6 +270,7 @@ final class StoreCheckTest {
     }
 
     @Test
+    @Tag("process")
     void shouldRefuseWhatIsNotThere() {
         ExportException noFile =
                 assertThrows(ExportException.class, () -> check("duckdb:" + folder.resolve("none.duckdb")));
@@ -279,6 +282,7 @@ final class StoreCheckTest {
     }
 
     @Test
+    @Tag("process")
     void shouldFindWhatIsWrongInEveryTableOfPostgres() throws SQLException {
         String address = TestPostgres.newAddress();
         export(address);

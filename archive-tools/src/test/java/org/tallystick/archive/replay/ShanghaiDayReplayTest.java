@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.tallystick.testing.ShanghaiDay;
 
 /** A recorded day of a real exchange through a node, and its log through an engine again. */
 @Timeout(120)
+@Tag("slow")
 class ShanghaiDayReplayTest {
     @TempDir
     private Path folder;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.tallystick.testing.Polling;
 
 /** A day through three node processes: each node's own log gives each node's own record. */
 @Timeout(240)
+@Tag("process")
 class ThreeNodesReplayTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int ROWS = 4_000;

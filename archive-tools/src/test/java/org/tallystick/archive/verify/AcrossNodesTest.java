@@ -12,6 +12,7 @@ import java.util.List;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.tallystick.testing.TestFiles;
 
 /** Nodes against each other: who differs is named, and what a node's own records say about it is not told again. */
 @Timeout(300)
+@Tag("slow")
 class AcrossNodesTest {
     @TempDir
     Path folder;

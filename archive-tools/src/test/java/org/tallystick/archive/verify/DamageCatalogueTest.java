@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.tallystick.testing.StoredNode;
 
 /** Each damage of the catalogue, planted into the folder of a node: found, named, placed, and told once. */
 @Timeout(300)
+@Tag("slow")
 class DamageCatalogueTest {
     @TempDir
     static Path folder;

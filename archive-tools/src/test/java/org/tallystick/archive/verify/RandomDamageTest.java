@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.tallystick.testing.StoredRecording;
  * and {@code -Dtallystick.damage.seed} ask for more, and for others.
  */
 @Timeout(600)
+@Tag("slow")
 class RandomDamageTest {
     private static final int FLIPS = Integer.getInteger("tallystick.damage.flips", 12);
     private static final long SEED = Long.getLong("tallystick.damage.seed", 20_230_207);

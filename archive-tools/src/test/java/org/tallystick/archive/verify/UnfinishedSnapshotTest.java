@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.tallystick.testing.TestNode;
 
 /** A large snapshot is written while the node goes on. Until it is whole, it is neither damage nor a snapshot. */
 @Timeout(180)
+@Tag("slow")
 class UnfinishedSnapshotTest {
     private static final int ORDERS = 140_000;
 

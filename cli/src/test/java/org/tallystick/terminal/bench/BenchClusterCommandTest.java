@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ final class BenchClusterCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldTellHowLongAFailoverTakesAndThatNothingWasLost() throws Exception {
         Path json = dir.resolve("failover.json");
         String folder = dir.resolve("clusters").toString();
@@ -74,6 +76,7 @@ final class BenchClusterCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldTellHowLongASnapshotHoldsAMarketUpAndAStartFromItTakes() throws Exception {
         Path json = dir.resolve("snapshot.json");
 
@@ -100,6 +103,7 @@ final class BenchClusterCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldTellWhatAClientThatStopsReadingDoesToAnother() throws Exception {
         Path json = dir.resolve("slow.json");
 
@@ -124,6 +128,7 @@ final class BenchClusterCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldPostOrdersWhileReadersFollowAndOneIsStuck() throws Exception {
         Path json = dir.resolve("gateway.json");
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ final class BenchEngineCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldShowMissedTargetsWithoutFailing() throws Exception {
         Path json = dir.resolve("engine.json");
 

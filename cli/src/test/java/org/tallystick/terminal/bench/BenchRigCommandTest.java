@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ final class BenchRigCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldTellConditionsFiguresAndVerdictAndKeepThem() throws Exception {
         Path run = dir.resolve("run");
 

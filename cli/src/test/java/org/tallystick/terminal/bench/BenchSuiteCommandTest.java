@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ final class BenchSuiteCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldRunStepsInProcessesOfTheirOwnAndTellWhatFailed() throws Exception {
         List<Step> steps = List.of(
                 new Step("memory", 20, "-J-Xmx256m bench memory --orders 1000"),
@@ -79,6 +81,7 @@ final class BenchSuiteCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldTellHowFastALogIsReplayedAndRemoveIt() throws Exception {
         assertEquals(
                 ExitCodes.DONE,
@@ -93,6 +96,7 @@ final class BenchSuiteCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldTellHowLongANodeTakesUntilItTakesPartAgain() throws Exception {
         assertEquals(
                 ExitCodes.DONE,

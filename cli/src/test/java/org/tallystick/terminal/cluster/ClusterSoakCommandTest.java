@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ final class ClusterSoakCommandTest {
 
     @Test
     @Timeout(value = 240, unit = TimeUnit.SECONDS)
+    @Tag("process")
     void shouldLoseNothingOverAKillAQuietTimeAndARestart() throws IOException {
         int exitCode = soak(
                 "--for=5s",

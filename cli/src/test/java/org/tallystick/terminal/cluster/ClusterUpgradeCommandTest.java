@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
 
     @Test
     @Timeout(180)
+    @Tag("process")
     void shouldUpgradeOnceEveryMemberIsThere() {
         cluster = LocalCluster.prepare(LocalClusterConfig.builder(dir)
                 .nodes(3)

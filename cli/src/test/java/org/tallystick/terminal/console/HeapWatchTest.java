@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.testing.TestJvm;
 
 /** What a process does when it is short of heap. */
+@Tag("process")
 class HeapWatchTest {
     @Test
     @Timeout(120)

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,7 @@ final class PaperCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldShowTheFillsAndProfitOfAnotherClient() throws IOException {
         Path dir = folder.resolve("paper");
         Pipe keyboard = Pipe.open();

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ final class KeysCommandTest {
 
     @Test
     @Timeout(280)
+    @Tag("process")
     void shouldAdmitKeysAloneThroughAFailover() throws IOException {
         cluster = LocalCluster.prepare(LocalClusterConfig.builder(dir)
                 .durability(Durability.MEMORY)

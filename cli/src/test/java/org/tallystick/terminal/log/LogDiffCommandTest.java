@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,6 +129,7 @@ final class LogDiffCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldRunTheLogThroughAnotherBuild() throws IOException {
         Path classes = Files.createDirectories(folder.resolve("classes"));
 

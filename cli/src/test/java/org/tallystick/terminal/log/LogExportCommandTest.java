@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.tallystick.terminal.console.ExitCodes;
 
 /** {@code tally log export} and {@code tally log export check}. */
 @Timeout(120)
+@Tag("slow")
 final class LogExportCommandTest {
     private static final int ROWS = 3_000;
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ final class LogRowsCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldListANode() {
         assertEquals(ExitCodes.DONE, log("ls", "--dir", node), err::toString);
 
@@ -93,6 +95,7 @@ final class LogRowsCommandTest {
     }
 
     @Test
+    @Tag("process")
     void shouldListNodesAsJson() {
         assertEquals(ExitCodes.DONE, log("ls", "--check", "--json", "--dir", node, "--dir", node), err::toString);
 

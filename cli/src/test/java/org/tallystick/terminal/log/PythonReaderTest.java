@@ -20,12 +20,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
 
 /** The reader in Python, which knows only the schemas and docs/protocol.md, reads what {@code log dump} reads. */
+@Tag("process")
 final class PythonReaderTest {
     private static final Path READER =
             Path.of(System.getProperty("tallystick.root"), "client/python/read_recording.py");

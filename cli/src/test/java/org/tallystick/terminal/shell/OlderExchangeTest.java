@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.tallystick.testing.Polling;
 
 /** The terminal at an exchange that somebody else began. */
 @Timeout(180)
+@Tag("process")
 final class OlderExchangeTest {
     @TempDir
     private Path dir;

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.local.LocalCluster;
 
 /** The tour of the README: every command works in its order, and prints what the page shows. */
+@Tag("process")
 final class TourTest {
     private static final Pattern COMMAND = Pattern.compile("(seq=\\$\\()?scripts/tally (.*?)( \\| cut -d' ' -f3\\))?");
 

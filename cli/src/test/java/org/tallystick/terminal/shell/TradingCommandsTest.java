@@ -19,6 +19,7 @@ import org.jline.reader.Parser;
 import org.jline.reader.impl.DefaultParser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.tallystick.testing.TestJvm;
 
 /** The trading commands on one exchange. Each test has an instrument of its own. */
 @Timeout(180)
+@Tag("process")
 final class TradingCommandsTest {
     private static Seat seat;
 

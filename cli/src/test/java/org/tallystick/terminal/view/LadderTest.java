@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.DumbTerminal;
 import org.jline.utils.AttributedString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.AggressorSide;
@@ -81,6 +82,7 @@ final class LadderTest {
     }
 
     @Test
+    @Tag("process")
     void shouldRedrawChangedRowsAndRestoreTheTerminal() throws IOException {
         StringWriter out = new StringWriter();
         try (Terminal terminal = new DumbTerminal(new ByteArrayInputStream(new byte[0]), new ByteArrayOutputStream());

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.tallystick.testing.TestJvm;
 import org.tallystick.testing.WebClient;
 
 /** Gateways as processes before three nodes, which die and stall under a stream of orders. */
+@Tag("process")
 class GatewayProcessesTest {
     private static final String MAKE = "/assets/ABC/orders/makeOrder";
     private static final int BATCH = 40;

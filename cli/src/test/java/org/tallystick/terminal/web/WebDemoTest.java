@@ -11,10 +11,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
+@Tag("slow")
 class WebDemoTest {
     private final BlockingQueue<List<String>> said = new LinkedBlockingQueue<>();
     private final int port = TestPorts.free();

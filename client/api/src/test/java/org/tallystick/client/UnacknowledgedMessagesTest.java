@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class UnacknowledgedMessagesTest {
     private static final int MAX_LENGTH = 64;
 
     @Test
+    @Tag("slow")
     void shouldKeepEveryMessageUntilItIsAcknowledged() {
         long seed = System.nanoTime();
         Random random = new Random(seed);

@@ -18,6 +18,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.tallystick.engine.FrameSink;
 
 /** Reading the event stream of several nodes, which come and go. */
 @Timeout(120)
+@Tag("slow")
 class EventStreamNodesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.tallystick.testing.Polling;
 
 /** Sessions over UDP to a cluster of three whose nodes come and go. */
 @Timeout(150)
+@Tag("slow")
 class LeaderChangeTest implements ConnectionListener, SessionListener {
     private static final FrameSink NONE = (buffer, offset, length) -> {};
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.MarketSetup;
@@ -15,6 +16,7 @@ import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
 
 /** Many orders through one trader: its thread allocates nothing, and the heap does not grow. */
+@Tag("slow")
 class ManyOrdersTest implements TraderListener {
     private static final int PARTS = 10;
     private static final long ORDERS = Long.getLong("tallystick.trader.orders", 100_000);

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program of docs/install.md, as a reader copies it: the source, the flags for Java, and what it prints. */
+@Tag("process")
 class FirstOrderTest {
     private static final String FENCE = "```";
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ConnectionListener;
@@ -20,6 +21,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 
 /** A program that was started without the flags for Java hears of them from the first thing that it calls. */
+@Tag("process")
 class JvmFlagsTest {
     private static final String FLAGS =
             "--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED";

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.tallystick.node.Durability;
 
 /** The example of docs/client.md: killed anywhere, restarted, and every trade is in the file once. */
 @Timeout(60)
+@Tag("slow")
 class TradeFileTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 
 /** The examples on three node processes, whose leader is killed again and again. */
+@Tag("process")
 class ExamplesTest {
     private static final int KILLS = Integer.getInteger("tallystick.maker.kills", 2);
     private static final int FILLS_PER_LEADER = 100;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ class CutAnywhereTest {
     @EnumSource(
             value = ClockMode.class,
             names = {"LOG", "FLOW"})
+    @Tag("slow")
     void shouldGiveTheSameBytesWhereverTheLogIsCut(ClockMode clockMode) {
         long seed = 20230207;
         List<EngineFixture.Input> log = randomLog(clockMode, seed, 600);

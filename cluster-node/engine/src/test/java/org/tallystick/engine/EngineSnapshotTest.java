@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
@@ -256,6 +257,7 @@ class EngineSnapshotTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseEveryByteThatWasChanged() {
         List<byte[]> messages = small();
         for (int i = 0; i < messages.size(); i++) {
@@ -273,6 +275,7 @@ class EngineSnapshotTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseMessagesThatAreCutOrTooLong() {
         List<byte[]> messages = small();
         for (int i = 0; i < messages.size(); i++) {

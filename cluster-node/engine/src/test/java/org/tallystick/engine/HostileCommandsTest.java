@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.codecs.CommandValidator;
@@ -30,6 +31,7 @@ import org.tallystick.engine.session.Session;
  * every input: one with the message alone, one with neighbours around it. They must stay the same, and a snapshot of them
  * must be one.
  */
+@Tag("slow")
 class HostileCommandsTest {
     private static final int CLIENT_SEQ_OFFSET = 16;
     private static final int MARGIN = 300;

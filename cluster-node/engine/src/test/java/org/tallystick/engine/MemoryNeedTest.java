@@ -11,6 +11,7 @@ import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ClockMode;
@@ -95,6 +96,7 @@ class MemoryNeedTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCoverOrdersWithAllTermsAfterAsManyOldNames() {
         log.order(1, Side.BUY, 1, 1, TimeInForce.GTC);
         long bytes = growth(ORDERS - 1, i -> log.replace(ACCOUNT, INSTRUMENT, i + 1, i + 2, 1, 1));

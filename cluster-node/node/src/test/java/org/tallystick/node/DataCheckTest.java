@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -39,6 +40,7 @@ import org.tallystick.testing.TestNode;
 
 /** What a node finds of its data before it starts, on copies of a folder that were damaged. */
 @Timeout(120)
+@Tag("slow")
 class DataCheckTest {
     private static final StorageConfig DEFAULTS = StorageConfig.defaults();
     private static final int BEFORE_SNAPSHOT = 1_000;

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.tallystick.testing.TestJvm;
 
 /** What the process of a node says, on its error output, in its log file and on its metrics page. */
 @Timeout(120)
+@Tag("process")
 class NodeProcessTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final Pattern PORT = Pattern.compile("INFO metrics page on port (\\d+)");

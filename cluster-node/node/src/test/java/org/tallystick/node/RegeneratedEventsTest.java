@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +22,7 @@ import org.tallystick.testing.TestNode;
 
 /** A node that starts gives its events again from the log, and holds them against what it had recorded. */
 @Timeout(120)
+@Tag("slow")
 class RegeneratedEventsTest {
     /** A part of a frame that its running hash does not cover. */
     private static final int LOG_TIME_OFFSET =

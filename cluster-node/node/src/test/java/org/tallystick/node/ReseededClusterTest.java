@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.tallystick.testing.StoredRecording;
 
 /** Members whose folders were emptied get everything from the one that has it. */
 @Timeout(180)
+@Tag("slow")
 class ReseededClusterTest {
     private static final Duration HEARTBEAT_TIMEOUT = Duration.ofMillis(300);
 

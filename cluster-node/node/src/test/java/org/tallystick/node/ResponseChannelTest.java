@@ -10,6 +10,7 @@ import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that connects and names no channel for its answers gets none, and does no harm. */
 @Timeout(60)
+@Tag("slow")
 class ResponseChannelTest {
     @TempDir
     Path folder;

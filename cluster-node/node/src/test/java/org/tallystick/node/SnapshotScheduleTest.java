@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.testing.TestNode;
 
 @Timeout(120)
+@Tag("slow")
 class SnapshotScheduleTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final int LOG_LENGTH = 128 << 10;

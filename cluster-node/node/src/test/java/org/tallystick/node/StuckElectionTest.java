@@ -13,12 +13,14 @@ import io.aeron.logbuffer.Header;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The consensus module waits for the service to join the log, and the service waits for what never comes. */
 @Timeout(60)
+@Tag("slow")
 class StuckElectionTest {
     @Test
     void shouldAskToStartAnewBeforeAShortStallTimeoutEndsTheNode(@TempDir Path folder) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class ElectionsTest {
         "ADOPT_BEFORE_ACKNOWLEDGING, ACKNOWLEDGED_IS_CUT,         7603",
         "COMMIT_IN_OWN_TERM,         LEADER_LACKS_COMMITTED_TAIL, 11",
     })
+    @Tag("slow")
     void shouldFindAndShrinkALossOfCommittedLog(GuardRule rule, Violation.Kind harm, long firstSeed) {
         Set<GuardRule> others = EnumSet.complementOf(EnumSet.of(rule));
         try (Simulator simulator = new Simulator(member -> others)) {
@@ -93,6 +95,7 @@ class ElectionsTest {
 
     /** During an upgrade, some members lack the rules of adoption. They may lose log as before, but nobody may wait for ever. */
     @Test
+    @Tag("slow")
     void shouldRecoverWithMembersThatDoNotAdoptTerms() {
         Set<GuardRule> older = EnumSet.complementOf(EnumSet.of(
                 GuardRule.ADOPT_BEFORE_ACKNOWLEDGING, GuardRule.LOG_TERM_NEVER_FALLS, GuardRule.COMMIT_IN_OWN_TERM));

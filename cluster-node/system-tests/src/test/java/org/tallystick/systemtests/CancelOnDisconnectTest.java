@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,6 +18,7 @@ import org.tallystick.node.Threading;
 
 /** A client dies: its orders go when its window is over, and stay where it is back before. */
 @Timeout(300)
+@Tag("slow")
 class CancelOnDisconnectTest {
     private static final int ORDERS = 20;
 

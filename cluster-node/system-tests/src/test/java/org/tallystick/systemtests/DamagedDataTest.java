@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Disks lose data: the node notices, says what to do, and with that nothing is lost. */
 @Timeout(300)
+@Tag("slow")
 class DamagedDataTest {
     private static final int ORDERS = 2_000;
     private static final long LOST_BYTES = 20_000;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,6 +19,7 @@ import org.tallystick.node.ExitCode;
 
 /** The disk of one node is full: a memory file system of its own, where the test may mount one. */
 @Timeout(300)
+@Tag("process")
 class DiskFullTest {
     /** A node wants 512 MiB to start. */
     private static final int DISK_MIB = 560;

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node that was away while the others went on, with what it had or with nothing, has all of it in the end. */
 @Timeout(300)
+@Tag("slow")
 class FollowerTest {
     private static final int FIRST = 1_000;
     private static final int MEANWHILE = 4_000;

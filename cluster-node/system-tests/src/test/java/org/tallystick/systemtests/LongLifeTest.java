@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,6 +22,7 @@ import org.tallystick.node.storage.ArchiveCatalog;
  * every spell of silence is longer than all of them.
  */
 @Timeout(600)
+@Tag("process")
 class LongLifeTest {
     private static final Duration SILENCE = Duration.ofSeconds(9);
     private static final Duration WINDOW = Duration.ofSeconds(1);

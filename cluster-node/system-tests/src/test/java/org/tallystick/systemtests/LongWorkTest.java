@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -56,6 +57,7 @@ import org.tallystick.testing.Polling;
  * -Dtallystick.system.orders}; {@code -Dtallystick.system.step} is {@code maxWorkPerStep}. A large snapshot is long work too.
  */
 @Timeout(900)
+@Tag("process")
 class LongWorkTest implements ConnectionListener, SessionListener {
     private static final int STOPS = Integer.getInteger("tallystick.system.stops", 100_000);
     private static final int ORDERS = Integer.getInteger("tallystick.system.orders", 1_000_000);

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nothing is acknowledged that a majority does not have; what is, stays. */
 @Timeout(300)
+@Tag("slow")
 class MajorityTest {
     private static final int FIRST = 500;
     private static final int MORE = 500;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,6 +19,7 @@ import org.tallystick.node.counters.NodeCounter;
 
 /** Many sessions, many connections, and one that does not read. */
 @Timeout(300)
+@Tag("slow")
 class ManyClientsTest {
     private static final boolean IS_LONG = Boolean.getBoolean("tallystick.system.long");
     private static final int SESSIONS_A_CONNECTION = IS_LONG ? 2_400 : 1_000;

@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -50,6 +51,7 @@ import org.tallystick.testing.Polling;
 
 /** One session enters resting orders until the bound of the genesis refuses them, or until the heap is full. */
 @Timeout(900)
+@Tag("process")
 class MemoryTest implements ConnectionListener, SessionListener {
     private static final String OPERATOR = TestClient.OPERATOR;
     private static final GenesisParameters DEFAULTS = GenesisParameters.of(1, ClockMode.LOG, OPERATOR);

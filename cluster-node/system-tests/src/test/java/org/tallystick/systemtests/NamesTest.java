@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +24,7 @@ import org.tallystick.node.Member;
 
 /** Members and clients that are given by name; what a node's JVM can resolve stands in a file of its own. */
 @Timeout(120)
+@Tag("process")
 class NamesTest {
     private static final String UNKNOWN = "client.test";
 

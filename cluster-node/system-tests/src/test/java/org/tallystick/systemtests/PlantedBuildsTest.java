@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,6 +19,7 @@ import org.tallystick.node.ExitCode;
 
 /** One node is a test build with a fault in its engine: it stops, and the market goes on. */
 @Timeout(300)
+@Tag("process")
 class PlantedBuildsTest {
     private static final int FIRST = 200;
     private static final long ABOVE = TestClient.PRICE + 10;

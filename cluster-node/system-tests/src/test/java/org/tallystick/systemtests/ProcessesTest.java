@@ -7,12 +7,14 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes that are processes are killed and held while a client trades: it is answered for each order once. */
 @Timeout(300)
+@Tag("process")
 class ProcessesTest {
     private static final int FIRST = 1_000;
     private static final int MORE = 3_000;

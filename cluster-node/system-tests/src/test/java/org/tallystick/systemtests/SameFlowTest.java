@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.tallystick.node.storage.RecordsComparison;
 
 /** However many nodes there are, a flow has the trades that the engine alone makes of it. */
 @Timeout(300)
+@Tag("slow")
 class SameFlowTest {
     private static final int ROWS = 4_000;
     private static final long SEED = 11;

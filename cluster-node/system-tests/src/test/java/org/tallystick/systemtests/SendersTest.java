@@ -34,6 +34,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
 
 /** A message counts only from its sender: in another's name it has no effect, and is counted. */
+@Tag("slow")
 final class SendersTest {
     private static final String ANY_PORT = "aeron:udp?endpoint=localhost:0";
     private static final int REPLAY_STREAM_ID = 9_000;

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -23,6 +24,7 @@ import org.tallystick.node.Durability;
 
 /** Nodes are killed (kill -9) under load and started again: nothing is lost, nothing happens twice. */
 @Timeout(600)
+@Tag("process")
 class TortureTest {
     @RegisterExtension
     final TestClusters clusters = new TestClusters();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -12,6 +13,7 @@ import org.tallystick.codecs.types.Side;
 
 /** A dark order, an alert and a request key outlive their client, a start from a snapshot, and the leader. */
 @Timeout(300)
+@Tag("slow")
 class UnattendedOrdersTest {
     private static final int ABC = TestClient.INSTRUMENT;
 

@@ -39,6 +39,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -396,6 +397,7 @@ class DoorTest {
     }
 
     @Test
+    @Tag("process")
     void shouldSpeakTls(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("tls.p12");
         assertEquals(

@@ -3,12 +3,14 @@ package org.tallystick.perf.cluster;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchRun;
 
+@Tag("process")
 final class IdleBenchmarkTest extends TinyRuns {
     @Test
     void shouldReadWhatIdleNodesTake() throws Exception {

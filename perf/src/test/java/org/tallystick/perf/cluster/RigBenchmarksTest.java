@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.perf.rig.BenchRun;
 
 /** The benchmarks of the rig on an embedded exchange: nothing is lost, and what came of it is in the folder. */
+@Tag("process")
 final class RigBenchmarksTest extends TinyRuns {
     @ParameterizedTest
     @ValueSource(strings = {"trades", "equity"})

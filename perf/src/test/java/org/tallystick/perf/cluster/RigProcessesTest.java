@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.perf.rig.BenchRun;
 
 /** The rig on nodes that are processes. */
+@Tag("process")
 final class RigProcessesTest extends TinyRuns {
     @Test
     void shouldHoldClustersOfProcessesWhileOthersAreMeasured() throws Exception {

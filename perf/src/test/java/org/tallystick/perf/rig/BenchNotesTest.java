@@ -14,12 +14,14 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 
 /** What a benchmark notes: ratios of rounds that count, targets, and files that are read as they were written. */
+@Tag("process")
 final class BenchNotesTest {
     @TempDir
     private Path dir;

@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rounds against a peer that answers at once, unless told otherwise. */
+@Tag("slow")
 final class LoopsTest {
     private static final Duration STEADY = Duration.ofMillis(400);
     private static final Duration WARM_UP = Duration.ofMillis(100);

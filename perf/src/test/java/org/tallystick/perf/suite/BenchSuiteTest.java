@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.Durability;
@@ -23,6 +24,7 @@ import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 
 /** Suites, of steps that only pretend: what is run, what is not, and what comes of one that fails. */
+@Tag("process")
 final class BenchSuiteTest {
     private static final Step FAILOVER = new Step("kill", 10, "bench failover --nodes 3 --runs 1");
     private static final Step SNAPSHOT = new Step("snapshot", 20, "bench snapshot --nodes 1 --durability memory");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.tallystick.perf.rig.ThisMachine;
 
 /** A step in a JVM of its own. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("process")
 final class StepProcessTest {
     @TempDir
     private Path dir;

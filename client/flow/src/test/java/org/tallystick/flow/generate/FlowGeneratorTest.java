@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ final class FlowGeneratorTest {
         "REPRICE, 200000, 1000, 600",
         "DEEP, 400000, 200000, 18000",
     })
+    @Tag("slow")
     void shouldKeepTheBookThatTheProfileNames(
             final FlowProfile profile, final int count, final int resting, final int levels) {
         final Observed observed = observe(profile, count);
@@ -126,6 +128,7 @@ final class FlowGeneratorTest {
 
     @ParameterizedTest
     @EnumSource(value = FlowProfile.class, names = "ALL_TYPES", mode = EnumSource.Mode.EXCLUDE)
+    @Tag("slow")
     void shouldKnowWhichOrdersAreLive(final FlowProfile profile) {
         final int count = 100_000;
         final Observed observed = observe(profile, count);

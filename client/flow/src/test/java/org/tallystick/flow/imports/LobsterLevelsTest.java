@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.tallystick.flow.run.LobsterRecorder;
 import org.tallystick.testing.ShanghaiDay;
 
 /** Markets that are recorded with some levels only: how many of their executions come out of an import again. */
+@Tag("slow")
 final class LobsterLevelsTest {
     @TempDir
     private Path folder;

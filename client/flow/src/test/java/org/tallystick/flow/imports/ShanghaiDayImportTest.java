@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.flow.CsvFile;
@@ -25,6 +26,7 @@ import org.tallystick.testing.ShanghaiDay;
  * The recorded day of 600519, 2023-02-07. Its flow and trades are first written as the tables that Shanghai publishes;
  * the import must find the same flow again.
  */
+@Tag("slow")
 final class ShanghaiDayImportTest {
     private static final List<String> FLOW =
             List.of("time_ns", "action", "symbol", "cl_ord_id", "side", "type", "price", "qty");

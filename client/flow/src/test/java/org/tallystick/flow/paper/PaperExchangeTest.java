@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.tallystick.flow.run.FlowMarket;
 import org.tallystick.node.Durability;
 
 @Timeout(120)
+@Tag("slow")
 final class PaperExchangeTest {
     @TempDir
     private Path folder;

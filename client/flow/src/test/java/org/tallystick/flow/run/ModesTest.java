@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.testing.ShanghaiDay;
 
 /** The engine alone and a whole exchange make the same files of the same flow. */
+@Tag("slow")
 final class ModesTest {
     @TempDir
     private Path folder;

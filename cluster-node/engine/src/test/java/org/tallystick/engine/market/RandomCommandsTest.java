@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
@@ -33,6 +34,7 @@ class RandomCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldStayConsistentAfterEveryCommand() {
         Seeded.run(150, random -> {
             Bounds bounds = new Bounds(
@@ -136,6 +138,7 @@ class RandomCommandsTest {
 
     /** What happens to buyers at high prices happens to sellers at low ones; but ties of an auction go up, not down. */
     @Test
+    @Tag("slow")
     void shouldMirrorTheMarketWhereSidesAndPricesAreMirrored() {
         Set<MarketCommand.Kind> oneSided =
                 EnumSet.of(MarketCommand.Kind.UNCROSS, MarketCommand.Kind.INDICATIVE, MarketCommand.Kind.TIMER);

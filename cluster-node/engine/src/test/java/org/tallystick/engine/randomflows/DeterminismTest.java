@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.codecs.CommandValidator;
@@ -23,6 +24,7 @@ import org.tallystick.engine.seededbugs.PlantedDifference;
  * The same log gives the same state hash and running hash whatever runs it: interpreted, with another collector and heap,
  * and on the JDK whose home {@code -Dtallystick.other.jdk} or {@code TALLYSTICK_OTHER_JDK} names.
  */
+@Tag("process")
 class DeterminismTest {
     private static final int MAX_SECONDS = 60;
 

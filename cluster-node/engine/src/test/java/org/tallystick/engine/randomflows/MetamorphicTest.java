@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.TradingPhase;
@@ -58,6 +59,7 @@ class MetamorphicTest {
 
     /** Buyers at high prices fare as sellers at low ones do: but in ties of an auction, and as the day ends. */
     @Test
+    @Tag("slow")
     void shouldHappenLikewiseInAMirror() {
         forEachFlow(MetamorphicTest::symmetric, flow -> {
             Mirror mirror = new Mirror(flow.terms());
@@ -126,6 +128,7 @@ class MetamorphicTest {
 
     /** Instruments that share a market fare as each does in a market of its own. */
     @Test
+    @Tag("slow")
     void shouldHappenInEachInstrumentAsIfItWereAlone() {
         for (int seed = 1; seed <= FLOWS; seed++) {
             Dice dice = new Dice(seed);

@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.engine.randomflows.Flow;
 import org.tallystick.engine.randomflows.FlowMaker;
 
 /** Mistakes that somebody could make, each in a copy of the engine: every one of them is found. */
+@Tag("slow")
 class SeededBugsTest {
     private static final int LEAST_BUGS = 60;
     private static final int FLOWS = 300;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.engine.SnapshotSink;
@@ -27,6 +28,7 @@ class SessionSnapshotTest {
     private interface Input extends Consumer<SessionLayer> {}
 
     @Test
+    @Tag("slow")
     void shouldGoOnTheSameWhereverItIsCut() {
         // Not every seed draws all the outcomes that are required below.
         long seed = Long.getLong("tallystick.seed", 1);

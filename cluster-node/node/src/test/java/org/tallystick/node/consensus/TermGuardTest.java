@@ -11,6 +11,7 @@ import io.aeron.cluster.ElectionState;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * release go right by itself, the guard is not needed any more.
  */
 @Timeout(120)
+@Tag("slow")
 class TermGuardTest {
     private static final long WHILE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final String REPLAY_CHANNEL = "aeron:ipc?sparse=true";

@@ -17,12 +17,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.testing.TestJvm;
 
 /** What is removed of the shared memory of other processes: nothing while they live, all when they are dead. */
 @Timeout(60)
+@Tag("process")
 class SharedMemoryTest {
     private final List<Process> processes = new ArrayList<>();
     private final List<Path> folders = new ArrayList<>();

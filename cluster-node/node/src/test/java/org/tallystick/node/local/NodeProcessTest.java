@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.Member;
 
 /** Which processes are a node's, shown on one that only waits. */
+@Tag("process")
 final class NodeProcessTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ class MetricsServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldServeOthersAfterAClientThatStopsInTheMiddleOfItsRequest() throws Exception {
         try (MetricsServer server = launch("127.0.0.1:0");
                 Socket stalled = new Socket(InetAddress.getLoopbackAddress(), server.port())) {

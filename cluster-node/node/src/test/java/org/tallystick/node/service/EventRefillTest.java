@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +26,7 @@ import org.tallystick.testing.TestNode;
 
 /** A node whose event stream ends before its snapshot gets what is missing from another's archive, or does not start. */
 @Timeout(120)
+@Tag("slow")
 class EventRefillTest {
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
 

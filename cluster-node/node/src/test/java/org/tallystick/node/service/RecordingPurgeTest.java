@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.TestNode;
 
 @Timeout(60)
+@Tag("slow")
 class RecordingPurgeTest {
     @TempDir
     Path folder;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.tallystick.testing.TestNode;
 
 /** Snapshots that reach the archive while the market goes on. */
 @Timeout(120)
+@Tag("slow")
 class SlicedSnapshotsTest {
     private static final int ORDERS = 200_000;
     private static final int WHOLE_COPY = 16 << 20;

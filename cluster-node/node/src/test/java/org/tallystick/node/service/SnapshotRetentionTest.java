@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.tallystick.testing.TestNode;
 
 /** Old snapshots go when new ones are taken. */
 @Timeout(120)
+@Tag("slow")
 class SnapshotRetentionTest {
     @TempDir
     Path folder;

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.client.market.MarketFeed;
@@ -37,6 +38,7 @@ import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.node.local.TestPorts;
 
 /** Two connectors trade with each other through unruly proxies, while their gateways restart. The events judge them. */
+@Tag("slow")
 final class ConnectorCampaignTest {
     private static final int ORDERS = Integer.getInteger("tallystick.orders", 2000);
     private static final long SEED = Long.getLong("tallystick.seed", 1);

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.client.ConnectionListener;
@@ -37,6 +38,7 @@ import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
 
 @Timeout(120)
+@Tag("slow")
 final class HttpVenueTest implements DialogListener {
     private static GatewayFixture fixture;
     private static Gateway gateway;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.socket.SocketLimits;
@@ -36,6 +37,7 @@ class ChannelsTest {
 
     /** More days with {@code -Dtallystick.streams.days=N}. */
     @Test
+    @Tag("slow")
     void shouldShowTheBooksOfTheEngineToAReaderWhoChangesGateways() throws Exception {
         for (int seed = 1; seed <= Integer.getInteger("tallystick.streams.days", 1); seed++) {
             EngineDay day = new EngineDay(4_000, seed);

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
@@ -17,6 +18,7 @@ import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
 /** Whole gateways: two beside an exchange, then one on what it recorded. */
+@Tag("slow")
 class LiveAndRecordedTest {
     private static final String ORDER = "/assets/ABC/orders/makeOrder";
     private static final String TRADES = "/assets/ABC/data/trades";

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.order.OrderBuilder;
@@ -26,6 +27,7 @@ import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
 import org.tallystick.gateway.socket.SocketLimits;
 
+@Tag("slow")
 class MarketHistoryTest {
     private static final String DATA = "/assets/ELM/data/";
 

@@ -20,6 +20,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.tallystick.testing.WebClient;
 
 /** A gateway whose exchange is started again at the same address, from its own folder or from a backup. */
 @Timeout(300)
+@Tag("slow")
 class RestoredExchangeTest implements ExchangeEndpoint {
     private static final String BOOK = "/assets/ABC/data/LOBSnapshot";
     private static final String MAKE = "/assets/ABC/orders/makeOrder";

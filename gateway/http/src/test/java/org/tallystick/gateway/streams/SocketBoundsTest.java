@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.gateway.socket.SocketLimits;
 
+@Tag("slow")
 class SocketBoundsTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
