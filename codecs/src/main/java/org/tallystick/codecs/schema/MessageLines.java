@@ -2,6 +2,8 @@ package org.tallystick.codecs.schema;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -22,6 +24,9 @@ public final class MessageLines {
     private static final byte[] ABSENT = "none".getBytes(StandardCharsets.US_ASCII);
     private static final String REPLACEMENT = "\uFFFD";
 
+    /** The patterns of a schema never change, so they are parsed once. */
+    private static final Map<WireSchema, LinePattern[]> PATTERNS = new ConcurrentHashMap<>();
+
     private final Names names;
     private final Scale scale;
     private final LinePattern[] patterns;
@@ -33,7 +38,7 @@ public final class MessageLines {
     public MessageLines(WireSchema schema, Names names) {
         this.names = names;
         this.scale = new Scale(names);
-        this.patterns = LinePattern.of(schema);
+        this.patterns = PATTERNS.computeIfAbsent(schema, LinePattern::of);
     }
 
     /** Appends a message that {@link WireMessage#fits}, without a line end. Its SBE header is at the offset. */
