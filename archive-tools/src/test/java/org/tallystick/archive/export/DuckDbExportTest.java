@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -36,6 +37,9 @@ import org.tallystick.archive.table.RowBatch;
 @Tag("slow")
 final class DuckDbExportTest extends StoreExportContract {
     @TempDir
+    private static Path shared;
+
+    @TempDir
     private Path folder;
 
     private int files;
@@ -54,11 +58,25 @@ final class DuckDbExportTest extends StoreExportContract {
         return connection;
     }
 
+    /** Exports once, and gives each test a copy of that file. */
+    @Override
+    void fill() {
+        Path full = shared.resolve("full.duckdb");
+        if (!Files.exists(full)) {
+            export("duckdb:" + full, ExportOptions.ALL);
+        }
+        try {
+            Files.copy(full, Path.of(address().substring("duckdb:".length())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Test
     @Tag("process")
     void shouldRefuseAFileThatAnotherProcessFeeds() throws Exception {
         try (ExportProcess other = ExportProcess.start(recorded(), address(), ExportOptions.ALL, 1)) {
-            // It has the file then, and a batch for every event takes longer than this test.
+            // It has the file then, and keeps it until it is killed.
             assertTrue(other.awaitBatches(1));
             ExportException failure = assertThrows(ExportException.class, () -> export(address(), ExportOptions.ALL));
 
@@ -92,7 +110,7 @@ final class DuckDbExportTest extends StoreExportContract {
 
     @Test
     void shouldRefuseViewsThatHaveTooFewDecimals() throws SQLException {
-        export(address(), ExportOptions.ALL);
+        fill();
         try (Connection connection = connect(address());
                 Statement statement = connection.createStatement()) {
             statement.execute("UPDATE instruments SET price_decimals = 4 WHERE instrument_id = 1");
@@ -144,7 +162,7 @@ final class DuckDbExportTest extends StoreExportContract {
 
     @Test
     void shouldCountTheRowsOfAStoreThatAnOlderReleaseFed() throws SQLException {
-        export(address(), ExportOptions.ALL);
+        fill();
         run("DROP TABLE export_row_count");
         assertEquals(0, export(address(), ExportOptions.ALL).events());
         run("UPDATE export_row_count SET next_seq = 5, row_count = 4");

@@ -3,9 +3,11 @@ package org.tallystick.archive.export;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
@@ -20,6 +22,9 @@ final class ExportProcess implements AutoCloseable {
     private static final String BEGUN = "begun";
 
     private static final String WRITTEN = "written";
+
+    /** After these batches the process waits to be killed, so it cannot finish before a slow test acts. */
+    private static final int MOST_BATCHES = 20;
 
     private final Process process;
     private final BufferedReader out;
@@ -72,6 +77,14 @@ final class ExportProcess implements AutoCloseable {
         process.destroyForcibly();
     }
 
+    private static void waitForTheEndOfInput() {
+        try {
+            System.in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /**
      * The process.
      *
@@ -82,9 +95,13 @@ final class ExportProcess implements AutoCloseable {
         ExportOptions options = ExportOptions.parse(arguments[2]);
         try (RowStore store = RowStore.at(arguments[1])) {
             ExportCheckpoint from = store.open(options);
+            AtomicInteger batches = new AtomicInteger();
             RowSink telling = batch -> {
                 store.write(batch);
                 System.out.println(WRITTEN);
+                if (batches.incrementAndGet() == MOST_BATCHES) {
+                    waitForTheEndOfInput();
+                }
             };
             try (ExportFeed feed =
                     new ExportFeed(options, store.owners(), from, telling, Integer.parseInt(arguments[3]))) {

@@ -39,6 +39,7 @@ import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.RunSummary;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
+import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -66,6 +67,7 @@ final class LiveExportTest {
         cluster = LocalCluster.start(LocalClusterConfig.builder(TestPorts.clusterFolder(folder))
                 .nodes(1)
                 .durability(Durability.MEMORY)
+                .threading(Threading.QUIET)
                 .build());
     }
 
@@ -83,10 +85,7 @@ final class LiveExportTest {
         return CompletableFuture.supplyAsync(() -> {
             try {
                 return new SessionRunner(
-                                run,
-                                () -> new ClusterAccess(cluster.members(), cluster.durability()),
-                                ROWS_PER_SECOND,
-                                (stage, done, total) -> {})
+                                run, () -> ClusterAccess.quiet(cluster), ROWS_PER_SECOND, (stage, done, total) -> {})
                         .run();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

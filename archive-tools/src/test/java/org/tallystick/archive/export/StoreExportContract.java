@@ -89,6 +89,11 @@ abstract class StoreExportContract {
     /** A connection of somebody who asks. */
     abstract Connection connect(String to) throws SQLException;
 
+    /** Gives the store all of the recording, for a test that begins with a full one. */
+    void fill() {
+        export(address, ExportOptions.ALL);
+    }
+
     @Test
     void shouldHoldEveryEventOnce() throws SQLException {
         ExportResult result = export(address, ExportOptions.ALL);
@@ -208,7 +213,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldRefuseAnotherCluster() {
-        export(address, ExportOptions.ALL);
+        fill();
         Path other = others.resolve("other");
         RecordedMarket.record(other, CLUSTER_ID + 1, 1, 200);
 
@@ -236,7 +241,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldRefuseANodeThatHasRecordedLess() {
-        export(address, ExportOptions.ALL);
+        fill();
         Path less = others.resolve("less");
         RecordedMarket.record(less, CLUSTER_ID, 1, 100);
 
@@ -249,7 +254,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldRefuseAStoreThatHasLessThanItsCheckpointSays() throws SQLException {
-        export(address, ExportOptions.ALL);
+        fill();
         try (Connection connection = connect(address);
                 Statement statement = connection.createStatement()) {
             statement.execute("DELETE FROM trades WHERE trade_id = 7");
@@ -262,7 +267,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldRefuseOtherOptions() {
-        export(address, ExportOptions.ALL);
+        fill();
 
         ExportException failure = assertThrows(ExportException.class, () -> export(address, WITH_BOOKS));
 
@@ -275,7 +280,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldRefuseTablesOfAnotherVersion() throws SQLException {
-        export(address, ExportOptions.ALL);
+        fill();
         try (Connection connection = connect(address);
                 Statement statement = connection.createStatement()) {
             statement.execute("UPDATE export_checkpoint SET schema_version = 99");
@@ -301,7 +306,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldGiveTheCandlesThatAPlainComputationGives() throws SQLException {
-        export(address, ExportOptions.ALL);
+        fill();
         PlainFigures plain = PlainFigures.of(recorded);
 
         try (Connection connection = connect(address)) {
@@ -340,7 +345,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldGiveTheActivityThatAPlainCountGives() throws SQLException {
-        export(address, ExportOptions.ALL);
+        fill();
         PlainFigures plain = PlainFigures.of(recorded);
 
         try (Connection connection = connect(address)) {
@@ -356,7 +361,7 @@ abstract class StoreExportContract {
 
     @Test
     void shouldTellTheLifeOfAnOrder() throws SQLException {
-        export(address, ExportOptions.ALL);
+        fill();
 
         try (Connection connection = connect(address)) {
             // Every order's steps lead from what was entered to what is open.
