@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,12 @@ class ModuleArrowsTest {
 
     static List<Arrows> modules() {
         return MODULES;
+    }
+
+    /** Later tests of this process ask for full collections, which would walk all these classes each time. */
+    @AfterAll
+    static void forgetClasses() {
+        all = null;
     }
 
     @BeforeAll
