@@ -147,7 +147,7 @@ final class CommandValidatorTest {
         byte[] bytes = Arrays.copyOf(SampleMessages.bytes("NewOrderSingle"), 100);
         put(bytes, HEADER + fieldOf("NewOrderSingle", "clientSeq").offset(), 8, Long.MIN_VALUE);
         put(bytes, 0, 2, 87);
-        put(bytes, VERSION_OFFSET, 2, 2);
+        put(bytes, VERSION_OFFSET, 2, 3);
         put(bytes, TEMPLATE_OFFSET, 2, 60);
         put(bytes, SCHEMA_OFFSET, 2, 711);
 
@@ -435,19 +435,19 @@ final class CommandValidatorTest {
         return validate(bytes);
     }
 
-    private static FieldRule positive(String name, int offset, int length, int since) {
+    private static FieldRule number(String name, int offset, int length, int since) {
         long absent = length == Long.BYTES ? Long.MIN_VALUE : Integer.MIN_VALUE;
         WireField field =
                 new WireField(name, "", FieldKind.NUMBER, offset, length, false, false, absent, List.of(), List.of());
-        return FieldRule.number(field, since, false, absent, absent).within(1, Long.MAX_VALUE);
+        return FieldRule.number(field, since, false, absent, absent);
     }
 
     /** A message that grew by a field and by a group in version 1. */
     @Test
     void shouldExpectTheLengthOfTheVersionThatAMessageStates() {
         MessageLayout grown = new MessageLayout.Builder("Grown", 2, 1)
-                .fields(List.of(positive("first", 0, 4, 0), positive("second", 4, 8, 1)))
-                .group("entries", 1, List.of(positive("id", 0, 4, 1)))
+                .fields(List.of(number("first", 0, 4, 0), number("second", 4, 8, 1)))
+                .group("entries", 1, List.of(number("id", 0, 4, 1)))
                 .build();
         CommandValidator newer = new CommandValidator(List.of(grown), 1);
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);

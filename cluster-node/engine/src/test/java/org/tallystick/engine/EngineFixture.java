@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AlertCancelRequestEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
@@ -50,6 +51,7 @@ import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TaggedTermEncoder;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
@@ -96,6 +98,7 @@ final class EngineFixture {
     private final ClockMode clockMode;
     private Sender sender = operator;
     private long[] nextKey;
+    private long[] nextTerms;
     int sessions;
     long position;
     /** Log time; it goes on with every sequenced message, which carries it, too, unless {@link #transactTimeNs} is set. */
@@ -462,6 +465,12 @@ final class EngineFixture {
         return send(message.encodedLength());
     }
 
+    /** Gives the next message, a {@code NewOrderExtended}, a group with these entries: value, tag and leg in turn. */
+    EngineFixture tagged(long... entries) {
+        nextTerms = entries.clone();
+        return this;
+    }
+
     /** Gives the next message a request key. */
     EngineFixture keyed(long key, long bodyHash) {
         nextKey = new long[] {key, bodyHash};
@@ -514,6 +523,18 @@ final class EngineFixture {
     }
 
     private EngineFixture send(int bodyLength) {
+        if (nextTerms != null) {
+            header.wrap(buffer, 0).version(TaggedTerms.VERSION);
+            NewOrderExtendedEncoder message =
+                    new NewOrderExtendedEncoder().wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH);
+            NewOrderExtendedEncoder.TaggedTermsEncoder group = message.taggedTermsCount(nextTerms.length / 3);
+            for (int i = 0; i < nextTerms.length; i += 3) {
+                TaggedTermEncoder term = group.next().term().value(nextTerms[i]).leg((short) nextTerms[i + 2]);
+                buffer.putByte(term.offset() + TaggedTermEncoder.tagEncodingOffset(), (byte) nextTerms[i + 1]);
+            }
+            nextTerms = null;
+            return send(message.encodedLength());
+        }
         if (nextKey != null) {
             int end = new RequestKeyEncoder()
                     .wrapAndApplyHeader(buffer, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength, header)

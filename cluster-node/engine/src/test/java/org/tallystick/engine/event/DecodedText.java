@@ -60,6 +60,7 @@ import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderReplacedDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.SequenceFilledDecoder;
 import org.tallystick.codecs.events.SequenceGapDecoder;
 import org.tallystick.codecs.events.SessionAttachedDecoder;
@@ -128,6 +129,7 @@ public final class DecodedText {
             case KeyRegisteredDecoder.TEMPLATE_ID -> new KeyRegisteredDecoder().wrap(buffer, body, length, version);
             case KeyRevokedDecoder.TEMPLATE_ID -> new KeyRevokedDecoder().wrap(buffer, body, length, version);
             case HashReportedDecoder.TEMPLATE_ID -> new HashReportedDecoder().wrap(buffer, body, length, version);
+            case RulesUpgradedDecoder.TEMPLATE_ID -> new RulesUpgradedDecoder().wrap(buffer, body, length, version);
             case BlockEndedDecoder.TEMPLATE_ID -> new BlockEndedDecoder().wrap(buffer, body, length, version);
             case CancelWindowStartedDecoder.TEMPLATE_ID ->
                 new CancelWindowStartedDecoder().wrap(buffer, body, length, version);

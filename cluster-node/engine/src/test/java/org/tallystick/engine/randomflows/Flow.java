@@ -2,6 +2,7 @@ package org.tallystick.engine.randomflows;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.Request;
 
@@ -17,6 +18,11 @@ public record Flow(MarketTerms terms, boolean wholeEngine, List<Request> request
 
     Flow with(MarketTerms others) {
         return new Flow(others, wholeEngine, requests);
+    }
+
+    /** The same under the newest rules, unless it begins under the first. */
+    public Flow underNewestRules() {
+        return terms.rulesVersion() == 1 ? this : with(terms.withRules(MessageLimits.MAX_RULES_VERSION));
     }
 
     /** As a reader would write it down. */

@@ -47,7 +47,8 @@ class RandomFlowsTest {
     }
 
     private void run(long seed) {
-        Flow flow = FlowMaker.make(seed, REQUESTS, isForWholeEngine(seed));
+        Flow made = FlowMaker.make(seed, REQUESTS, isForWholeEngine(seed));
+        Flow flow = seed % 3 == 0 ? made : made.underNewestRules();
         Comparison comparison = comparison(flow.wholeEngine());
         Outcomes counted = new Outcomes();
         if (comparison.run(flow, counted) == null) {

@@ -67,4 +67,17 @@ public record MarketTerms(
                 fillsPerCommand,
                 maxWorkPerStep);
     }
+
+    public MarketTerms withRules(int version) {
+        return new MarketTerms(
+                listings,
+                accounts,
+                shard,
+                version,
+                flowClock,
+                maxOpenOrders,
+                maxAuctionOrders,
+                maxFillsPerCommand,
+                maxWorkPerStep);
+    }
 }

@@ -57,7 +57,7 @@ public final class ReferenceExchange {
         if (request instanceof Request.Wait wait) {
             clockNs = wait.untilNs();
         } else if (request instanceof Request.Upgrade) {
-            market.rulesVersion = 2;
+            market.rulesVersion = Math.max(market.rulesVersion, 2);
         } else if (!(unknown || request instanceof Request.Restore || request instanceof Request.Repeat)) {
             transact(request);
         }

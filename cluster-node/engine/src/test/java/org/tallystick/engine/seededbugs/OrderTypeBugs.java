@@ -35,7 +35,7 @@ final class OrderTypeBugs {
         bug(bugs, "groups of two participants are one owner")
                 .in("market/SelfTrades.java", "== owners.participantOf(orders.accountId(other))", "> 0");
         bug(bugs, "self-trade default lost in the snapshot")
-                .in("snapshot/MarketSnapshotWriter.java", "mode != SelfTrades.AT_FIRST", "false");
+                .in("snapshot/SelfTradeRecords.java", "mode != SelfTrades.AT_FIRST", "false");
     }
 
     private static void addIcebergs(List<SeededBug> bugs) {
@@ -87,10 +87,10 @@ final class OrderTypeBugs {
     }
 
     private static void addPegs(List<SeededBug> bugs) {
-        bug(bugs, "peg chasing a peg").in("market/Pegs.java", "orders.ordType(order) != OrdType.PEGGED", "true");
+        bug(bugs, "peg chasing a peg").in("market/PegPrices.java", "orders.ordType(order) != OrdType.PEGGED", "true");
         bug(bugs, "middle rounded to the aggressive side")
-                .in("market/Pegs.java", "long ticks = buy ?", "long ticks = !buy ?");
-        bug(bugs, "peg ignores its limit").in("market/Pegs.java", "limit == ABSENT", "true");
+                .in("market/PegPrices.java", "long ticks = buy ?", "long ticks = !buy ?");
+        bug(bugs, "peg ignores its limit").in("market/PegPrices.java", "limit == ABSENT", "true");
         bug(bugs, "pegs stay in the book in a call phase")
                 .fromSeed(5)
                 .in("market/TradingPhases.java", "pegs.follow(instrument);", "");

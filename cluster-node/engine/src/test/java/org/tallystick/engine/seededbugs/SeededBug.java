@@ -16,7 +16,7 @@ final class SeededBug {
 
     int firstSeed = 1;
 
-    private SeededBug(String name) {
+    SeededBug(String name) {
         this.name = name;
     }
 
@@ -125,7 +125,7 @@ final class SeededBug {
                 .in("book/Levels.java", "levels[at + COUNT] -= QUANTITY_HIGH_ONE;", "levels[at + COUNT] -= 0;");
         bug(bugs, "duplicate client order id accepted on another instrument")
                 .in(
-                        "market/OrderEntry.java",
+                        "market/NewOrderRules.java",
                         "!live.names().isFree(request.accountId, request.clOrdId)",
                         "!live.names().isFree(request.accountId, request.clOrdId) && instruments.of(live.names().find(request.accountId, request.clOrdId)) == instrument");
         bug(bugs, "bound of live orders forgets old names")
@@ -143,14 +143,14 @@ final class SeededBug {
                         "side == Side.BUY, price + (side == Side.BUY ? -1 : 1))");
         bug(bugs, "replace forgets that an order is post-only")
                 .fromSeed(10)
-                .in("market/OrderChanges.java", "OrderRules.isPostOnly(orders.flags(order))", "false");
+                .in("market/ReplaceRules.java", "OrderRules.isPostOnly(orders.flags(order))", "false");
         bug(bugs, "replace to a crossing price does not trade")
                 .in(
                         "market/OrderChanges.java",
                         "executions.place(instrument, order);",
                         "live.rest(instrument, order);");
         bug(bugs, "replace ignores the assumed filled quantity")
-                .in("market/OrderChanges.java", "request.assumedCumQty != filled", "false");
+                .in("market/ReplaceRules.java", "request.assumedCumQty != filled", "false");
         bug(bugs, "reduce does not lower its level")
                 .in(
                         "book/OrderBook.java",
@@ -180,7 +180,7 @@ final class SeededBug {
                         "buy ? instrument.book().levels().head(level) : instrument.book().levels().tail(level)");
         bug(bugs, "uncross: prices of trades before are forgotten")
                 .in(
-                        "market/Executions.java",
+                        "market/PostTradeEffects.java",
                         "        instrument.traded(price);",
                         "        if (aggressor != AggressorSide.NONE) {\n            instrument.traded(price);\n        }");
         bug(bugs, "uncross: volume overflows")
@@ -191,7 +191,7 @@ final class SeededBug {
                         "if (Long.compareUnsigned(sum, addedLow) < 0 && sum == 0) {");
         bug(bugs, "bound of orders in a call phase ignored")
                 .fromSeed(13)
-                .in("market/OrderEntry.java", "instrument.book().orderCount() + count > maxAuctionOrders", "false");
+                .in("market/NewOrderRules.java", "instrument.book().orderCount() + count > maxAuctionOrders", "false");
         bug(bugs, "continuous trading on a locked book")
                 .fromSeed(5)
                 .in(

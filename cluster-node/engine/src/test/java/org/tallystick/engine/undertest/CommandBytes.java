@@ -7,6 +7,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
@@ -34,6 +36,7 @@ import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.OrderFlagsEncoder;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
@@ -192,7 +195,7 @@ final class CommandBytes {
             return engine -> {};
         }
         if (request instanceof Request.Upgrade) {
-            rulesVersion = 2;
+            rulesVersion = Math.max(rulesVersion, 2);
             RulesUpgradeEncoder message = new RulesUpgradeEncoder().wrapAndApplyHeader(buffer, 0, header);
             return message(OPERATOR, message.rulesVersion(rulesVersion).encodedLength());
         }
@@ -291,7 +294,7 @@ final class CommandBytes {
         NewOrderExtendedEncoder message = new NewOrderExtendedEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header(), order.sessionId());
         write(order, message.accountId(order.accountId()).order());
-        return message(order.sessionId(), message.encodedLength());
+        return tagged(List.of(order), message.encodedLength());
     }
 
     private Input pair(List<Request.New> orders) {
@@ -300,7 +303,7 @@ final class CommandBytes {
         message.accountId(orders.get(0).accountId());
         write(orders.get(0), message.first());
         write(orders.get(1), message.second());
-        return message(orders.get(0).sessionId(), message.encodedLength());
+        return tagged(orders, message.encodedLength());
     }
 
     private Input bracket(List<Request.New> orders) {
@@ -310,7 +313,7 @@ final class CommandBytes {
         write(orders.get(0), message.parent());
         write(orders.get(1), message.takeProfit());
         write(orders.get(2), message.stopLoss());
-        return message(orders.get(0).sessionId(), message.encodedLength());
+        return tagged(orders, message.encodedLength());
     }
 
     private static void write(Request.New order, OrderEntryEncoder to) {
@@ -433,8 +436,28 @@ final class CommandBytes {
                 .sessionId(session);
     }
 
+    /** Where the rules allow it, most orders that have terms anyway get a tagged one, which changes nothing else. */
+    private Input tagged(List<Request.New> orders, int blockLength) {
+        int session = orders.get(0).sessionId();
+        if (!new Rules(rulesVersion).has(Rules.Feature.TAGGED_TERMS)) {
+            return message(session, blockLength);
+        }
+        int group = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        int end = group;
+        TaggedTerms.beginGroup(buffer, group);
+        for (int leg = 0; leg < orders.size(); leg++) {
+            Request.New order = orders.get(leg);
+            boolean hasTerms = orders.size() > 1 || !order.terms().text().isEmpty();
+            long algoId = order.clOrdId() % 4;
+            end = new TaggedTerms()
+                    .set(OrderField.ALGO_ID, hasTerms && algoId > 0 ? algoId : TaggedTerms.ABSENT)
+                    .appendTo(buffer, group, leg);
+        }
+        return message(session, end - MessageHeaderEncoder.ENCODED_LENGTH);
+    }
+
     private Input message(int connection, int bodyLength) {
-        header.version(rulesVersion == 1 ? 0 : 1);
+        header.version(rulesVersion - 1);
         byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + bodyLength];
         buffer.getBytes(0, bytes);
         UnsafeBuffer message = new UnsafeBuffer(bytes);

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
+import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.MarketInvariants;
 import org.tallystick.engine.randomflows.MarketUnderTest;
 import org.tallystick.engine.reference.Event;
@@ -68,6 +70,7 @@ public final class EngineUnderTest implements MarketUnderTest {
     private final Node through = new Node(0);
     private final Node restored = new Node(-1);
     private final CommandBytes commands;
+    private final Consumer<Exchange> equip;
     private final FrameEvents events = new FrameEvents();
     private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer otherReport = new UnsafeBuffer(0, 0);
@@ -80,8 +83,16 @@ public final class EngineUnderTest implements MarketUnderTest {
     private long hashBeforeFooter;
 
     public EngineUnderTest(MarketTerms terms) {
+        this(terms, market -> {});
+    }
+
+    /** {@code equip} adds rules to both markets, and again after each restore. */
+    public EngineUnderTest(MarketTerms terms, Consumer<Exchange> equip) {
+        this.equip = equip;
         commands = new CommandBytes(terms);
         commands.opening().forEach(this::apply);
+        equip.accept(through.engine.venue().exchange());
+        equip.accept(restored.engine.venue().exchange());
         through.said.clear();
         restored.said.clear();
     }
@@ -95,6 +106,7 @@ public final class EngineUnderTest implements MarketUnderTest {
     public List<Event> ask(Request request) {
         if (request instanceof Request.Restore restore) {
             restored.restore(restore.indexSeed());
+            equip.accept(restored.engine.venue().exchange());
             compareStates();
             return List.of();
         }

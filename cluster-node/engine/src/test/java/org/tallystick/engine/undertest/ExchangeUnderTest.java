@@ -3,6 +3,7 @@ package org.tallystick.engine.undertest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
@@ -37,6 +38,7 @@ public final class ExchangeUnderTest implements MarketUnderTest {
     private static final int MAX_INSTRUMENTS = 10;
 
     private final MarketTerms terms;
+    private final BiConsumer<Exchange, Orders> equip;
     private Orders orders;
     private Exchange exchange;
     private MarketInvariants invariants;
@@ -47,6 +49,12 @@ public final class ExchangeUnderTest implements MarketUnderTest {
     private long engineTimeNs;
 
     public ExchangeUnderTest(MarketTerms terms, long indexSeed) {
+        this(terms, indexSeed, (market, itsOrders) -> {});
+    }
+
+    /** {@code equip} adds rules to the market, and again after each restore. */
+    public ExchangeUnderTest(MarketTerms terms, long indexSeed, BiConsumer<Exchange, Orders> equip) {
+        this.equip = equip;
         rulesVersion = terms.rulesVersion();
         this.terms = terms;
         begin(indexSeed);
@@ -78,6 +86,7 @@ public final class ExchangeUnderTest implements MarketUnderTest {
         exchange.boundAuctions(terms.maxAuctionOrders());
         exchange.follow(rulesVersion, new VenueOwners());
         invariants = new MarketInvariants(exchange);
+        equip.accept(exchange, orders);
     }
 
     @Override
@@ -86,7 +95,7 @@ public final class ExchangeUnderTest implements MarketUnderTest {
         if (request instanceof Request.Wait wait) {
             clockNs = wait.untilNs();
         } else if (request instanceof Request.Upgrade) {
-            rulesVersion = 2;
+            rulesVersion = Math.max(rulesVersion, 2);
             exchange.follow(rulesVersion, new VenueOwners());
         } else if (request instanceof Request.Restore restore) {
             Exchange saved = exchange;

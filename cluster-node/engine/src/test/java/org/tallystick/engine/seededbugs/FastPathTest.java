@@ -1,0 +1,82 @@
+package org.tallystick.engine.seededbugs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.engine.randomflows.Flow;
+import org.tallystick.engine.randomflows.FlowMaker;
+import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.undertest.EngineUnderTest;
+
+/** The short ways of the market change no byte: a copy of the engine without them has the same events, reports and state. */
+public class FastPathTest {
+    private static final List<Flow> FLOWS = IntStream.rangeClosed(1, 30)
+            .mapToObj(seed -> FlowMaker.make(seed, 500, true).underNewestRules())
+            .toList();
+    private static final MutantCompiler COMPILER = new MutantCompiler();
+    private static final String FREQUENT = "market/FrequentRequests.java";
+    private static final String EXECUTIONS = "market/Executions.java";
+
+    /** After each request, the hash over all events and that over the state with its reports. */
+    public static List<Long> hashes(List<Flow> flows) {
+        List<Long> hashes = new ArrayList<>();
+        for (Flow flow : flows) {
+            EngineUnderTest engine = new EngineUnderTest(flow.terms());
+            for (Request request : flow.requests()) {
+                engine.ask(request);
+                hashes.add(engine.runningHash());
+                hashes.add(engine.stateHash());
+            }
+        }
+        return hashes;
+    }
+
+    private static Object hashesWith(SeededBug change) throws ReflectiveOperationException {
+        return COMPILER.load(change)
+                .loadClass(FastPathTest.class.getName())
+                .getMethod("hashes", List.class)
+                .invoke(null, FLOWS);
+    }
+
+    @Test
+    void shouldChangeNoByte() throws ReflectiveOperationException {
+        SeededBug without = new SeededBug("no fast path")
+                .in(
+                        FREQUENT,
+                        "return request.ordType == OrdType.LIMIT",
+                        "return false && request.ordType == OrdType.LIMIT")
+                .in(FREQUENT, "return order != Orders.NONE", "return false && order != Orders.NONE")
+                .in(EXECUTIONS, "if (areOrdinary(taker, maker)) {", "if (false) {");
+
+        assertIterableEquals(hashes(FLOWS), (Iterable<?>) hashesWith(without));
+    }
+
+    /** Otherwise the comparison would prove nothing. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                FREQUENT + "|events.orderAccepted(order);",
+                FREQUENT + "|names.removePresent(order);",
+                FREQUENT + "|book.rest(order, side, price); instrument.touched();",
+                EXECUTIONS + "|long open = orders.leavesQty(maker);"
+            })
+    void shouldBeTakenByTheseFlows(String file, String statement) {
+        SeededBug trap = new SeededBug("trap")
+                .in(file, statement, "if (true) throw new IllegalStateException(\"taken\");" + statement);
+
+        assertEquals(
+                "taken",
+                assertThrows(InvocationTargetException.class, () -> hashesWith(trap))
+                        .getCause()
+                        .getMessage());
+    }
+}
