@@ -1,6 +1,8 @@
 package org.tallystick.engine;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.engine.EngineScenario.values;
 
 import java.util.Arrays;
@@ -19,6 +21,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.session.Participant;
+import org.tallystick.engine.snapshot.StateCopy;
 
 /** A request with a key takes effect once, whichever sessions send it. */
 class RequestKeysTest {
@@ -131,7 +134,7 @@ class RequestKeysTest {
         byte[] keyed = log.messages.get(log.messages.size() - 1);
         for (int i = 1; i <= MessageHeaderDecoder.ENCODED_LENGTH; i++) {
             byte[] damaged = keyed.clone();
-            damaged[keyed.length - RequestKeyDecoder.BLOCK_LENGTH - i] ^= 2;
+            damaged[keyed.length - RequestKeyDecoder.BLOCK_LENGTH - i] ^= 8;
             log.raw(EngineFixture.CONNECTION, damaged)
                     .raw(EngineFixture.CONNECTION, Arrays.copyOf(keyed, keyed.length - i));
         }
@@ -146,6 +149,26 @@ class RequestKeysTest {
         assertEquals(List.of("TRAILING_BYTES", "UNKNOWN_TEMPLATE"), values(events, "MessageRefused", "reason"));
         assertEquals(List.of("1", "-"), values(events, "MessageRefused", "sessionId"));
         assertEquals(Collections.nCopies(2, "MessageReject UNSUPPORTED_RULES"), old.replies());
+    }
+
+    /** Their table takes several blocks of the copy, and its rows are used again before the snapshot is written. */
+    @Test
+    void shouldWriteTheKeysOfItsMomentFromACopy() {
+        for (long key = 1; key <= 5_000; key++) {
+            log.keyed(key, key).list(ListKind.NOTHING, same -> {});
+        }
+        byte[] expected = scenario.apply().output.snapshot();
+        log.timeNs += MessageLimits.REQUEST_KEY_WINDOW_NS;
+        for (long key = 5_001; key <= 5_500; key++) {
+            log.keyed(key, key).list(ListKind.NOTHING, same -> {});
+        }
+
+        try (StateCopy copy = new StateCopy(() -> {})) {
+            long estimate = StateCopy.lengthOf(scenario.engine.venue(), scenario.engine.orders());
+            assertArrayEquals(expected, scenario.output.snapshotFrom(copy, scenario::apply));
+            assertTrue(copy.capacity() <= estimate, "the estimate holds");
+        }
+        assertEquals(500, scenario.engine.venue().requests().count());
     }
 
     private static EngineFixture buy(EngineFixture from, long price) {

@@ -71,7 +71,9 @@ public final class DataDictionary {
 
     private static CommandDefinition[] byTemplate() {
         CommandDefinition[] commands = new CommandDefinition[SCHEMA.templates()];
-        COMMANDS.forEach(command -> commands[command.message().templateId()] = command);
+        for (CommandDefinition command : COMMANDS) {
+            commands[command.message().templateId()] = command;
+        }
         return commands;
     }
 

@@ -100,8 +100,14 @@ final class DropCopyTest {
                 assertIterableEquals(told(firms.engine, desk.sessionId), ofDesk, "seed " + seed);
                 IntStream.range(0, ofFirm.size()).forEach(i -> assertEquals(i + 1, ofFirm.get(i).reportSeq));
             }
-            for (String kind :
-                    List.of("=TRIGGERED", "=REPLACED", "=EXPIRED", "=NOT_OWNER", "alertId", "massCancelId")) {
+            for (String kind : List.of(
+                    "=TRIGGERED",
+                    "=REPLACED",
+                    "=EXPIRED",
+                    "=NOT_OWNER",
+                    "alertId",
+                    "massCancelId",
+                    "value=2|tag=ALGO_ID")) {
                 assertTrue(copies.all.stream().anyMatch(copy -> copy.fields.contains(kind)), kind);
             }
         }

@@ -16,6 +16,7 @@ import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
@@ -75,6 +76,16 @@ final class TwoFirms implements EgressSink {
                         .id(Long.MAX_VALUE - row.number)
                         .buy(row.qty)
                         .when(row.price)
+                        .term(OrderField.ALGO_ID, row.number)
+                        .send();
+                desk.order(row.instrument + 1)
+                        .account(row.account + 1)
+                        .term(OrderField.ALGO_ID, 1)
+                        .sell(row.qty)
+                        .limit(row.price)
+                        .takeProfit(row.price)
+                        .term(OrderField.ALGO_ID, 2)
+                        .stopLoss(2 * row.price)
                         .send();
                 engine.onTimer(0, ++position);
             }

@@ -96,7 +96,7 @@ final class NewOrderRules {
             SpecialOrders special = instruments.special(instrument);
             EntryList list = special.listOf(type, request.timeInForce, standing);
             if (list != null
-                    && list.size() + count > (list == special.auctionOrders ? maxAuctionOrders : maxFollowers)) {
+                    && list.size() + count > (list.equals(special.auctionOrders) ? maxAuctionOrders : maxFollowers)) {
                 return RejectReason.BOUND_REACHED;
             }
             boolean lacksPrice =

@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.undertest.EngineUnderTest;
 
 /** The short ways of the market change no byte: a copy of the engine without them has the same events, reports and state. */
+@Tag("slow")
 public class FastPathTest {
     private static final List<Flow> FLOWS = IntStream.rangeClosed(1, 30)
             .mapToObj(seed -> FlowMaker.make(seed, 500, true).underNewestRules())

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,6 +17,7 @@ import org.tallystick.engine.randomflows.FlowMaker;
 import org.tallystick.engine.risk.OrderCandidate;
 
 /** Every way into the book passes the checks. A copy of the engine in which one way does not is found out. */
+@Tag("slow")
 class WaysIntoTheBookTest {
     private static final List<Flow> FLOWS = IntStream.rangeClosed(1, 40)
             .mapToObj(seed -> FlowMaker.make(seed, 500, false))
