@@ -3,6 +3,7 @@ package org.tallystick.client;
 import java.nio.ByteOrder;
 import java.util.Set;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.client.order.AlertBuilder;
@@ -31,6 +32,7 @@ import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -214,6 +216,20 @@ public abstract class ExchangeCommands {
     /** {@return a new walk through instruments, participants, accounts, live orders or alerts} */
     public Listing listing() {
         return new Listing(new Sender());
+    }
+
+    /**
+     * Sends any operator command of the data dictionary. An {@code AdminReport} answers it.
+     *
+     * @param operatorCommand with its values
+     * @return clientSeq or a negative result
+     * @throws IllegalArgumentException where a required value is left out; nothing was sent
+     */
+    public long command(OperatorCommand operatorCommand) {
+        MutableDirectBuffer message = new ExpandableArrayBuffer();
+        int length = operatorCommand.encode(message, 0);
+        command.wrap(message, HEADER_LENGTH).transactTime(transactTimeNs);
+        return sendAgain(message, 0, length);
     }
 
     /**

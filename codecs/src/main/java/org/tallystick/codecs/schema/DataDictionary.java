@@ -21,6 +21,7 @@ public final class DataDictionary {
     private static final String FILE = "/sbe/dictionary.txt";
     private static final String FIELD = "field";
     private static final String COMMAND = "command";
+    private static final String PARAMETER = "parameter";
     private static final String KIND = "kind";
     private static final String ROLE = "role";
     private static final String RULES = "rules";
@@ -69,6 +70,21 @@ public final class DataDictionary {
         return templateId >= 0 && templateId < BY_TEMPLATE.length ? BY_TEMPLATE[templateId] : null;
     }
 
+    /** The commands that the interfaces offer without code of their own, in the order of the table. */
+    public static List<CommandDefinition> operatorCommands() {
+        return COMMANDS.stream()
+                .filter(command -> command.description() != null)
+                .toList();
+    }
+
+    /** The operator command that has this name in the schema; an {@link IllegalArgumentException} if there is none. */
+    public static CommandDefinition operatorCommand(String message) {
+        return operatorCommands().stream()
+                .filter(command -> command.message().name().equals(message))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no operator command " + message));
+    }
+
     private static CommandDefinition[] byTemplate() {
         CommandDefinition[] commands = new CommandDefinition[SCHEMA.templates()];
         for (CommandDefinition command : COMMANDS) {
@@ -99,11 +115,25 @@ public final class DataDictionary {
     }
 
     private static CommandDefinition toCommand(Map<String, String> row) {
+        WireMessage message = SCHEMA.message(row.get(COMMAND));
+        String description = row.get("description");
         return new CommandDefinition(
-                SCHEMA.message(row.get(COMMAND)),
+                message,
                 constant(CommandDefinition.Kind.class, row.get(KIND)),
                 roles(row.get(ROLE)),
-                Integer.parseInt(row.get(RULES)));
+                Integer.parseInt(row.get(RULES)),
+                row.get("flow"),
+                row.get("terminal"),
+                row.get("http"),
+                description,
+                description == null ? List.of() : CommandParameters.of(message, DataDictionary::parameterRow));
+    }
+
+    private static Map<String, String> parameterRow(String name) {
+        return ROWS.stream()
+                .filter(row -> name.equals(row.get(PARAMETER)))
+                .findFirst()
+                .orElse(Map.of());
     }
 
     private static int roles(String words) {
@@ -134,7 +164,7 @@ public final class DataDictionary {
                 continue;
             }
             String[] cells = Stream.of(line.split("\\|")).map(String::strip).toArray(String[]::new);
-            if (FIELD.equals(cells[0]) || COMMAND.equals(cells[0])) {
+            if (List.of(FIELD, COMMAND, PARAMETER).contains(cells[0])) {
                 headings = cells;
             } else {
                 rows.add(toRow(headings, cells));

@@ -59,6 +59,9 @@ final class SchemaXml {
     /** The very fields: one that is equal in all else may be required in another message. */
     final Set<WireField> optionalEnums = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** What the schema says of a field, by the very field; empty where it says nothing. */
+    final Map<WireField, String> descriptions = new IdentityHashMap<>();
+
     private final Map<String, Element> types = new HashMap<>();
 
     /** Reads a file of the codecs' jar, and adds its messages by their template ids. */
@@ -153,6 +156,7 @@ final class SchemaXml {
             } else if (!each.getLocalName().equals("data")) {
                 WireField field = field(each, end);
                 fields.add(field);
+                descriptions.put(field, each.getAttribute("description"));
                 end += field.length();
                 if (field.kind() == FieldKind.ENUM && isOptional(each)) {
                     optionalEnums.add(field);

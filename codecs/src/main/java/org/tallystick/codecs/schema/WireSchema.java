@@ -25,6 +25,10 @@ public final class WireSchema {
     };
 
     private static final int EVENTS_PER_TOPIC = 10;
+
+    /** Requests about orders have the template ids below it. */
+    private static final int FIRST_ADMIN_TEMPLATE = 40;
+
     private static final String COMMON = "/sbe/common-types.xml";
     private static final String EVENTS = "/sbe/events.xml";
 
@@ -106,7 +110,10 @@ public final class WireSchema {
         }
         Topic topic = LinePattern.topic(message.name());
         boolean isSequenced = message.field("clientSeq") != null && message.field("token") != null;
-        return topic == null && isSequenced ? Topic.ORDERS : topic;
+        if (topic != null || !isSequenced) {
+            return topic;
+        }
+        return message.templateId() < FIRST_ADMIN_TEMPLATE ? Topic.ORDERS : Topic.CONTROLS;
     }
 
     public List<WireMessage> messages() {
@@ -148,6 +155,11 @@ public final class WireSchema {
     /** Whether a field of one of its messages may be absent. */
     public boolean isOptional(WireField field) {
         return field.kind() == FieldKind.ENUM ? types.optionalEnums.contains(field) : field.hasAbsent();
+    }
+
+    /** What the schema says of a field of one of its messages; empty where it says nothing. */
+    String description(WireField field) {
+        return types.descriptions.get(field);
     }
 
     /** A part of a composite that begins at offset 0, or null. */
