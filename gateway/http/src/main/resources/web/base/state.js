@@ -1,7 +1,7 @@
 // All that the page knows. Whoever changes a part calls `changed` with its name.
 
 export const state = {
-  session: { user: null, peers: [], demoUsers: [] },
+  session: { user: null, peers: [], demoUsers: [], callPhases: [] },
   /** `stale` says why the data may be out of date. It is empty while the data is live. */
   link: { gateway: location.origin, open: false, stale: "Connecting", clusterId: undefined, history: undefined },
   laterPeers: [],
@@ -61,6 +61,6 @@ export const may = (role) => !isRecorded() && Boolean(state.session.user?.roles.
 
 export const mayCancel = () => may("trade") || may("risk");
 
-export const isCall = (phase) => ["PRE_OPEN", "OPENING_AUCTION", "CLOSING_AUCTION"].includes(phase);
+export const isCall = (phase) => state.session.callPhases.includes(phase);
 
 export const ordersOf = (asset) => [...state.orders.values()].filter((order) => order.assetID === asset?.assetID);

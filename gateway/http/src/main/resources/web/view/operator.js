@@ -1,13 +1,14 @@
-// Phases, halts and the uncross, for users with the role "market".
+// The operator's panel: buttons for phases and the uncross, and a form for each other command that the user may send.
 
 import { compare } from "../base/decimal.js";
-import { button, byId } from "../base/dom.js";
-import { draw, isCall, may, state } from "../base/state.js";
+import { button, byId, element } from "../base/dom.js";
+import { draw, follow, isCall, isRecorded, may, state } from "../base/state.js";
 import { words } from "../base/words.js";
 import { assetPath } from "../link/http.js";
 import { post } from "../link/messages.js";
 import { command } from "../link/requests.js";
 import { ask } from "./ask.js";
+import { askCommand } from "./command-form.js";
 
 const COLLECTS = "Orders are collected. Nothing trades until the uncross.";
 const PHASES = {
@@ -50,7 +51,21 @@ const buttons = Object.keys(PHASES).map((phase) =>
 );
 byId("operator-controls").append(...buttons, button("Uncross", askUncross, { value: "UNCROSS" }));
 
+const HAVE_BUTTONS = ["TRADING_PHASE", "UNCROSS"];
+const otherCommands = () =>
+  isRecorded() ? [] : (state.session.user?.commands ?? []).filter(({ name }) => !HAVE_BUTTONS.includes(name));
+
+const chooser = byId("operator-command");
+byId("operator-open").onclick = () => askCommand(otherCommands()[chooser.selectedIndex]);
+follow(["session"], () => {
+  chooser.replaceChildren(...otherCommands().map(({ name }) => element("option", { value: name }, words(name))));
+});
+
 draw(["session", "asset", "assets"], () => {
-  byId("operator").hidden = !may("market") || !state.asset;
+  const hasButtons = may("market") && Boolean(state.asset);
+  const hasOthers = otherCommands().length > 0;
+  byId("operator-controls").hidden = !hasButtons;
+  byId("operator-more").hidden = !hasOthers;
+  byId("operator").hidden = !hasButtons && !hasOthers;
   for (const choice of buttons) choice.disabled = choice.value === state.asset?.phase;
 });

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.http.ApiJson;
@@ -23,6 +24,14 @@ import picocli.CommandLine.Parameters;
         subcommands = {TokenCommand.NewToken.class, TokenCommand.ListTokens.class, TokenCommand.RevokeToken.class},
         description = "Makes, lists and revokes API tokens.")
 final class TokenCommand extends CommandGroup {
+    /** The roles that a token may have, for the help. */
+    static final class Roles implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ApiTokens.ROLES.iterator();
+        }
+    }
+
     abstract static class OnTokens extends TallyCommand {
         @Option(
                 names = {"--cluster", "--dir"},
@@ -64,7 +73,8 @@ final class TokenCommand extends CommandGroup {
                 paramLabel = "ROLE",
                 split = ",",
                 defaultValue = "view,trade",
-                description = "Of view, trade and market (an operator's phases); default: ${DEFAULT-VALUE}.")
+                completionCandidates = Roles.class,
+                description = "Of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
         private List<String> roles;
 
         @Option(names = "--label", paramLabel = "TEXT", description = "A note for the list.")

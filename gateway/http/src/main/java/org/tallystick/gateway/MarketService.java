@@ -15,8 +15,8 @@ import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.access.KeyTable;
-import org.tallystick.gateway.door.Door;
 import org.tallystick.gateway.door.Identities;
+import org.tallystick.gateway.door.RequestAuthenticator;
 import org.tallystick.gateway.door.SessionRoutes;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.entry.CommandTrail;
@@ -27,9 +27,9 @@ import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.history.HistoryRoutes;
 import org.tallystick.gateway.history.HistoryStore;
 import org.tallystick.gateway.http.ApiException;
-import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.OpenApi;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.LiveMarket;
@@ -76,17 +76,20 @@ final class MarketService implements AutoCloseable {
         Identities identities = new Identities(config, market, keys);
         HistoryStore store = own(
                 new HistoryStore(config.folder(), config.exchange() == null ? play() : follow(before), config.log()));
-        routes.get("/openapi.json", Clearance.PUBLIC, call -> OpenApi.describe(routes))
+        routes.get("/openapi.json", RouteRole.PUBLIC, call -> OpenApi.describe(routes))
                 .local();
-        routes.get("/health", Clearance.PUBLIC, call -> Map.of("seq", market.seq()));
+        routes.get("/health", RouteRole.PUBLIC, call -> Map.of("seq", market.seq()));
         new SessionRoutes(config, market, identities, sites).addTo(routes);
         new OrderRequests(link, trail, market, new History(market, store)).addTo(routes);
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
         sockets = own(new SocketHub(market, day, loss, config.socketLimits(), config.log(), this::onFailure));
-        routes.get("/ws", Clearance.PUBLIC, sockets::upgrade);
+        routes.get("/ws", RouteRole.PUBLIC, sockets::upgrade);
         return new Dispatcher(
-                routes, new Door(config, sites, identities, link == null ? Door.Log.NONE : link, loss), config.log());
+                routes,
+                new RequestAuthenticator(
+                        config, sites, identities, link == null ? RequestAuthenticator.Log.NONE : link, loss),
+                config.log());
     }
 
     private Function<EventHandler, EventSource> follow(HistoryLoss before) {

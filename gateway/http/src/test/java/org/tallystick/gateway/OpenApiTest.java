@@ -15,7 +15,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.gateway.http.ApiJson;
-import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.testing.WebClient;
@@ -35,6 +34,8 @@ class OpenApiTest {
             "{'timeout':0}",
             "makeAlert",
             "{'triggerPrice':30}",
+            "selfTradeDefault",
+            "{'participant':'BOB','selfTradePrevention':'cancel_resting'}",
             "setPhase",
             "{'phase':'closing_auction'}");
 
@@ -100,7 +101,7 @@ class OpenApiTest {
                         user.post("/assets/ABC/alerts/makeAlert", BODIES.get("makeAlert"))
                                 .text("alertID"));
         String body = BODIES.getOrDefault(name, "");
-        if (route.access() != Clearance.PUBLIC) {
+        if (!route.isPublic()) {
             WebClient.Answer refusal = new WebClient(gateway.address())
                     .send(route.method(), path, body)
                     .join();

@@ -308,6 +308,39 @@ class OrderEntryTest {
     }
 
     @Test
+    void shouldApplyACommandOfTheDictionaryOnce() {
+        WebClient operator = fixture.user("OPERATOR", one);
+        String route = "/admin/selfTradeDefault";
+        String body = "{'participant':'BOB','selfTradePrevention':'cancel-resting','requestID':'stp'}";
+        assertEquals("BOB CANCEL_RESTING", operator.post(route, body).text("participant", "selfTradePrevention"));
+        assertEquals("true", operator.post(route, body).header("Tally-Repeated"));
+        assertTrue(operator.post(route, body.replace("BOB", "ALICE")).error().startsWith("409 REQUEST_KEY_REUSED"));
+    }
+
+    @Test
+    void shouldRefuseBadInputToACommandOfTheDictionary() {
+        WebClient operator = fixture.user("OPERATOR", one);
+        String route = "/admin/selfTradeDefault";
+        String body = "{'participant':'BOB','selfTradePrevention':'cancel_resting'}";
+        assertEquals("403 MISSING_ROLE", bob.post(route, body).error());
+        WebClient risk = new WebClient(one.address())
+                .bearing(new ApiTokens(fixture.folder()).create("ALICE", List.of("risk"), ""));
+        assertEquals(
+                "404 UNKNOWN_PARTICIPANT participant", risk.post(route, body).error());
+        assertEquals("ALICE", risk.post(route, body.replace("BOB", "ALICE")).text("participant"));
+        assertEquals(
+                "400 BAD_ENUM selfTradePrevention",
+                operator.post(route, body.replace("cancel", "x")).error());
+        assertEquals("400 MISSING_FIELD participant", operator.post(route, "{}").error());
+        assertEquals(
+                "404 UNKNOWN_INSTRUMENT assetID",
+                operator.post("/assets/NONE/admin/uncross", "").error());
+        assertEquals(
+                "400 PRICE_OFF_TICK price",
+                operator.post(asset + "/admin/uncross", "{'price':1.001}").error());
+    }
+
+    @Test
     void shouldLetOnlyAnOperatorRunAnAuction() {
         WebClient operator = fixture.user("OPERATOR", one);
         assertEquals("403 MISSING_ROLE", alice.post(asset + "/admin/halt", "").error());

@@ -13,13 +13,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.CommandApi;
+import org.tallystick.gateway.http.RouteRole;
 
 /** The API tokens of the gateways that share a folder. Each is a file with its hash, and holds while that file exists. */
 public final class ApiTokens {
     /** The roles that mean something at a gateway. */
-    public static final List<String> ROLES = List.of("view", "trade", "market");
+    public static final List<String> ROLES = Stream.concat(
+                    Stream.of(RouteRole.VIEW, RouteRole.TRADE),
+                    CommandApi.commands().stream().flatMap(command -> CommandApi.roles(command).stream()))
+            .distinct()
+            .map(RouteRole::role)
+            .toList();
 
     private static final int ID_BYTES = 6;
     private static final int SECRET_BYTES = 24;

@@ -4,13 +4,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpHeader;
+import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
-import org.tallystick.gateway.http.Clearance;
+import org.tallystick.gateway.http.CommandApi;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Party;
@@ -18,10 +22,10 @@ import org.tallystick.gateway.market.Party;
 /** Log-in, log-out, and what a page must know first: who it is, and which other gateways there are. */
 public record SessionRoutes(GatewayConfig config, MarketState market, Identities identities, Sites sites) {
     public void addTo(Routes routes) {
-        routes.get("/session", Clearance.PUBLIC, call -> describe(call, call.caller(), identities.logIn(call)))
+        routes.get("/session", RouteRole.PUBLIC, call -> describe(call, call.caller(), identities.logIn(call)))
                 .local();
-        routes.post("/session", Clearance.PUBLIC, this::logIn).local().once();
-        routes.add("DELETE", "/session", Clearance.PUBLIC, this::logOut).local();
+        routes.post("/session", RouteRole.PUBLIC, this::logIn).local().once();
+        routes.add("DELETE", "/session", RouteRole.PUBLIC, this::logOut).local();
     }
 
     private Object logIn(Call call) {
@@ -74,6 +78,7 @@ public record SessionRoutes(GatewayConfig config, MarketState market, Identities
             party.accounts()
                     .forEach(account ->
                             accounts.addObject().put("accountID", account.id()).put("name", account.name()));
+            user.set("commands", CommandApi.formsFor(caller));
             if (logIn != null) {
                 user.put("expires", Instant.ofEpochMilli(logIn.expiresMs()).toString());
             }
@@ -83,6 +88,11 @@ public record SessionRoutes(GatewayConfig config, MarketState market, Identities
                 .forEach((name, roles) ->
                         demoUsers.addObject().put("participant", name).putPOJO("roles", roles));
         return answer.putPOJO("peers", sites.peers(call.request()))
+                .putPOJO(
+                        "callPhases",
+                        Stream.of(TradingPhase.values())
+                                .filter(CallPhases::include)
+                                .toList())
                 .put("mode", config.exchange() == null ? "recorded" : "live")
                 .put("timeMs", config.clock().millis());
     }

@@ -6,7 +6,7 @@ import org.tallystick.client.ExchangeCommands;
 import org.tallystick.codecs.entry.NewAlertEncoder;
 import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.gateway.http.Call;
-import org.tallystick.gateway.http.Clearance;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.AlertInfo;
 import org.tallystick.gateway.market.Asset;
@@ -15,14 +15,14 @@ import org.tallystick.gateway.market.OwnTransaction;
 /** Sets, lists and cancels price alerts. */
 record AlertRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
-        routes.post("/assets/{assetID}/alerts/makeAlert", Clearance.TRADE, requests.command(this::make));
+        routes.post("/assets/{assetID}/alerts/makeAlert", RouteRole.TRADE, requests.command(this::make));
         routes.get(
                 "/alerts/open",
-                Clearance.VIEW,
+                RouteRole.VIEW,
                 call -> requests.market().alerts(call.caller().participantId()).stream()
                         .map(AlertInfo::json)
                         .toList());
-        routes.post("/alerts/cancelAlert/{alertID}", Clearance.TRADE, this::cancel)
+        routes.post("/alerts/cancelAlert/{alertID}", RouteRole.TRADE, this::cancel)
                 .cancels();
     }
 

@@ -25,11 +25,11 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.Door;
+import org.tallystick.gateway.door.RequestAuthenticator;
 import org.tallystick.gateway.market.MarketState;
 
 /** The gateway's connection to the exchange, on a thread that sleeps while no answer is due. Any thread may call it. */
-public final class ExchangeLink implements Door.Log, AutoCloseable {
+public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseable {
     static final String SESSION_PREFIX = "http";
     private static final long LEAST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long CHECK_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);

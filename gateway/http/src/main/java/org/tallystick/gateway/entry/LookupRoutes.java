@@ -3,7 +3,7 @@ package org.tallystick.gateway.entry;
 import java.util.List;
 import java.util.Set;
 import org.tallystick.gateway.http.Call;
-import org.tallystick.gateway.http.Clearance;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
@@ -15,9 +15,9 @@ record LookupRoutes(OrderRequests requests) {
 
     void addTo(Routes routes) {
         for (String orders : List.of("/orders/", "/assets/{assetID}/orders/")) {
-            routes.get(orders + "open", Clearance.VIEW, this::open);
-            routes.get(orders + "{orderID}", Clearance.VIEW, call -> describe(requests.order(call)));
-            routes.get(orders + "by-client-id/{clientOrderID}", Clearance.VIEW, this::named);
+            routes.get(orders + "open", RouteRole.VIEW, this::open);
+            routes.get(orders + "{orderID}", RouteRole.VIEW, call -> describe(requests.order(call)));
+            routes.get(orders + "by-client-id/{clientOrderID}", RouteRole.VIEW, this::named);
         }
     }
 

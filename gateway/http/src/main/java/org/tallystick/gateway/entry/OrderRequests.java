@@ -30,6 +30,7 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         new LookupRoutes(this).addTo(routes);
         new AlertRoutes(this).addTo(routes);
         new ControlRoutes(this).addTo(routes);
+        new OperatorRoutes(this).addTo(routes);
     }
 
     /** A command does not wait for a barrier, unless it names something that this gateway has not heard of yet. */

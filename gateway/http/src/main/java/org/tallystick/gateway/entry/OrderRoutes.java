@@ -13,7 +13,7 @@ import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
-import org.tallystick.gateway.http.Clearance;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OrderInfo;
@@ -25,11 +25,11 @@ record OrderRoutes(OrderRequests requests) {
     private static final String ORDERS = "/assets/{assetID}/orders/";
 
     void addTo(Routes routes) {
-        routes.post(ORDERS + "makeOrder", Clearance.TRADE, requests.command(this::make));
-        routes.post(ORDERS + "replaceOrder/{orderID}", Clearance.TRADE, requests.command(this::replace));
-        routes.post(ORDERS + "reduceOrder/{orderID}", Clearance.TRADE, requests.command(this::reduce));
+        routes.post(ORDERS + "makeOrder", RouteRole.TRADE, requests.command(this::make));
+        routes.post(ORDERS + "replaceOrder/{orderID}", RouteRole.TRADE, requests.command(this::replace));
+        routes.post(ORDERS + "reduceOrder/{orderID}", RouteRole.TRADE, requests.command(this::reduce));
         for (String method : List.of("POST", "DELETE")) {
-            routes.add(method, ORDERS + "cancelOrder/{orderID}", Clearance.TRADE, requests.command(this::cancel))
+            routes.add(method, ORDERS + "cancelOrder/{orderID}", RouteRole.TRADE, requests.command(this::cancel))
                     .cancels();
         }
     }

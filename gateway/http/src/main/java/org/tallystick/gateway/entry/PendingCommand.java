@@ -42,7 +42,7 @@ final class PendingCommand {
         ORDER,
         CANCEL,
         MASS_CANCEL,
-        PHASE,
+        OPERATOR,
         UNCROSS,
         QUESTION;
 

@@ -19,7 +19,7 @@ import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
-import org.tallystick.gateway.http.Clearance;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.ChannelKind;
@@ -44,13 +44,13 @@ public final class HistoryRoutes {
     public static void add(Routes routes, MarketState market, HistoryStore store) {
         HistoryRoutes past = new HistoryRoutes(market, store);
         for (String method : List.of("GET", "POST")) {
-            routes.add(method, "/assets/{assetID}/data/priceHistory", Clearance.PUBLIC, past::candles);
-            routes.add(method, "/assets/{assetID}/data/LOBHistory", Clearance.PUBLIC, past::books);
+            routes.add(method, "/assets/{assetID}/data/priceHistory", RouteRole.PUBLIC, past::candles);
+            routes.add(method, "/assets/{assetID}/data/LOBHistory", RouteRole.PUBLIC, past::books);
         }
-        routes.get("/assets/{assetID}/data/trades", Clearance.PUBLIC, past::trades);
-        routes.get("/fills", Clearance.VIEW, past::fills);
-        routes.get("/orders/ended", Clearance.VIEW, past::ended);
-        routes.get("/orders/{orderID}/why", Clearance.VIEW, past::why);
+        routes.get("/assets/{assetID}/data/trades", RouteRole.PUBLIC, past::trades);
+        routes.get("/fills", RouteRole.VIEW, past::fills);
+        routes.get("/orders/ended", RouteRole.VIEW, past::ended);
+        routes.get("/orders/{orderID}/why", RouteRole.VIEW, past::why);
     }
 
     private ObjectNode candles(Call call) {

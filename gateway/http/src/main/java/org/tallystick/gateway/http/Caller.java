@@ -15,10 +15,10 @@ import java.util.function.BooleanSupplier;
 public record Caller(
         String participant, int participantId, List<String> roles, String credential, BooleanSupplier validity) {
     /** {@return whether the roles allow it; whoever may trade may see his orders} */
-    public boolean may(Clearance access) {
-        return access == Clearance.PUBLIC
+    public boolean may(RouteRole access) {
+        return access == RouteRole.PUBLIC
                 || roles.contains(access.role())
-                || access == Clearance.VIEW && may(Clearance.TRADE);
+                || access == RouteRole.VIEW && may(RouteRole.TRADE);
     }
 
     /** {@return false once the key or token is revoked, or the log-in has ended; cheap, and for any thread} */

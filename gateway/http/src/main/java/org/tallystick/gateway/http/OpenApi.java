@@ -22,6 +22,7 @@ public final class OpenApi {
                 ApiJson.MAPPER.readerForUpdating(all).readValue(in);
             }
         }
+        CommandApi.describe(all);
         ObjectNode paths = ApiJson.object();
         all.get("paths").properties().forEach(path -> paths.set(Routes.PREFIX + path.getKey(), path.getValue()));
         for (Route route : routes.all()) {
@@ -46,16 +47,16 @@ public final class OpenApi {
                         .put("type", "string"));
         operation.withObjectProperty("responses").putObject("default").put("$ref", "#/components/responses/Error");
         ArrayNode ways = operation.putArray("security");
-        List<String> roles = route.access() == Clearance.PUBLIC
-                ? List.of()
-                : List.of(route.access().role());
-        if (roles.isEmpty()) {
-            ways.addObject();
+        for (RouteRole role : route.roles()) {
+            List<String> roles = role == RouteRole.PUBLIC ? List.of() : List.of(role.role());
+            if (roles.isEmpty()) {
+                ways.addObject();
+            }
+            ways.addPOJO(Map.of("token", roles))
+                    .addObject()
+                    .putPOJO("key", roles)
+                    .putPOJO("timestamp", List.of())
+                    .putPOJO("signature", List.of());
         }
-        ways.addPOJO(Map.of("token", roles))
-                .addObject()
-                .putPOJO("key", roles)
-                .putPOJO("timestamp", List.of())
-                .putPOJO("signature", List.of());
     }
 }

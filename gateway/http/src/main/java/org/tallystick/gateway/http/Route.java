@@ -1,6 +1,7 @@
 package org.tallystick.gateway.http;
 
 import java.util.Arrays;
+import java.util.List;
 
 /** A method and a path, who may call them, and what answers. */
 public final class Route {
@@ -18,17 +19,17 @@ public final class Route {
     private final String method;
     private final String path;
     private final String[] segments;
-    private final Clearance access;
+    private final List<RouteRole> roles;
     private final Action action;
     private boolean isLocal;
     private boolean isCancel;
     private boolean isOnce;
 
-    Route(String method, String path, Clearance access, Action action) {
+    Route(String method, String path, List<RouteRole> roles, Action action) {
         this.method = method;
         this.path = path;
         this.segments = path.split("/");
-        this.access = access;
+        this.roles = roles;
         this.action = action;
     }
 
@@ -64,7 +65,7 @@ public final class Route {
 
     /** {@return whether it sends a command to the exchange} */
     public boolean isCommand() {
-        return access == Clearance.TRADE || access == Clearance.MARKET;
+        return roles.stream().anyMatch(role -> role != RouteRole.PUBLIC && role != RouteRole.VIEW);
     }
 
     public String method() {
@@ -75,8 +76,13 @@ public final class Route {
         return path;
     }
 
-    public Clearance access() {
-        return access;
+    /** {@return the roles of which any one allows it} */
+    public List<RouteRole> roles() {
+        return roles;
+    }
+
+    public boolean isPublic() {
+        return roles.contains(RouteRole.PUBLIC);
     }
 
     Action action() {

@@ -9,16 +9,24 @@ public final class Routes {
 
     private final List<Route> all = new ArrayList<>();
 
-    public Route get(String path, Clearance access, Route.Action action) {
+    public Route get(String path, RouteRole access, Route.Action action) {
         return add("GET", path, access, action);
     }
 
-    public Route post(String path, Clearance access, Route.Action action) {
+    public Route post(String path, RouteRole access, Route.Action action) {
         return add("POST", path, access, action);
     }
 
-    public Route add(String method, String path, Clearance access, Route.Action action) {
-        Route route = new Route(method, PREFIX + path, access, action);
+    /** Adds a route that any one of several roles allows. */
+    public Route post(String path, List<RouteRole> roles, Route.Action action) {
+        return add(new Route("POST", PREFIX + path, roles, action));
+    }
+
+    public Route add(String method, String path, RouteRole access, Route.Action action) {
+        return add(new Route(method, PREFIX + path, List.of(access), action));
+    }
+
+    private Route add(Route route) {
         all.add(route);
         return route;
     }

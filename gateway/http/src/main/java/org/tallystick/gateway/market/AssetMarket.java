@@ -5,16 +5,16 @@ import java.math.BigInteger;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TradingPhase;
 
 /** The public data of one asset. */
 final class AssetMarket {
     private static final int CANDLES_KEPT = 60;
-    private static final Set<String> CALL_PHASES = Set.of("PRE_OPEN", "OPENING_AUCTION", "CLOSING_AUCTION");
 
     /** A line of the watch list; the candles are those of the last two days with trades, or null. */
     record Ticker(Asset asset, String phase, long bid, long ask, Candle day, Candle dayBefore) {
@@ -81,8 +81,12 @@ final class AssetMarket {
     void onPhase(EventRow row) {
         phases.items.add(row);
         phase = phaseOf(row);
-        indicative = CALL_PHASES.contains(phase) ? indicative : null;
+        indicative = isCall() ? indicative : null;
         auctionSeq = row.seq();
+    }
+
+    private boolean isCall() {
+        return CallPhases.include(TradingPhase.valueOf(phase));
     }
 
     void onAuction(EventRow row) {
@@ -119,7 +123,7 @@ final class AssetMarket {
                         "indicative",
                         result(Sparse.object(), indicative)
                                 .put("surplus", asset.quantity(indicative.number("surplus"))));
-            } else if (CALL_PHASES.contains(phase)) {
+            } else if (isCall()) {
                 message.putObject("indicative").put("volume", asset.quantity(0)).put("surplus", asset.quantity(0));
             }
             if (uncross != null) {

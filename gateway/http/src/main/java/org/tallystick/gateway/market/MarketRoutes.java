@@ -11,7 +11,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
-import org.tallystick.gateway.http.Clearance;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 
 /** The routes that the present market answers. */
@@ -24,7 +24,7 @@ public final class MarketRoutes {
     public static void add(Routes routes, MarketState market) {
         routes.get(
                 "/assets/all",
-                Clearance.PUBLIC,
+                RouteRole.PUBLIC,
                 call ->
                         market
                                 .read(() -> market.model().assets.values().stream()
@@ -33,8 +33,8 @@ public final class MarketRoutes {
                                 .stream()
                                 .map(MarketRoutes::describe)
                                 .toList());
-        routes.get("/assets/{assetID}", Clearance.PUBLIC, call -> read(market, call, data -> describe(data.ticker())));
-        routes.get("/assets/{assetID}/data/LOBSnapshot", Clearance.PUBLIC, call -> {
+        routes.get("/assets/{assetID}", RouteRole.PUBLIC, call -> read(market, call, data -> describe(data.ticker())));
+        routes.get("/assets/{assetID}/data/LOBSnapshot", RouteRole.PUBLIC, call -> {
             int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
             return read(
                     market,
@@ -43,13 +43,13 @@ public final class MarketRoutes {
         });
         routes.get(
                 "/assets/{assetID}/data/marketPrice",
-                Clearance.PUBLIC,
+                RouteRole.PUBLIC,
                 call -> read(market, call, MarketRoutes::price));
         routes.get(
-                "/assets/{assetID}/data/BASpread", Clearance.PUBLIC, call -> read(market, call, MarketRoutes::spread));
+                "/assets/{assetID}/data/BASpread", RouteRole.PUBLIC, call -> read(market, call, MarketRoutes::spread));
         routes.get(
                 "/positions",
-                Clearance.VIEW,
+                RouteRole.VIEW,
                 call -> market.read(() -> {
                     Channel positions = ChannelKind.POSITIONS.of(
                             market, null, null, call.caller().participantId());

@@ -190,6 +190,14 @@ public final class MarketState {
         return model.portfolios.containsKey(id) ? model.portfolios.get(id).party() : null;
     }
 
+    /** {@return the participants whose names one may know: an operator all, any other only its own} */
+    public synchronized List<Party> visibleTo(int participantId) {
+        Portfolio own = model.portfolios.get(participantId);
+        return own.isOperator()
+                ? model.portfolios.values().stream().map(Portfolio::party).toList()
+                : List.of(own.party());
+    }
+
     /** {@return live orders of a participant, by id} */
     public synchronized List<OrderInfo> openOrders(
             int participantId, long afterOrderId, int limit, Predicate<OrderInfo> filter) {

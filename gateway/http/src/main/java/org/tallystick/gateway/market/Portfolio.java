@@ -69,6 +69,11 @@ final class Portfolio {
                 OwnFill::json);
     }
 
+    boolean isOperator() {
+        String roles = definition.text("roles");
+        return roles != null && roles.contains("OPERATOR");
+    }
+
     Party party() {
         if (party == null) {
             party = new Party(definition.id("participant_id"), definition.text("name"), List.copyOf(accounts));

@@ -13,7 +13,7 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
-import org.tallystick.gateway.http.Clearance;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.Sparse;
@@ -160,7 +160,7 @@ final class Subscriber {
         long resume = request.hasNonNull("resume")
                 ? Call.wholeNumber("resume", request.get("resume").asText(), 0, Long.MAX_VALUE)
                 : Tick.SNAPSHOT;
-        if (name.kind().isPrivate() && (caller == null || !caller.may(Clearance.VIEW))) {
+        if (name.kind().isPrivate() && (caller == null || !caller.may(RouteRole.VIEW))) {
             throw new ApiException(
                     403,
                     caller == null ? "UNAUTHENTICATED" : "MISSING_ROLE",

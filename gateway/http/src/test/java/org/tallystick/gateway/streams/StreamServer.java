@@ -21,9 +21,9 @@ import org.tallystick.gateway.history.HistoryRoutes;
 import org.tallystick.gateway.history.HistoryStore;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
-import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.Entrance;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
@@ -56,7 +56,7 @@ final class StreamServer implements AutoCloseable, Entrance {
         catchUp();
         hub = new SocketHub(market, null, limits, System.err::println, failures::add);
         MarketRoutes.add(routes, market);
-        routes.get("/ws", Clearance.PUBLIC, hub::upgrade);
+        routes.get("/ws", RouteRole.PUBLIC, hub::upgrade);
         server.setHandler(new Dispatcher(routes, this, System.err::println));
         server.start();
     }

@@ -4,19 +4,20 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
-import org.tallystick.gateway.http.Clearance;
 import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.Route;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.market.HistoryLoss;
 
 /** Finds out who is behind a request, and holds him to his roles and limits. */
-public final class Door implements Entrance {
+public final class RequestAuthenticator implements Entrance {
     private static final long PAUSE_AFTER_FAILURES_MS = 100;
 
     /** What the door asks of the exchange's log. */
@@ -42,7 +43,7 @@ public final class Door implements Entrance {
     private final Buckets requests;
     private final Buckets failures;
 
-    public Door(GatewayConfig config, Sites sites, Identities identities, Log log, HistoryLoss loss) {
+    public RequestAuthenticator(GatewayConfig config, Sites sites, Identities identities, Log log, HistoryLoss loss) {
         this.sites = sites;
         this.identities = identities;
         this.log = log;
@@ -111,20 +112,21 @@ public final class Door implements Entrance {
                     "more than " + requests.size() / 2
                             + " requests a second; nothing was done, and cancels still pass");
         }
-        if (caller == null && route.access() != Clearance.PUBLIC) {
+        if (caller == null && !route.isPublic()) {
             throw new ApiException(
                     401,
                     "UNAUTHENTICATED",
                     "log in, sign the request, or send a token as api_key or as Authorization: Bearer");
         }
         if (caller != null
-                && !caller.may(route.access())
+                && route.roles().stream().noneMatch(caller::may)
                 && !(route.isCancel() && caller.roles().contains("risk"))) {
             throw new ApiException(
                     403,
                     "MISSING_ROLE",
-                    "this needs the role " + route.access().role() + ", and " + caller.credential() + " has "
-                            + caller.roles());
+                    "this needs the role "
+                            + route.roles().stream().map(RouteRole::role).collect(Collectors.joining(" or ")) + ", and "
+                            + caller.credential() + " has " + caller.roles());
         }
         return caller;
     }

@@ -1,0 +1,145 @@
+package org.tallystick.gateway.http;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Locale;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.schema.CommandDefinition;
+import org.tallystick.codecs.schema.CommandParameter;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.WireSchema;
+
+/** Describes the operator commands of the data dictionary that have a route: for OpenAPI, and for the page's forms. */
+public final class CommandApi {
+    private static final String SCHEMAS = "#/components/schemas/";
+    private static final String JSON_SCHEMA = "/content/application~1json/schema";
+    private static final String REF = "$ref";
+    private static final String TYPE = "type";
+    private static final String STRING = "string";
+    private static final String REQUIRED = "required";
+    private static final String DESCRIPTION = "description";
+
+    private CommandApi() {}
+
+    /** {@return the operator commands that have a route} */
+    public static List<CommandDefinition> commands() {
+        return DataDictionary.operatorCommands().stream()
+                .filter(command -> command.http() != null)
+                .toList();
+    }
+
+    /** {@return the roles of which any one allows a command} */
+    public static List<RouteRole> roles(CommandDefinition command) {
+        return KeyRole.of(command.roles()).stream()
+                .map(role -> RouteRole.valueOf(role.name()))
+                .toList();
+    }
+
+    /** {@return the commands that a caller's roles allow, with what a form for each needs} */
+    public static ArrayNode formsFor(Caller caller) {
+        ArrayNode forms = ApiJson.MAPPER.createArrayNode();
+        for (CommandDefinition command : commands()) {
+            if (roles(command).stream().anyMatch(caller::may)) {
+                ArrayNode parameters = forms.addObject()
+                        .put("name", WireSchema.snake(nameOf(command)).toUpperCase(Locale.ROOT))
+                        .put("path", command.http())
+                        .put(DESCRIPTION, command.description())
+                        .putArray("parameters");
+                command.parameters()
+                        .forEach(parameter -> parameters
+                                .addObject()
+                                .put("name", parameter.http())
+                                .put("label", parameter.terminal().replace('-', ' '))
+                                .put("kind", parameter.kind().name())
+                                .put("optional", parameter.isOptional())
+                                .put(DESCRIPTION, parameter.description())
+                                .putPOJO("words", parameter.words()));
+            }
+        }
+        return forms;
+    }
+
+    private static String nameOf(CommandDefinition command) {
+        return command.message().name().replaceFirst("Request$", "");
+    }
+
+    /** Adds each command to an OpenAPI document. What the document already says of its operation stays. */
+    static void describe(ObjectNode document) {
+        ObjectNode schemas = document.withObject("/components/schemas");
+        for (CommandDefinition command : commands()) {
+            ObjectNode operation = document.withObjectProperty("paths")
+                    .withObjectProperty(command.http())
+                    .withObjectProperty("post");
+            String name = nameOf(command);
+            if (!operation.has("operationId")) {
+                operation.put("operationId", name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1));
+                operation
+                        .withObject("/requestBody" + JSON_SCHEMA)
+                        .put(REF, SCHEMAS + command.message().name());
+                operation
+                        .withObjectProperty("responses")
+                        .putObject("200")
+                        .put(DESCRIPTION, "OK")
+                        .withObject(JSON_SCHEMA)
+                        .setAll(answer(command));
+            }
+            operation.put("summary", command.description());
+            ObjectNode request = request(command);
+            String reference =
+                    operation.at("/requestBody" + JSON_SCHEMA).get(REF).asText();
+            schemas.set(reference.substring(SCHEMAS.length()), request);
+            if (request.has(REQUIRED)) {
+                operation.withObjectProperty("requestBody").put(REQUIRED, true);
+            }
+        }
+    }
+
+    private static ObjectNode request(CommandDefinition command) {
+        ObjectNode schema = ApiJson.object().put(TYPE, "object");
+        ObjectNode properties = schema.putObject("properties");
+        for (CommandParameter parameter : command.parameters()) {
+            if (!command.http().contains('{' + parameter.http() + '}')) {
+                properties.set(parameter.http(), value(parameter).put(DESCRIPTION, parameter.description()));
+                if (!parameter.isOptional()) {
+                    schema.withArrayProperty(REQUIRED).add(parameter.http());
+                }
+            }
+        }
+        properties.putObject("requestID").put(REF, SCHEMAS + "Id");
+        return schema;
+    }
+
+    private static ObjectNode value(CommandParameter parameter) {
+        ObjectNode schema = ApiJson.object();
+        return switch (parameter.kind()) {
+            case PRICE, QUANTITY -> schema.put(REF, SCHEMAS + "Decimal");
+            case ENUM ->
+                schema.put(TYPE, STRING)
+                        .putPOJO(
+                                "enum",
+                                parameter.words().stream()
+                                        .map(word -> word.toLowerCase(Locale.ROOT))
+                                        .toList());
+            case TIME -> schema.put(TYPE, STRING).put("format", "date-time");
+            case TEXT ->
+                schema.put(TYPE, STRING).put("maxLength", parameter.wire().length());
+            case PARTICIPANT, ACCOUNT, SET -> schema.put(TYPE, STRING);
+            default -> schema.putPOJO(TYPE, List.of(STRING, "integer"));
+        };
+    }
+
+    private static ObjectNode answer(CommandDefinition command) {
+        ObjectNode schema = ApiJson.object().put(TYPE, "object");
+        ObjectNode properties = schema.putObject("properties");
+        for (CommandParameter parameter : command.parameters()) {
+            boolean isAsset = parameter.kind() == FieldKind.INSTRUMENT;
+            properties.putObject(isAsset ? "ticker" : parameter.http()).put(TYPE, STRING);
+            if (isAsset) {
+                properties.putObject("assetID").put(TYPE, "integer");
+            }
+        }
+        return schema;
+    }
+}
