@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.InstrumentsFile;
@@ -60,7 +59,7 @@ public final class FlowGenerateCommand extends TallyCommand {
         Path instruments = checked("", () -> InstrumentsFile.beside(out));
         Files.createDirectories(out.toAbsolutePath().getParent());
         Map<FlowAction, Long> actions = new EnumMap<>(FlowAction.class);
-        List.of(FlowAction.values()).forEach(action -> actions.put(action, 0L));
+        FlowAction.NAMED.forEach(action -> actions.put(action, 0L));
         long beganNs = System.nanoTime();
         try (Progress progress = Progress.on(err(), "generating", "rows", count)) {
             generator.write(out, row -> {

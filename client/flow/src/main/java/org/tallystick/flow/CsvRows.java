@@ -80,12 +80,17 @@ public final class CsvRows implements AutoCloseable {
      */
     public void readHeader(List<String> known, List<String> required) throws FlowFormatException {
         readHeaderWith(known, required);
+        for (int column = 0; column < known.size(); column++) {
+            checkSpelling(column);
+        }
+    }
+
+    /** Refuses the header if it lacks a column and has an unknown one of almost that name. */
+    void checkSpelling(int column) throws FlowFormatException {
         for (String name : ignored) {
-            for (int column = 0; column < known.size(); column++) {
-                if (!has(column) && TableStart.isAlmost(name, known.get(column))) {
-                    throw headerFault("column " + FlowFormatException.shown(name) + " is unknown; did you mean "
-                            + known.get(column) + "?");
-                }
+            if (!has(column) && TableStart.isAlmost(name, columns.get(column))) {
+                throw headerFault("column " + FlowFormatException.shown(name) + " is unknown; did you mean "
+                        + columns.get(column) + "?");
             }
         }
     }

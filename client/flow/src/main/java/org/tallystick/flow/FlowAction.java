@@ -1,5 +1,8 @@
 package org.tallystick.flow;
 
+import java.util.EnumSet;
+import java.util.List;
+
 /** What a row of a flow asks for. */
 public enum FlowAction {
     NEW,
@@ -12,5 +15,10 @@ public enum FlowAction {
     MASS_CANCEL,
     /** Set the symbol's trading phase. */
     PHASE,
-    UNCROSS
+    UNCROSS,
+    /** Any other operator command of the data dictionary. A file has that command's own word. */
+    COMMAND;
+
+    /** The actions that stand in a file by their names. */
+    public static final List<FlowAction> NAMED = List.copyOf(EnumSet.range(NEW, UNCROSS));
 }

@@ -5,9 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.SelfTradePrevention;
@@ -45,7 +47,16 @@ public final class FlowReader implements AutoCloseable {
     private static final int CL_ORD_TEXT = FlowColumn.CL_ORD_TEXT.ordinal();
     private static final int CONTINGENCY = FlowColumn.CONTINGENCY.ordinal();
 
+    /** The columns of orders, and behind them those that only operator commands have. */
+    private static final List<String> HEADERS = Stream.concat(
+                    FlowColumn.headers(List.of(FlowColumn.values())).stream(), CommandColumns.headers().stream())
+            .distinct()
+            .toList();
+
+    private static final int ORDER_COLUMNS = FlowColumn.values().length;
+
     private final CsvRows rows;
+    private final CommandReader commands;
     private final Instruments instruments;
     private final NameTable accounts = NameTable.ofAccounts();
     private final boolean isExtended;
@@ -57,6 +68,7 @@ public final class FlowReader implements AutoCloseable {
     private FlowReader(CsvRows rows, Instruments instruments) {
         this.rows = rows;
         this.instruments = instruments;
+        this.commands = new CommandReader(rows, HEADERS, instruments, this::commandField);
         this.isExtended = Stream.of(columns()).anyMatch(FlowColumn::isExtended);
     }
 
@@ -64,7 +76,10 @@ public final class FlowReader implements AutoCloseable {
     public static FlowReader open(Path file, Instruments instruments) throws IOException {
         CsvRows rows = CsvRows.open(file);
         try {
-            rows.readHeader(FlowColumn.headers(List.of(FlowColumn.values())), FlowColumn.headers(FlowColumn.REQUIRED));
+            rows.readHeaderWith(HEADERS, FlowColumn.headers(FlowColumn.REQUIRED));
+            for (int column = 0; column < ORDER_COLUMNS; column++) {
+                rows.checkSpelling(column);
+            }
         } catch (FlowFormatException e) {
             rows.close();
             throw e;
@@ -85,12 +100,15 @@ public final class FlowReader implements AutoCloseable {
         row.clear();
         row.number = rows.row();
         row.timeNs = time();
-        row.action = word(ACTION, Words.ACTIONS);
-        row.instrument = instruments.find(rows.buffer(), rows.userTextStart(SYMBOL), rows.end(SYMBOL));
-        if (row.instrument < 0) {
-            throw rows.unexpected(SYMBOL, "a symbol of the instruments file");
+        row.action = Words.ACTIONS.find(rows.buffer(), rows.start(ACTION), rows.end(ACTION));
+        if (row.action == null) {
+            row.action = FlowAction.COMMAND;
+            row.command = commands.read(ACTION);
+            link(row, before);
+            return true;
         }
-        row.account = rows.isEmpty(ACCOUNT) ? FlowRow.ANONYMOUS : account();
+        row.instrument = instrument(SYMBOL);
+        row.account = account(ACCOUNT);
         row.clOrdId = id(CL_ORD_ID, Long.MAX_VALUE);
         row.side = word(SIDE, Words.SIDES, null);
         if (row.action == FlowAction.PHASE) {
@@ -118,6 +136,14 @@ public final class FlowReader implements AutoCloseable {
         return Stream.of(FlowColumn.values())
                 .filter(column -> !column.isExtended() || rows.has(column.ordinal()))
                 .toArray(FlowColumn[]::new);
+    }
+
+    /** The columns of this file that only operator commands have. */
+    public List<String> commandColumns() {
+        return IntStream.range(ORDER_COLUMNS, HEADERS.size())
+                .filter(rows::has)
+                .mapToObj(HEADERS::get)
+                .toList();
     }
 
     /** The accounts of the rows read so far, by the index that rows carry. */
@@ -235,17 +261,37 @@ public final class FlowReader implements AutoCloseable {
         return offset;
     }
 
-    private int account() throws FlowFormatException {
+    private long commandField(FieldKind kind, int column, int decimals) throws FlowFormatException {
+        return switch (kind) {
+            case INSTRUMENT -> instrument(column);
+            case ACCOUNT -> account(column);
+            case TIME -> instant(column, rows.wholeNumber(column));
+            default -> number(column, decimals);
+        };
+    }
+
+    private int instrument(int column) throws FlowFormatException {
+        int index = instruments.find(rows.buffer(), rows.userTextStart(column), rows.end(column));
+        if (index < 0) {
+            throw rows.unexpected(column, "a symbol of the instruments file");
+        }
+        return index;
+    }
+
+    private int account(int column) throws FlowFormatException {
+        if (rows.isEmpty(column)) {
+            return FlowRow.ANONYMOUS;
+        }
         byte[] bytes = rows.buffer();
-        int start = rows.userTextStart(ACCOUNT);
-        int end = rows.end(ACCOUNT);
+        int start = rows.userTextStart(column);
+        int end = rows.end(column);
         int known = accounts.find(bytes, start, end);
         if (known >= 0) {
             return known;
         }
         if (!NameTable.isName(bytes, start, end)) {
             throw rows.unexpected(
-                    ACCOUNT, "an account name of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
+                    column, "an account name of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
         }
         return accounts.add(bytes, start, end);
     }

@@ -1,6 +1,7 @@
 package org.tallystick.flow;
 
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.SelfTradePrevention;
@@ -57,6 +58,12 @@ public final class FlowRow implements Cloneable {
     /** The new phase with {@link FlowAction#PHASE}, else null. */
     public TradingPhase phase;
 
+    /**
+     * With {@link FlowAction#COMMAND} the command and all its values, else null. Its instrument and its account are their
+     * indexes plus 1, and its participant is 1.
+     */
+    public OperatorCommand command;
+
     public long price;
     public long stopPrice;
     public long qty;
@@ -104,6 +111,7 @@ public final class FlowRow implements Cloneable {
         type = OrdType.LIMIT;
         tif = TimeInForce.DAY;
         phase = null;
+        command = null;
         price = ABSENT;
         stopPrice = ABSENT;
         qty = ABSENT;
@@ -153,7 +161,8 @@ public final class FlowRow implements Cloneable {
     }
 
     public boolean hasTooManyDecimals() {
-        return price == TOO_MANY_DECIMALS
+        return command != null && CommandColumns.tooFine(command) != null
+                || price == TOO_MANY_DECIMALS
                 || stopPrice == TOO_MANY_DECIMALS
                 || qty == TOO_MANY_DECIMALS
                 || displayQty == TOO_MANY_DECIMALS

@@ -2,6 +2,7 @@ package org.tallystick.flow;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -16,12 +17,15 @@ import org.tallystick.codecs.types.TrailUnit;
 /** Writes a flow file row by row, gzipped if its name ends in {@code .gz}. Equal rows give equal text everywhere. */
 public final class FlowWriter implements AutoCloseable {
     private final CsvFile csv;
+    private final List<String> headers;
     private final Instruments instruments;
     private final NameTable accounts;
     private final Set<FlowColumn> columns;
 
-    private FlowWriter(CsvFile csv, Instruments instruments, NameTable accounts, Set<FlowColumn> columns) {
+    private FlowWriter(
+            CsvFile csv, Instruments instruments, NameTable accounts, Set<FlowColumn> columns, List<String> headers) {
         this.csv = csv;
+        this.headers = headers;
         this.instruments = instruments;
         this.accounts = accounts;
         this.columns = columns;
@@ -35,17 +39,32 @@ public final class FlowWriter implements AutoCloseable {
     /** Begins a file with the required columns and some optional ones; instruments and accounts may grow. */
     public static FlowWriter create(Path file, Instruments instruments, NameTable accounts, FlowColumn... optional)
             throws IOException {
+        return create(file, instruments, accounts, List.of(), optional);
+    }
+
+    /** The same with columns that only operator commands have, which come last. */
+    public static FlowWriter create(
+            Path file, Instruments instruments, NameTable accounts, List<String> commandColumns, FlowColumn... optional)
+            throws IOException {
         Set<FlowColumn> columns = EnumSet.copyOf(FlowColumn.REQUIRED);
         columns.addAll(List.of(optional));
-        CsvFile csv = new CsvFile(file, String.join(",", FlowColumn.headers(columns)));
-        return new FlowWriter(csv, instruments, accounts, columns);
+        List<String> headers = new ArrayList<>(FlowColumn.headers(columns));
+        headers.addAll(commandColumns);
+        return new FlowWriter(new CsvFile(file, String.join(",", headers)), instruments, accounts, columns, headers);
     }
 
     /** Writes one row without its number; refuses a field without a column, and numbers of too many decimals. */
     public void write(FlowRow row) {
         check(row);
-        for (FlowColumn column : columns) {
-            put(column, row);
+        if (row.command == null) {
+            for (FlowColumn column : columns) {
+                put(column, row);
+            }
+            for (int i = columns.size(); i < headers.size(); i++) {
+                csv.empty();
+            }
+        } else {
+            CommandColumns.write(row.timeNs, row.command, headers, instruments, accounts, csv);
         }
         csv.endRow();
     }

@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.TrailUnit;
 
 /** The words that a column of a flow may hold, the frequent ones first, and their values. */
 final class Words<T> {
-    static final Words<FlowAction> ACTIONS = ofNames(List.of(FlowAction.values()));
+    static final Words<FlowAction> ACTIONS = ofNames(FlowAction.NAMED);
     static final Words<Side> SIDES = new Words<>(
             List.of("B", "S", "BUY", "SELL", "BID", "ASK"),
             List.of(Side.BUY, Side.SELL, Side.BUY, Side.SELL, Side.BUY, Side.SELL));

@@ -114,7 +114,7 @@ final class FlowWriterTest {
         final FlowRow row = new FlowRow();
         row.number = number;
         row.timeNs = number * 1_000_000_007L;
-        row.action = FlowAction.values()[random.nextInt(FlowAction.values().length)];
+        row.action = FlowAction.NAMED.get(random.nextInt(FlowAction.NAMED.size()));
         row.instrument = random.nextInt(2);
         row.account = random.nextInt(3);
         row.clOrdId = 1 + (random.nextLong() >>> 1 + random.nextInt(60));

@@ -161,7 +161,8 @@ public final class FileCheck {
         long beginNs = 0;
         try (FlowReader reader = FlowReader.open(file, instruments)) {
             FlowRow row = new FlowRow();
-            try (FlowWriter writer = FlowWriter.create(understood, instruments, reader.accounts(), reader.columns())) {
+            try (FlowWriter writer = FlowWriter.create(
+                    understood, instruments, reader.accounts(), reader.commandColumns(), reader.columns())) {
                 int shown = 0;
                 while (isThereMore(reader, row)) {
                     beginNs = beginNs == 0 ? row.timeNs : beginNs;

@@ -46,7 +46,7 @@ public final class ImportCounts {
     private final Map<FlowAction, Long> rows = new EnumMap<>(FlowAction.class);
 
     ImportCounts() {
-        for (FlowAction action : FlowAction.values()) {
+        for (FlowAction action : FlowAction.NAMED) {
             rows.put(action, 0L);
         }
     }

@@ -173,7 +173,7 @@ public final class FlowPlayer implements AutoCloseable {
 
     private void sendNext() throws IOException {
         session.transactTimeNs(next.timeNs);
-        while (flowAccounts.size() <= next.account) {
+        while (flowAccounts.size() <= (next.command == null ? next.account : flow.accounts.count() - 1)) {
             flowAccounts.addInt(defineAccount(OPERATOR_ID, flow.accounts.name(flowAccounts.size())));
         }
         if (RowSender.isSent(next)) {

@@ -78,7 +78,9 @@ final class RowFeed extends RowSender {
     Map<FlowAction, Long> rowsByAction() {
         Map<FlowAction, Long> byAction = new EnumMap<>(FlowAction.class);
         for (FlowAction action : FlowAction.values()) {
-            byAction.put(action, rowsByAction[action.ordinal()]);
+            if (FlowAction.NAMED.contains(action) || rowsByAction[action.ordinal()] > 0) {
+                byAction.put(action, rowsByAction[action.ordinal()]);
+            }
         }
         return byAction;
     }

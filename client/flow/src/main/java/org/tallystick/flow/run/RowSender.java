@@ -56,6 +56,7 @@ public class RowSender {
                         : whyNotSent(row.price, row.qty);
             case REDUCE -> whyNotSent(FlowRow.ABSENT, row.qty);
             case UNCROSS -> whyNotSent(row.price, FlowRow.ABSENT);
+            case COMMAND -> RowCommands.whyNotSent(row.command);
             case CANCEL, MASS_CANCEL, PHASE -> RejectReason.NONE;
         };
     }
@@ -149,8 +150,7 @@ public class RowSender {
                         ? change(row, account).reduce(row.qty)
                         : session.reduce(account, row.clOrdId, ABSENT, instrument, row.qty);
             case MASS_CANCEL -> session.massCancel(account, ABSENT, instrument, null);
-            case PHASE -> session.tradingPhase(instrument, row.phase);
-            case UNCROSS -> session.uncross(instrument, row.price);
+            case PHASE, UNCROSS, COMMAND -> session.command(RowCommands.of(row, numbers, this::accountId));
         };
     }
 

@@ -114,7 +114,7 @@ final class AllTypesFlowTest {
         assertEquals(
                 List.of(),
                 Stream.<Object[]>of(
-                                FlowAction.values(),
+                                FlowAction.NAMED.toArray(),
                                 OrdType.values(),
                                 TimeInForce.values(),
                                 TradingPhase.values(),

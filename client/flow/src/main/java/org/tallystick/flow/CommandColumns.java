@@ -1,0 +1,115 @@
+package org.tallystick.flow;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.CommandDefinition;
+import org.tallystick.codecs.schema.CommandParameter;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.OperatorCommand;
+
+/** The operator commands of the data dictionary in flow files: their actions, their columns, and their values as text. */
+public final class CommandColumns {
+    /** The only participant that a flow can name is its own. */
+    static final String OWN_PARTICIPANT = "FLOW";
+
+    private static final Set<FieldKind> USER_TEXTS = Set.of(FieldKind.INSTRUMENT, FieldKind.ACCOUNT, FieldKind.TEXT);
+    private static final List<CommandDefinition> COMMANDS = DataDictionary.operatorCommands().stream()
+            .filter(command -> command.flow() != null)
+            .toList();
+
+    private CommandColumns() {}
+
+    /** The words of the commands in the column {@code action}. */
+    static List<String> actions() {
+        return COMMANDS.stream().map(CommandDefinition::flow).toList();
+    }
+
+    /** The columns of their parameters. Orders use some of them too. */
+    static List<String> headers() {
+        return COMMANDS.stream()
+                .flatMap(command -> command.parameters().stream())
+                .map(CommandParameter::flow)
+                .distinct()
+                .toList();
+    }
+
+    /** The command of an action, in capitals or not; null where there is none. */
+    public static CommandDefinition find(String action) {
+        String word = action.strip().toUpperCase(Locale.ROOT).replace(' ', '_');
+        return COMMANDS.stream()
+                .filter(command -> command.flow().equals(word))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The first price or quantity that had more decimals than its instrument, or null. */
+    public static CommandParameter tooFine(OperatorCommand command) {
+        return command.definition().parameters().stream()
+                .filter(each -> each.isAmount() && command.number(each) == DecimalText.TOO_MANY_DECIMALS)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Writes the fields of a command's row into a file that has these columns, the time and the action first. */
+    static void write(
+            long timeNs,
+            OperatorCommand command,
+            List<String> headers,
+            Instruments instruments,
+            NameTable accounts,
+            CsvFile csv) {
+        CommandParameter[] byColumn = new CommandParameter[headers.size()];
+        for (CommandParameter parameter : command.definition().parameters()) {
+            int column = headers.indexOf(parameter.flow());
+            if (column >= 0 && command.text(parameter) != null) {
+                byColumn[column] = parameter;
+            } else if (command.text(parameter) != null && !isDefault(command, parameter)) {
+                throw new IllegalArgumentException("the file has no column " + parameter.flow());
+            }
+        }
+        csv.number(timeNs);
+        csv.text(command.definition().flow());
+        for (int column = 2; column < byColumn.length; column++) {
+            CommandParameter parameter = byColumn[column];
+            if (parameter == null) {
+                csv.empty();
+            } else if (USER_TEXTS.contains(parameter.kind())) {
+                csv.userText(text(command, parameter, instruments, accounts));
+            } else {
+                csv.text(text(command, parameter, instruments, accounts));
+            }
+        }
+    }
+
+    /** Whether an empty field stands for the value: the flow's own participant or the anonymous account, if one is required. */
+    private static boolean isDefault(OperatorCommand command, CommandParameter parameter) {
+        boolean isOwner = parameter.kind() == FieldKind.PARTICIPANT || parameter.kind() == FieldKind.ACCOUNT;
+        return isOwner && !parameter.isOptional() && command.number(parameter) == 1;
+    }
+
+    private static String text(
+            OperatorCommand command, CommandParameter parameter, Instruments instruments, NameTable accounts) {
+        long number = command.number(parameter);
+        return switch (parameter.kind()) {
+            case INSTRUMENT -> instruments.get((int) number - 1).symbol();
+            case ACCOUNT -> accounts.name((int) number - 1);
+            case PARTICIPANT -> OWN_PARTICIPANT;
+            case PRICE, QUANTITY -> DecimalText.toString(number, decimals(command, parameter, instruments));
+            case TIME -> Long.toString(number);
+            default -> command.text(parameter);
+        };
+    }
+
+    /** The decimals of a price or a quantity; negative where the command names no instrument. */
+    static int decimals(OperatorCommand command, CommandParameter amount, Instruments instruments) {
+        long id = command.number(command.definition().first(FieldKind.INSTRUMENT));
+        if (id == OperatorCommand.ABSENT) {
+            return -1;
+        }
+        InstrumentSpec instrument = instruments.get((int) id - 1);
+        return amount.kind() == FieldKind.PRICE ? instrument.priceDecimals() : instrument.qtyDecimals();
+    }
+}
