@@ -32,6 +32,7 @@ import org.tallystick.terminal.log.LogCommand;
 import org.tallystick.terminal.order.AlertCommand;
 import org.tallystick.terminal.order.OrderCommand;
 import org.tallystick.terminal.reference.AccountCommand;
+import org.tallystick.terminal.reference.DictionaryCommand;
 import org.tallystick.terminal.reference.InstrumentCommand;
 import org.tallystick.terminal.reference.ParticipantCommand;
 import org.tallystick.terminal.shell.ShellCommand;
@@ -74,7 +75,7 @@ import picocli.CommandLine.TypeConversionException;
         exitCodeList = {"0:done", "1:the job failed or found something wrong"})
 public final class Tally implements Runnable {
     /** The tree of all commands. */
-    public static final CommandTree COMMANDS = new CommandTree(Tally.class, Tally::setUp);
+    public static final CommandTree COMMANDS = new CommandTree(Tally.class, Tally::setUp, DictionaryCommand::all);
 
     @Spec
     private CommandSpec spec;

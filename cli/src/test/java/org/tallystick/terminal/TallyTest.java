@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
@@ -36,9 +37,9 @@ final class TallyTest {
         int count = 0;
         for (CommandLine below : command.getSubcommands().values()) {
             String name = below.getCommandSpec().qualifiedName();
-            Class<?> type = below.getCommandSpec().userObject().getClass();
-            assertEquals(
-                    below.getUsageMessage(), Tally.COMMANDS.build(type, name).getUsageMessage());
+            List<String> words = new ArrayList<>(List.of(name.split(" ")));
+            words.remove(0);
+            assertEquals(below.getUsageMessage(), Tally.COMMANDS.take(words).getUsageMessage());
             count += 1 + explainedAsAlone(below);
         }
         return count;

@@ -1,26 +1,34 @@
 package org.tallystick.terminal.console;
 
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.StringJoiner;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** A root command and all below it. Through it a command can run another without knowing the root's class. */
 public final class CommandTree implements IFactory {
     private final Class<?> root;
     private final Consumer<CommandLine> setUp;
+    private final Supplier<Map<String, Supplier<CommandSpec>>> generated;
 
     /**
      * Describes a tree and builds no command yet.
      *
      * @param root the command that has the {@code main} method
      * @param setUp gives each new command line its converters, error handlers and help
+     * @param generated the groups and their commands that no annotation lists, by their words behind the root's. It is
+     *     asked only where the annotations do not decide, and they win.
      */
-    public CommandTree(Class<?> root, Consumer<CommandLine> setUp) {
+    public CommandTree(
+            Class<?> root, Consumer<CommandLine> setUp, Supplier<Map<String, Supplier<CommandSpec>>> generated) {
         this.root = root;
         this.setUp = setUp;
+        this.generated = generated;
     }
 
     /** The tree that built a command line. */
@@ -46,20 +54,56 @@ public final class CommandTree implements IFactory {
     /** Removes the words that name a command, and builds only that one. Building all takes longer than many run. */
     public CommandLine take(List<String> words) {
         Class<?> command = root;
-        StringJoiner name = new StringJoiner(" ").add(nameOf(root));
-        while (!words.isEmpty() && subcommand(command, words.get(0)) != null) {
-            command = subcommand(command, words.get(0));
-            name.add(words.remove(0));
+        String name = nameOf(root);
+        while (!words.isEmpty()) {
+            Class<?> below = subcommand(command, words.get(0));
+            if (below == null && !generatedBelow(command, name).containsKey(words.get(0))) {
+                break;
+            }
+            command = below;
+            name = String.join(" ", name, words.remove(0));
         }
-        return build(command, name.toString());
+        return build(command, name);
     }
 
-    /** Builds one command and those below it. They behave as they do in the whole tree. */
+    /** Builds one command and those below it. They behave as they do in the whole tree. A generated one has no class. */
     public CommandLine build(Class<?> command, String qualifiedName) {
-        CommandLine commandLine = new CommandLine(command, this);
+        CommandLine commandLine = new CommandLine(
+                command == null ? generated.get().get(behindRoot(qualifiedName)).get() : command, this);
+        addGenerated(commandLine, command, qualifiedName);
         commandLine.setCommandName(qualifiedName);
         setUp.accept(commandLine);
         return commandLine;
+    }
+
+    private void addGenerated(CommandLine parent, Class<?> type, String name) {
+        parent.getSubcommands()
+                .forEach((word, below) -> addGenerated(below, subcommand(type, word), name + ' ' + word));
+        generatedBelow(type, name).forEach((word, spec) -> {
+            if (subcommand(type, word) == null) {
+                CommandLine below = new CommandLine(spec.get(), this);
+                addGenerated(below, null, name + ' ' + word);
+                parent.addSubcommand(word, below);
+            }
+        });
+    }
+
+    /** The generated commands directly below a command, by their last words. */
+    private Map<String, Supplier<CommandSpec>> generatedBelow(Class<?> type, String qualifiedName) {
+        Map<String, Supplier<CommandSpec>> below = new LinkedHashMap<>();
+        if (type == null || type == root || CommandGroup.class.isAssignableFrom(type)) {
+            String prefix = type == root ? "" : behindRoot(qualifiedName) + ' ';
+            generated.get().forEach((words, spec) -> {
+                if (words.startsWith(prefix) && words.indexOf(' ', prefix.length()) < 0) {
+                    below.put(words.substring(prefix.length()), spec);
+                }
+            });
+        }
+        return below;
+    }
+
+    private static String behindRoot(String qualifiedName) {
+        return qualifiedName.substring(qualifiedName.indexOf(' ') + 1);
     }
 
     @Override
@@ -68,6 +112,9 @@ public final class CommandTree implements IFactory {
     }
 
     private static Class<?> subcommand(Class<?> command, String name) {
+        if (command == null) {
+            return null;
+        }
         for (Class<?> subcommand : command.getAnnotation(Command.class).subcommands()) {
             if (nameOf(subcommand).equals(name)) {
                 return subcommand;

@@ -6,11 +6,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.market.MarketFeed;
@@ -176,6 +178,32 @@ public final class DeskDirectory {
             accounts();
         }
         return accounts.getOrDefault(id, new FirmAccount(id, 0, "account:" + id));
+    }
+
+    /** All that the participant may see, by OWNER/NAME. */
+    public Map<String, FirmAccount> accountsByOwner() {
+        Map<Integer, String> owners = participants().stream().collect(Collectors.toMap(Firm::id, Firm::name));
+        Map<String, FirmAccount> all = new TreeMap<>();
+        accounts().forEach(each -> all.put(owners.get(each.participantId) + '/' + each.label(), each));
+        return all;
+    }
+
+    /** An account of any participant, by OWNER/NAME or by a name that no other has. */
+    public FirmAccount anyAccount(String name) {
+        Map<String, FirmAccount> all = accountsByOwner();
+        List<String> found = all.containsKey(name)
+                ? List.of(name)
+                : all.keySet().stream()
+                        .filter(key -> all.get(key).label().equals(name))
+                        .toList();
+        if (found.isEmpty()) {
+            throw CommandFailure.unknown(RejectReason.UNKNOWN_ACCOUNT, "account", name, all.keySet());
+        }
+        if (found.size() > 1) {
+            throw new IllegalArgumentException(
+                    "Several accounts are called " + name + ". Say whose, as in " + found.get(0));
+        }
+        return all.get(found.get(0));
     }
 
     /** An own account; for null the default one. An operator without any gets the anonymous one. */

@@ -10,6 +10,7 @@ import org.tallystick.codecs.types.RejectReason;
 /** What the terminal knows of a request, to fill the sentences that {@code tally log explain} has for its reasons. */
 public final class ReasonFacts {
     private final Map<String, String> facts = new HashMap<>();
+    private int neededRules = 2;
 
     /** A fact by its name in the table of {@link Reasons}; null says nothing. */
     public ReasonFacts with(String name, Object value) {
@@ -24,6 +25,12 @@ public final class ReasonFacts {
         return this;
     }
 
+    /** States the version of the rules that brought the request. */
+    public ReasonFacts needsRules(int version) {
+        neededRules = version;
+        return this;
+    }
+
     public ReasonFacts of(Tradable instrument) {
         return with("instrument.tickSize", instrument.priceText(instrument.tickSize()))
                 .with("instrument.lotSize", instrument.quantityText(instrument.lotSize()))
@@ -35,7 +42,8 @@ public final class ReasonFacts {
     public String sentence(String event, Enum<?> reason) {
         boolean isNewer = reason == RejectReason.UNSUPPORTED || reason == RejectReason.BAD_ENUM;
         if (reason == RejectReason.UNSUPPORTED_RULES || isNewer && "1".equals(facts.get("genesis.rulesVersion"))) {
-            return "The exchange follows version 1 of the rules, and this needs version 2. See 'tally cluster upgrade --help'.";
+            return "The exchange follows version " + facts.getOrDefault("genesis.rulesVersion", "1")
+                    + " of the rules, and this needs version " + neededRules + ". See 'tally cluster upgrade --help'.";
         }
         return Reasons.of(event, reason.name()).text(facts::get);
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.terminal.console.UsageErrors;
 
 /** How the terminal writes names of values, corrections and long sentences. */
@@ -32,7 +33,17 @@ public final class Wording {
 
     /** {@code PRE_OPEN} as {@code pre-open}. */
     public static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return word(value.name());
+    }
+
+    /** The same for a name. */
+    public static String word(String name) {
+        return name.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The words that a parameter takes; none unless it is an enumeration or a set. */
+    public static List<String> words(CommandParameter parameter) {
+        return parameter.words().stream().map(Wording::word).toList();
     }
 
     /** The words for all values of an enumeration of the schema. */
@@ -45,12 +56,16 @@ public final class Wording {
 
     /** The value that is written so, in any case; an {@link IllegalArgumentException} lists the others. */
     public static <T extends Enum<T>> T value(Class<T> type, String what, String typed) {
-        List<String> words = words(type);
-        if (!words.contains(typed.toLowerCase(Locale.ROOT).replace('_', '-'))) {
+        return Enum.valueOf(type, valueName(words(type), what, typed));
+    }
+
+    /** The same for a list of words; returns the value's name. */
+    public static String valueName(List<String> words, String what, String typed) {
+        if (!words.contains(word(typed))) {
             throw new IllegalArgumentException("'" + typed + "' is no " + what + ". " + didYouMean(typed, words)
                     + "Expected one of: " + String.join(", ", words) + ".");
         }
-        return Enum.valueOf(type, typed.toUpperCase(Locale.ROOT).replace('-', '_'));
+        return typed.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     /** A question and a blank, or nothing where no name is near. */

@@ -6,8 +6,6 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamReader;
-import org.tallystick.client.ExchangeCommands;
-import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -18,7 +16,6 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.ReasonFacts;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -65,16 +62,18 @@ final class PhaseCommand extends DeskCommand {
 
     static void set(TerminalSession desk, Tradable instrument, TradingPhase phase) {
         String symbol = instrument.symbol();
-        ReasonFacts facts = desk.facts();
-        RequestOutcome answer = desk.request(
-                () -> desk.session().tradingPhase(instrument.id(), phase), () -> "instrument show " + symbol);
-        if (answer.reason() == RejectReason.BOOK_CROSSED) {
-            throw new CommandFailure(
-                    RejectReason.BOOK_CROSSED,
-                    facts.sentence("CommandRejected", RejectReason.BOOK_CROSSED) + "\n  tally instrument phase "
-                            + symbol + " continuous --uncross");
+        try {
+            new OperatorRequest("TradingPhaseRequest", instrument)
+                    .set("phase", phase.name())
+                    .send(desk, "The phase of " + symbol + " is unchanged.");
+        } catch (CommandFailure e) {
+            throw e.is(RejectReason.BOOK_CROSSED)
+                    ? new CommandFailure(
+                            RejectReason.BOOK_CROSSED,
+                            desk.facts().sentence("CommandRejected", RejectReason.BOOK_CROSSED)
+                                    + "\n  tally instrument phase " + symbol + " continuous --uncross")
+                    : e;
         }
-        facts.check(answer, "CommandRejected", "The phase of " + symbol + " is unchanged.");
     }
 
     @Override
@@ -84,16 +83,9 @@ final class PhaseCommand extends DeskCommand {
         Tradable instrument = directory().instrument(symbol);
         long seqBefore = desk().eventSeq();
         if (uncrosses) {
-            long given = price == null ? ExchangeCommands.ABSENT : Amounts.price(instrument, price);
-            desk().facts()
-                    .of(instrument)
-                    .with("price", price)
-                    .check(
-                            desk().request(
-                                            () -> desk().session().uncross(instrument.id(), given),
-                                            () -> "instrument show " + symbol),
-                            "CommandRejected",
-                            symbol + " was not uncrossed.");
+            new OperatorRequest("UncrossRequest", instrument)
+                    .set("price", price)
+                    .send(desk(), symbol + " was not uncrossed.");
         }
         // The phase follows at once, before new orders cross the book again.
         CommandFailure failure = null;

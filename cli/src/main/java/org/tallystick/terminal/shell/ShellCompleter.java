@@ -24,6 +24,7 @@ import org.tallystick.terminal.desk.OrderNews;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.order.OrderTerm;
+import org.tallystick.terminal.reference.DictionaryCommand;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -66,30 +67,40 @@ final class ShellCompleter implements Completer {
         if (!command.subcommands().isEmpty()) {
             return plain(command.subcommands().keySet());
         }
+        List<String> words = new ArrayList<>();
+        ArgSpec next = next(command, arguments, words);
+        if (next == null) {
+            return List.of();
+        }
+        List<String> choices = new ArrayList<>();
+        if (command.userObject() instanceof DictionaryCommand && next.completionCandidates() != null) {
+            next.completionCandidates().forEach(choices::add);
+        }
+        if (!choices.isEmpty()) {
+            return plain(choices);
+        }
+        String label = next.paramLabel();
         int as = arguments.indexOf("--as");
         return values(
-                label(command, arguments),
+                label.equals("WORDS") ? labelInOrder(words, command.name().endsWith("new")) : label,
                 as >= 0 && as + 1 < arguments.size() ? arguments.subList(as, as + 2) : List.of(),
                 word);
     }
 
-    /** The label of the value that follows these arguments. */
-    private static String label(CommandSpec command, List<String> arguments) {
-        List<String> words = new ArrayList<>();
+    /** What the value behind these arguments is for, or null. Collects the words that are no options. */
+    private static ArgSpec next(CommandSpec command, List<String> arguments, List<String> words) {
         for (int i = 0; i < arguments.size(); i++) {
             OptionSpec option = command.optionsMap().get(arguments.get(i).split("=", 2)[0]);
             if (option == null) {
                 words.add(arguments.get(i));
             } else if (option.arity().min() > 0 && !arguments.get(i).contains("=") && ++i == arguments.size()) {
-                return option.paramLabel();
+                return option;
             }
         }
-        String label = command.positionalParameters().stream()
+        return command.positionalParameters().stream()
                 .filter(each -> each.index().contains(words.size()))
-                .map(ArgSpec::paramLabel)
                 .findFirst()
-                .orElse("");
-        return label.equals("WORDS") ? labelInOrder(words, command.name().endsWith("new")) : label;
+                .orElse(null);
     }
 
     private static String labelInOrder(List<String> words, boolean hasSide) {
@@ -122,6 +133,8 @@ final class ShellCompleter implements Completer {
                         desk -> plain(desk.directory().ownAccounts().stream()
                                 .map(DeskDirectory.FirmAccount::label)
                                 .toList()));
+            case DictionaryCommand.ANY_ACCOUNT ->
+                ask(options, desk -> plain(desk.directory().accountsByOwner().keySet()));
             case "ORDER" -> ask(options, desk -> orders(desk, word));
             case "ALERT" ->
                 ask(

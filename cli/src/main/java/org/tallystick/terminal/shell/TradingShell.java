@@ -14,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jline.reader.Parser;
 import org.jline.reader.SyntaxError;
@@ -31,6 +32,7 @@ import org.tallystick.terminal.desk.Desks;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.reference.DictionaryCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,8 +42,11 @@ import picocli.CommandLine.ParameterException;
 
 /** Runs lines as commands on connections that stay. Between two commands, a thread of its own keeps them alive. */
 final class TradingShell implements AutoCloseable {
-    static final List<String> COMMANDS =
-            List.of("order", "book", "watch", "alert", "instrument", "participant", "account", "keys");
+    static final List<String> COMMANDS = Stream.concat(
+                    Stream.of("order", "book", "watch", "alert", "instrument", "participant", "account", "keys"),
+                    DictionaryCommand.byGroup().keySet().stream())
+            .distinct()
+            .toList();
 
     /** Commands of {@code order} that need not name it. */
     static final List<String> SHORT =
@@ -59,11 +64,14 @@ final class TradingShell implements AutoCloseable {
             replace 17 at 10.06          reduce 17 by 20              cancel 17
             open                         status 17                    mass-cancel ABC
             book ABC                     watch                        alert add|list|cancel
-            instrument add|list|show|phase                            participant add|list
+            instrument add|list|show     participant add|list
             account add|list|positions   keys ...
+            %s
             as ALICE                     act for another participant from now on
             help COMMAND                 its options and examples
-            exit""";
+            exit""".formatted(DictionaryCommand.byGroup().entrySet().stream()
+            .map(group -> group.getKey() + " " + DictionaryCommand.names(group.getValue(), "|"))
+            .collect(Collectors.joining("\n")));
 
     private final Desks desks = new Desks();
     private final ReentrantLock lock = new ReentrantLock();

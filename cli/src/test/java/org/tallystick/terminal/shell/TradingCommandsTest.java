@@ -229,6 +229,40 @@ final class TradingCommandsTest {
     }
 
     @Test
+    void shouldSendACommandOfTheDictionary() {
+        seat.type("participant add DORA", "instrument add OWN").done();
+        seat.type("participant self-trade DORA none").says("done: participant DORA, mode none");
+        seat.type("sell 5 OWN at 10 --as DORA", "buy 5 OWN at 10 --as DORA").says("bought 5 at 10.00");
+        assertEquals(
+                "CANCEL_BOTH",
+                seat.alone("participant self-trade DORA cancel-both --as DORA --json")
+                        .text("/selfTradePrevention"));
+        seat.type("help participant self-trade").says("PARTICIPANT MODE", "A key needs the role", "decrement");
+    }
+
+    @Test
+    void shouldRefuseBadInputToACommandOfTheDictionary() {
+        seat.type("participant self-trade BOB decremnt").fails(2, "is no mode", "Did you mean decrement?");
+        seat.type("participant self-trade BOB").fails(2, "MODE");
+        seat.type("participant self-trade BOBB none").fails(1, "no participant 'BOBB'", "Did you mean BOB?");
+        seat.type("participant self-trade BOB none --as ALICE").fails(1, "no participant 'BOB'");
+        seat.type("instrument add FINE", "instrument phase FINE --uncross --price 1.001")
+                .fails(1, "1.00 or 1.01");
+    }
+
+    @Test
+    void shouldCompleteTheParametersOfACommandOfTheDictionary() {
+        Map.of(
+                        "participant ",
+                        "self-trade",
+                        "participant self-trade ",
+                        "BOB",
+                        "participant self-trade BOB ",
+                        "decrement")
+                .forEach(TradingCommandsTest::assertCompletes);
+    }
+
+    @Test
     void shouldCompleteWordsAndNames() {
         seat.type("instrument add TAB").done();
         String order = enter("buy 1 TAB at 1 id 77 --as BOB");
@@ -253,16 +287,14 @@ final class TradingCommandsTest {
                         order,
                         "status --as BOB i",
                         "id=77")
-                .forEach((line, wanted) -> {
-                    List<Candidate> found = new ArrayList<>();
-                    new ShellCompleter(seat.shell)
-                            .complete(
-                                    null,
-                                    new DefaultParser().parse(line, line.length(), Parser.ParseContext.COMPLETE),
-                                    found);
-                    assertTrue(
-                            found.stream().map(Candidate::value).anyMatch(wanted::equals), () -> line + ": " + found);
-                });
+                .forEach(TradingCommandsTest::assertCompletes);
+    }
+
+    private static void assertCompletes(String line, String wanted) {
+        List<Candidate> found = new ArrayList<>();
+        new ShellCompleter(seat.shell)
+                .complete(null, new DefaultParser().parse(line, line.length(), Parser.ParseContext.COMPLETE), found);
+        assertTrue(found.stream().map(Candidate::value).anyMatch(wanted::equals), () -> line + ": " + found);
     }
 
     @Test

@@ -1,0 +1,123 @@
+package org.tallystick.terminal.reference;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.schema.CommandDefinition;
+import org.tallystick.codecs.schema.CommandParameter;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.terminal.console.CommandGroup;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/** An operator command of the data dictionary. Its required parameters follow in their order; the others are options. */
+public final class DictionaryCommand extends DeskCommand {
+    /** The label of an account of any participant. */
+    public static final String ANY_ACCOUNT = "OWNER/ACCOUNT";
+
+    private final CommandDefinition definition;
+    private final Map<CommandParameter, ArgSpec> arguments = new LinkedHashMap<>();
+
+    private DictionaryCommand(CommandDefinition definition) {
+        this.definition = definition;
+    }
+
+    /** The operator commands of each group, by the group's name. */
+    public static Map<String, List<CommandDefinition>> byGroup() {
+        return DataDictionary.operatorCommands().stream()
+                .filter(command -> command.terminal() != null)
+                .collect(Collectors.groupingBy(
+                        command -> command.terminal().split(" ")[0], LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** What makes each group and each command, by its words. */
+    public static Map<String, Supplier<CommandSpec>> all() {
+        Map<String, Supplier<CommandSpec>> all = new LinkedHashMap<>();
+        byGroup().forEach((group, commands) -> {
+            all.put(group, () -> group(commands));
+            commands.forEach(command -> all.put(command.terminal(), () -> new DictionaryCommand(command).describe()));
+        });
+        return all;
+    }
+
+    /** The names of a group's commands, joined. */
+    public static String names(List<CommandDefinition> commands, String separator) {
+        return commands.stream()
+                .map(command -> command.terminal().split(" ")[1])
+                .distinct()
+                .collect(Collectors.joining(separator));
+    }
+
+    private static CommandSpec group(List<CommandDefinition> commands) {
+        CommandSpec spec = CommandSpec.forAnnotatedObject(new Group());
+        spec.usageMessage().description("Has the operator's commands " + names(commands, ", ") + ".");
+        return spec;
+    }
+
+    private CommandSpec describe() {
+        CommandSpec spec = CommandSpec.forAnnotatedObject(this);
+        String roles =
+                KeyRole.of(definition.roles()).stream().map(KeyRole::toString).collect(Collectors.joining(" or "));
+        spec.usageMessage().description(definition.description() + ".", "A key needs the role " + roles + ".");
+        for (CommandParameter parameter : definition.parameters()) {
+            String label = parameter.kind() == FieldKind.ACCOUNT
+                    ? ANY_ACCOUNT
+                    : parameter.terminal().toUpperCase(Locale.ROOT).replace('-', '_');
+            List<String> words = Wording.words(parameter);
+            String help = parameter.description().replace("%", "%%")
+                    + (words.isEmpty() ? "" : ": " + String.join(", ", words)) + ".";
+            ArgSpec argument = parameter.isOptional()
+                    ? OptionSpec.builder("--" + parameter.terminal())
+                            .type(String.class)
+                            .paramLabel(label)
+                            .description(help)
+                            .completionCandidates(words)
+                            .build()
+                    : PositionalParamSpec.builder()
+                            .index(Integer.toString(spec.positionalParameters().size()))
+                            .required(true)
+                            .arity("1")
+                            .type(String.class)
+                            .paramLabel(label)
+                            .description(help)
+                            .completionCandidates(words)
+                            .build();
+            spec.add(argument);
+            arguments.put(parameter, argument);
+        }
+        return spec;
+    }
+
+    @Override
+    protected int run() {
+        OperatorRequest request = new OperatorRequest(definition);
+        arguments.forEach((parameter, argument) -> request.set(parameter, argument.getValue()));
+        request.send(desk(), "Nothing was changed.");
+        JsonFields json = new JsonFields().put("command", definition.terminal());
+        List<String> parts = new ArrayList<>();
+        for (CommandParameter parameter : definition.parameters()) {
+            String value = request.understood(parameter);
+            json.put(parameter.kind() == FieldKind.INSTRUMENT ? "symbol" : parameter.http(), value);
+            if (value == null) {
+                parts.add("no " + parameter.terminal());
+            } else {
+                parts.add(parameter.terminal() + " " + (parameter.words().isEmpty() ? value : Wording.word(value)));
+            }
+        }
+        return isJson() ? print(json) : print(parts.isEmpty() ? "done" : "done: " + String.join(", ", parts));
+    }
+
+    /** A group that only the dictionary names. */
+    private static final class Group extends CommandGroup {}
+}
