@@ -1,56 +1,47 @@
 package org.tallystick.archive.reconcile;
 
-import java.util.Locale;
+import java.util.List;
 import org.tallystick.archive.store.Dialect;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.schema.WireMessage;
 
-/** The tables as the recount knows them: what is added up of their rows. */
-enum CountedTable {
-    ORDERS("instrument_id", "qty_units", null),
-    ORDER_EVENTS("instrument_id", "open_change_units", null),
-    REJECTIONS("0", "seq", null),
-    TRADES("instrument_id", "qty_units", "quantity"),
-    MASS_CANCELS("0", "affected_orders", "affectedOrders"),
-    ALERTS("0", "seq", null),
-    AUCTIONS("instrument_id", "volume_units", "volume"),
-    INSTRUMENTS("0", "seq", null),
-    PHASES("0", "seq", null),
-    PARTICIPANTS("0", "seq", null),
-    ACCOUNTS("0", "seq", null),
-    SESSIONS("0", "seq", null),
-    SESSION_EVENTS("0", "seq", null),
-    CONTROLS("0", "seq", null),
-    BLOCKS("0", "block", "block");
+/**
+ * A table as the recount knows it: what is added up of its rows.
+ *
+ * @param inStore        the table
+ * @param isByInstrument whether each instrument has sums of its own
+ * @param column         the column that is added up
+ * @param field          the field of an event that is added up; null for the event's number
+ */
+record CountedTable(ExportTable inStore, boolean isByInstrument, String column, String field) {
+    /** All tables of events, in their order. */
+    static final List<CountedTable> ALL =
+            ExportTable.OF_EVENTS.stream().sorted().map(CountedTable::of).toList();
 
-    private final String instrument;
-    private final String column;
-    /** Field of an event that is added up; null for its number. */
-    final String field;
+    static final CountedTable ORDERS = of(ExportTable.ORDERS);
+    static final CountedTable ORDER_EVENTS = of(ExportTable.ORDER_EVENTS);
 
-    CountedTable(String instrument, String column, String field) {
-        this.instrument = instrument;
-        this.column = column;
-        this.field = field;
+    /** Of a table without a case, the numbers of its events are added up. */
+    private static CountedTable of(ExportTable table) {
+        return switch (table) {
+            case ORDERS -> new CountedTable(table, true, "qty_units", null);
+            case ORDER_EVENTS -> new CountedTable(table, true, "open_change_units", null);
+            case TRADES -> new CountedTable(table, true, "qty_units", "quantity");
+            case MASS_CANCELS -> new CountedTable(table, false, "affected_orders", "affectedOrders");
+            case AUCTIONS -> new CountedTable(table, true, "volume_units", "volume");
+            case BLOCKS -> new CountedTable(table, false, "block", "block");
+            default -> new CountedTable(table, false, "seq", null);
+        };
     }
 
     /** The table that has an event's row; null where none does. */
     static CountedTable of(WireMessage event) {
         ExportTable table = event == null ? null : ExportTable.of(event);
-        return table == null ? null : valueOf(table.name());
-    }
-
-    boolean isByInstrument() {
-        return !instrument.equals("0");
+        return table == null ? null : of(table);
     }
 
     String tableName() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** The table as the store knows it. */
-    ExportTable inStore() {
-        return ExportTable.valueOf(name());
+        return inStore.tableName();
     }
 
     /**
@@ -58,9 +49,10 @@ enum CountedTable {
      * before which it ends.
      */
     String query(Dialect dialect) {
-        return "SELECT " + instrument + " AS instrument, " + dialect.quotient("engine_time_ns", "86400000000000")
+        return "SELECT " + (isByInstrument ? "instrument_id" : "0") + " AS instrument, "
+                + dialect.quotient("engine_time_ns", "86400000000000")
                 + " AS day, count(*), CAST(sum(" + column + ") AS TEXT), CAST("
-                + (this == TRADES ? "sum(price_units)" : "0") + " AS TEXT) FROM " + tableName()
+                + (inStore == ExportTable.TRADES ? "sum(price_units)" : "0") + " AS TEXT) FROM " + tableName()
                 + " WHERE seq < ? GROUP BY 1, 2";
     }
 }

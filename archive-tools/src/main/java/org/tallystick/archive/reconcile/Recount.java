@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.table.ExportException;
+import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaOrder;
@@ -37,7 +38,7 @@ final class Recount implements EventHandler {
     private long day;
 
     /** Rows that are added up together, by day since the epoch; the instrument is 0 where rows of the table have none. */
-    record Part(CountedTable table, int instrumentId, long day) implements Comparable<Part> {
+    record Part(ExportTable table, int instrumentId, long day) implements Comparable<Part> {
         private static final Comparator<Part> ORDER = Comparator.comparing(Part::table)
                 .thenComparing(Part::instrumentId)
                 .thenComparing(Part::day);
@@ -96,8 +97,8 @@ final class Recount implements EventHandler {
         }
         int block = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         long instrument = table.isByInstrument() ? event.field("instrumentId").number(buffer, block) : 0;
-        long quantity = table.field == null ? seq : event.field(table.field).number(buffer, block);
-        boolean isTrade = table == CountedTable.TRADES;
+        long quantity = table.field() == null ? seq : event.field(table.field()).number(buffer, block);
+        boolean isTrade = table.inStore() == ExportTable.TRADES;
         add(table, (int) instrument, quantity, isTrade ? event.field("price").number(buffer, block) : 0);
         if (isTrade) {
             lastTradeId = event.field("tradeId").number(buffer, block);
@@ -107,7 +108,7 @@ final class Recount implements EventHandler {
 
     private void add(CountedTable table, int instrumentId, long quantity, long price) {
         Sums row = new Sums(1, BigInteger.valueOf(quantity), BigInteger.valueOf(price));
-        sums.merge(new Part(table, instrumentId, day), row, Sums::plus);
+        sums.merge(new Part(table.inStore(), instrumentId, day), row, Sums::plus);
     }
 
     @Override

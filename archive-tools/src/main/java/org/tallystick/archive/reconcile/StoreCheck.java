@@ -114,9 +114,9 @@ public final class StoreCheck {
             checkNothingBehind(table, nextSeq);
         }
         List<CheckReport.Table> tables = new ArrayList<>();
-        for (CountedTable table : CountedTable.values()) {
+        for (CountedTable table : CountedTable.ALL) {
             if (store.options().has(table.inStore())) {
-                listener.onProgress("adding up", "tables", table.ordinal(), CountedTable.values().length);
+                listener.onProgress("adding up", "tables", table.inStore().ordinal(), CountedTable.ALL.size());
                 tables.add(compareSums(table, nextSeq));
             }
         }
@@ -142,7 +142,7 @@ public final class StoreCheck {
 
     private CheckReport.Table compareSums(CountedTable table, long nextSeq) throws SQLException {
         Map<Part, Sums> inStream = new TreeMap<>(recount.sums);
-        inStream.keySet().removeIf(part -> part.table() != table);
+        inStream.keySet().removeIf(part -> part.table() != table.inStore());
         Map<Part, Sums> inStore = sumsInStore(table, nextSeq);
         TreeSet<Part> all = new TreeSet<>(inStream.keySet());
         all.addAll(inStore.keySet());
@@ -173,7 +173,7 @@ public final class StoreCheck {
             try (ResultSet row = query.executeQuery()) {
                 while (row.next()) {
                     sums.put(
-                            new Part(table, row.getInt(1), row.getLong(2)),
+                            new Part(table.inStore(), row.getInt(1), row.getLong(2)),
                             new Sums(
                                     row.getLong(3),
                                     new BigInteger(row.getString(4)),

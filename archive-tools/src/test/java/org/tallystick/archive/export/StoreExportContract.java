@@ -288,7 +288,8 @@ abstract class StoreExportContract {
 
         ExportException failure = assertThrows(ExportException.class, () -> export(address, ExportOptions.ALL));
 
-        assertTrue(failure.getMessage().contains("has tables of version 99, this release those of version 3"));
+        assertTrue(failure.getMessage()
+                .contains("has tables of version 99, this release those of version " + ExportTable.VERSION));
     }
 
     @Test

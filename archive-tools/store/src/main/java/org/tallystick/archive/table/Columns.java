@@ -90,7 +90,7 @@ final class Columns {
     Columns kind(String meaning) {
         List<String> words = new ArrayList<>();
         return add(new Column("kind", ColumnKind.WORD, false, words, meaning), event -> {
-            WireField own = event.field("kind");
+            WireField own = EventTables.kindField(event);
             int first = words.size();
             if (own != null) {
                 words.addAll(own.names());
@@ -137,6 +137,23 @@ final class Columns {
                                     .collect(Collectors.joining(" "))
                             : null);
         });
+    }
+
+    /** An id that later events may have, though none has it yet. */
+    Columns futureId(String name, String meaning) {
+        return add(new Column(name, ColumnKind.ID, true, List.of(), meaning), event -> {
+            WireField field = field(event, name);
+            return (row, of) -> row.number(field == null ? ABSENT : of.number(field));
+        });
+    }
+
+    /** The fields that have no column of their own, as JSON. */
+    Columns details(String name, String meaning) {
+        List<String> taken = columns.stream()
+                .map(Column::name)
+                .filter(each -> !"kind".equals(each))
+                .toList();
+        return add(new Column(name, ColumnKind.TEXT, true, List.of(), meaning), event -> new DetailsCell(event, taken));
     }
 
     /** The order of one side of a trade, as it stands after the trade. */

@@ -3,22 +3,39 @@ package org.tallystick.archive.table;
 import java.util.Locale;
 import java.util.Map;
 import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
-import org.tallystick.codecs.types.Topic;
 
-/** Finds the table and the kind of an event from what the schema says of it, so that a new event has both by itself. */
+/** Finds the table and the kind of an event. One that no other table takes goes to {@code controls}, with all its fields. */
 final class EventTables {
     /** Kinds that are not what the name of the event gives. */
     private static final Map<String, String> OTHER_KINDS =
             Map.of("OrderRejected", "NEW_ORDER", "AuctionIndicativeChanged", "INDICATIVE", "GenesisApplied", "GENESIS");
 
+    private static final String CONTROLS = "controls";
+
+    /** The events of each table, as a pattern of their names. Refusals and events of an order need no entry. */
+    private static final Map<String, String> EVENTS = Map.ofEntries(
+            Map.entry("trades", "Trade"),
+            Map.entry("mass_cancels", "MassCancelCompleted"),
+            Map.entry("alerts", "Alert(Set|Cancelled|Triggered)"),
+            Map.entry("auctions", "Auction(IndicativeChanged|Uncrossed)"),
+            Map.entry("instruments", "InstrumentDefined"),
+            Map.entry("phases", "PhaseChanged"),
+            Map.entry("participants", "ParticipantDefined"),
+            Map.entry("accounts", "AccountDefined"),
+            Map.entry("sessions", "SessionCreated"),
+            Map.entry(
+                    "session_events",
+                    "Session(At|De)tached|Sequence(Gap|Filled)|CancelWindow(Started|Ended|sRestarted)"),
+            Map.entry("blocks", "Block(Ended|Disputed)|Node(Diverged|Agreed)"));
+
     private EventTables() {}
 
     /** Name of the table that has the rows of an event; null for the messages that make frames. */
     static String tableOf(WireMessage event) {
-        Topic topic = WireSchema.events().topicOf(event);
-        if (topic == null) {
+        if (WireSchema.events().topicOf(event) == null) {
             return null;
         }
         if (event.fields().stream().anyMatch(field -> field.typeName().equals("RejectReason"))) {
@@ -27,26 +44,22 @@ final class EventTables {
         if (OrderView.isIn(event.templateId())) {
             return event.name().endsWith("Accepted") ? "orders" : "order_events";
         }
-        return switch (topic) {
-            case ORDERS ->
-                has(event, "alertId") ? "alerts" : has(event, "affectedOrders") ? "mass_cancels" : "controls";
-            case TRADES -> "trades";
-            case BOOKS -> "auctions";
-            case INSTRUMENTS -> has(event, "symbol") ? "instruments" : has(event, "phase") ? "phases" : "controls";
-            case ACCOUNTS -> !has(event, "name") ? "controls" : has(event, "accountId") ? "accounts" : "participants";
-            case SESSIONS -> has(event, "name") ? "sessions" : "session_events";
-            case BLOCKS -> "blocks";
-            default -> "controls";
-        };
+        return EVENTS.keySet().stream()
+                .filter(table -> event.name().matches(EVENTS.get(table)))
+                .findFirst()
+                .orElse(CONTROLS);
     }
 
-    private static boolean has(WireMessage event, String field) {
-        return event.field(field) != null;
+    /** The field whose values are the kinds of an event; null where its name is its kind. */
+    static WireField kindField(WireMessage event) {
+        return CONTROLS.equals(tableOf(event)) ? null : event.field("kind");
     }
 
     /** The word for an event in the column {@code kind}: its name without what the table says already. */
     static String kindOf(WireMessage event) {
-        String rest = event.name().replaceAll("^(Order|Session|Sequence|Block|Alert|Auction)|(Rejected|Refused)$", "");
+        String rest = CONTROLS.equals(tableOf(event))
+                ? event.name()
+                : event.name().replaceAll("^(Order|Session|Sequence|Block|Alert|Auction)|(Rejected|Refused)$", "");
         return OTHER_KINDS.getOrDefault(event.name(), WireSchema.snake(rest).toUpperCase(Locale.ROOT));
     }
 }

@@ -231,7 +231,11 @@ public enum ExportTable {
                     .optional("key_id", "number of a key")
                     .optional("client", "which client of the participant has it")
                     .optional("roles", "what the key may do, separated by blanks")
-                    .optional("public_key", "the key, hexadecimal")),
+                    .optional("public_key", "the key, hexadecimal")
+                    .futureId("instrument_id", "instrument that the event is about")
+                    .futureId("account_id", "account that the event is about")
+                    .futureId("session_id", "session that the event is about")
+                    .details("details", "fields without a column, as a JSON object; none for events of rules 1 and 2")),
     BLOCKS(
             "blocks of the stream, and what the comparison of their hashes between nodes found",
             Columns.of("blocks")
@@ -272,7 +276,7 @@ public enum ExportTable {
                     .searchedBy("instrument_id, sample_time_ns"));
 
     /** Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. */
-    public static final int VERSION = 3;
+    public static final int VERSION = 4;
 
     /** Tables that say what numbers in other tables stand for; every export has them. */
     public static final Set<ExportTable> REFERENCE =
