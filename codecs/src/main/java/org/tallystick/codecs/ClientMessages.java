@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -20,24 +21,15 @@ import org.tallystick.codecs.schema.WireSchema;
  * needs the state of the exchange to be judged (prices, quantities, ticks, whether an id is known) is left to the engine.
  */
 final class ClientMessages {
-    private record Range(long min, long max) {}
+    private static final ValueRange ID = from1(Integer.MAX_VALUE);
 
-    private static final Range ANY = new Range(Long.MIN_VALUE, Long.MAX_VALUE);
-    private static final Range ID = from1(Integer.MAX_VALUE);
-
-    /** By the name of a field behind that of its message, else by its name alone, else by its type. */
-    private static final Map<String, Range> RANGES = Map.ofEntries(
-            Map.entry("Id", ID),
-            Map.entry("OrderId", from1(Long.MAX_VALUE)),
-            Map.entry("ClOrdId", from1(MessageLimits.MAX_CL_ORD_ID)),
-            Map.entry("Sequence", from1(MAX_SEQUENCE)),
-            Map.entry("Count", new Range(0, Long.MAX_VALUE)),
-            Map.entry("Member", new Range(0, MessageLimits.MAX_MEMBER_ID)),
+    /** By the name of a field behind that of its message, else by its name alone. Other fields have the range of their type. */
+    private static final Map<String, ValueRange> RANGES = Map.ofEntries(
             Map.entry("clientSeq", from1(MAX_SEQUENCE)),
             Map.entry("sessionId", ID),
-            Map.entry("priceDecimals", new Range(0, MAX_DECIMALS)),
-            Map.entry("qtyDecimals", new Range(0, MAX_DECIMALS)),
-            Map.entry("Establish.cancelWindowNs", new Range(0, MessageLimits.MAX_CANCEL_WINDOW_NS)),
+            Map.entry("priceDecimals", new ValueRange(0, MAX_DECIMALS)),
+            Map.entry("qtyDecimals", new ValueRange(0, MAX_DECIMALS)),
+            Map.entry("Establish.cancelWindowNs", new ValueRange(0, MessageLimits.MAX_CANCEL_WINDOW_NS)),
             Map.entry("BlockHash.memberCount", from1(MessageLimits.MAX_MEMBERS)),
             Map.entry("Genesis.maxOpenOrders", from1(MessageLimits.MAX_OPEN_ORDERS)),
             Map.entry("Genesis.maxFillsPerCommand", from1(MessageLimits.MAX_FILLS_PER_COMMAND)),
@@ -50,8 +42,8 @@ final class ClientMessages {
             Map.entry("Genesis.maxAccounts", from1(MessageLimits.MAX_ACCOUNTS)),
             Map.entry("Genesis.maxSessions", from1(MessageLimits.MAX_SESSIONS)),
             Map.entry("Genesis.maxConnections", from1(MessageLimits.MAX_CONNECTIONS)),
-            Map.entry("Genesis.shard", new Range(0, MessageLimits.MAX_SHARD)),
-            Map.entry("Genesis.rulesVersion", new Range(Integer.MIN_VALUE, Integer.MAX_VALUE)));
+            Map.entry("Genesis.shard", new ValueRange(0, MessageLimits.MAX_SHARD)),
+            Map.entry("Genesis.rulesVersion", new ValueRange(Integer.MIN_VALUE, Integer.MAX_VALUE)));
 
     private static final String NOT_ZERO = "Genesis.clusterId";
     private static final String MAY_BE_EMPTY = "AccountDefinition.name";
@@ -70,8 +62,8 @@ final class ClientMessages {
         this.rules = rules;
     }
 
-    private static Range from1(long max) {
-        return new Range(1, max);
+    private static ValueRange from1(long max) {
+        return new ValueRange(1, max);
     }
 
     /** The messages, with their values, that a known version of the rules accepts; by template. */
@@ -148,12 +140,11 @@ final class ClientMessages {
                         : FieldRule.text(field, since, isFree || MAY_BE_EMPTY.equals(path), isFree);
             }
             default -> {
-                Range range =
-                        RANGES.getOrDefault(path, RANGES.getOrDefault(field.name(), RANGES.getOrDefault(type, ANY)));
+                ValueRange range = RANGES.getOrDefault(path, RANGES.getOrDefault(field.name(), ValueRange.of(field)));
                 long nullValue = field.length() == 1 ? UINT8_NULL : field.absent();
                 long excluded = NOT_ZERO.equals(path) ? 0 : nullValue;
                 yield FieldRule.number(field, since, isOptional, nullValue, excluded)
-                        .within(range.min, range.max);
+                        .within(range.min(), range.max());
             }
         };
     }

@@ -137,6 +137,26 @@ public final class TaggedTerms {
         return readGroup(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH + blockLength, leg);
     }
 
+    /**
+     * The value of one term of a message, or {@link #ABSENT}. The arguments are those of {@link #read(DirectBuffer, int, int)}.
+     * It also reads a message that the exchange has refused for having too many terms.
+     */
+    public static long find(DirectBuffer buffer, int offset, int leg, OrderField tag) {
+        if (uint16(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) < VERSION) {
+            return ABSENT;
+        }
+        int blockLength = uint16(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
+        int group = offset + MessageHeaderDecoder.ENCODED_LENGTH + blockLength;
+        int entry = group + HEADER_LENGTH;
+        for (int left = uint16(buffer, group + COUNT); left > 0; left--) {
+            if (buffer.getByte(entry + LEG) == leg && (buffer.getByte(entry + TAG) & 0xFF) == tag.value()) {
+                return buffer.getLong(entry + VALUE, LITTLE_ENDIAN);
+            }
+            entry += uint16(buffer, group);
+        }
+        return ABSENT;
+    }
+
     /** As {@link #read(DirectBuffer, int, int)}, from where the group begins. */
     public TaggedTerms readGroup(DirectBuffer buffer, int group, int leg) {
         count = 0;

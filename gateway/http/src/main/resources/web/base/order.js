@@ -1,5 +1,6 @@
 // What the views need to know about an order, sent or still in the ticket.
 
+import { TAGGED_TERMS } from "./tagged-terms.js";
 import { dateAndClock, grouped, reasonText, words } from "./words.js";
 
 export const isOpen = (order) => ["NEW", "PARTIALLY_FILLED", "SET"].includes(order.status);
@@ -39,6 +40,11 @@ export function describe(order, ticker = order.ticker ?? "") {
     .join(" ");
 }
 
+function taggedText({ noun, kind }, value) {
+  if (value === undefined) return "";
+  return `${noun} ${kind === "choice" ? words(value).toLowerCase() : kind === "time" ? dateAndClock(value) : value}`;
+}
+
 /** Everything beyond side, quantity and prices. */
 export function terms(order) {
   const timeInForce = isAlert(order) ? "" : (order.timeInForce ?? "");
@@ -58,6 +64,7 @@ export function terms(order) {
     order.pegLimit && `limit ${order.pegLimit}`,
     order.ocoOrderID && `pair with ${order.ocoOrderID}`,
     order.bracketOrderID && `bracket with ${order.bracketOrderID}`,
+    ...TAGGED_TERMS.map((term) => taggedText(term, order[term.name])),
   ]
     .filter(Boolean)
     .join(", ");

@@ -1,5 +1,6 @@
 // The fields of the ticket, when each applies, and the order that they make.
 
+import { TAGGED_TERMS } from "../base/tagged-terms.js";
 import { readTime, words } from "../base/words.js";
 
 export const TYPES = {
@@ -58,6 +59,12 @@ const choice = (name, label, when, options) => ({ kind: "choice", name, label, w
 const flag = (name, label, when) => ({ kind: "flag", name, label, when, optional: true });
 const always = () => true;
 
+function tagged({ name, noun, kind, codes }) {
+  const label = noun.charAt(0).toUpperCase() + noun.slice(1);
+  if (kind === "choice") return choice(name, label, isOrder, () => [["", "Not stated"], ...named(...codes)]);
+  return { kind, name, label, when: isOrder, optional: true };
+}
+
 // `when` and `options` see the values of the fields above them.
 export const MAIN_FIELDS = [
   choice(
@@ -108,6 +115,7 @@ export const MORE_FIELDS = [
     ...named("CANCEL_AGGRESSOR", "CANCEL_RESTING", "CANCEL_BOTH", "DECREMENT"),
   ]),
   integer("selfTradeGroup", "Owner group", isPlain, true),
+  ...TAGGED_TERMS.map(tagged),
 ];
 
 /** The body of the request, from the values of the fields that apply. */
@@ -118,7 +126,9 @@ export function toOrder(values) {
   order.account &&= Number(order.account);
   order.stopPrice ??= firstStop;
   order.limit ??= pegLimit;
-  order.expireTime &&= readTime(order.expireTime);
+  for (const { kind, name } of [...MAIN_FIELDS, ...MORE_FIELDS]) {
+    if (kind === "time") order[name] &&= readTime(order[name]);
+  }
   if (link === "OCO") {
     order.oco = {
       side: otherSide ?? order.side,

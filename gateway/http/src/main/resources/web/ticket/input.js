@@ -20,7 +20,7 @@ export function faultOf({ kind, name, label, optional }, text, asset) {
   if (["choice", "flag", "text"].includes(kind)) return undefined;
   if (!text) return optional ? undefined : `${label} is missing.`;
   if (kind === "time") return readTime(text) ? undefined : "Write the time like 2027-03-02 17:30.";
-  if (kind === "integer") return /^-?\d{1,9}$/.test(text) ? undefined : `${label}: "${text}" is not a whole number.`;
+  if (kind === "integer") return /^-?\d{1,19}$/.test(text) ? undefined : `${label}: "${text}" is not a whole number.`;
   if (!isDecimal(text)) return `${label}: "${text}" is not a number. Use digits and a point.`;
   if (mustBePositive(kind, asset) && sign(text) <= 0) return `${label} must be above zero.`;
   const size = sizeOf(kind, asset);

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.tallystick.archive.replay.EventFrame;
+import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
@@ -74,7 +77,21 @@ final class EventMask {
                 return false;
             }
         }
-        return true;
+        return hasSameTaggedTerms(a, b);
+    }
+
+    private static boolean hasSameTaggedTerms(EventFrame a, EventFrame b) {
+        WireMessage message = WireSchema.events().message(a.templateId());
+        return message == null
+                || !message.hasTaggedTerms()
+                || DataDictionary.taggedFields().stream()
+                        .allMatch(field -> term(message, a, field) == term(message, b, field));
+    }
+
+    private static long term(WireMessage message, EventFrame event, FieldDefinition field) {
+        return message.fits(event.buffer(), event.offset(), event.length())
+                ? TaggedTerms.find(event.buffer(), event.offset(), 0, field.tag())
+                : TaggedTerms.ABSENT;
     }
 
     private static List<WireField> fields(int templateId) {

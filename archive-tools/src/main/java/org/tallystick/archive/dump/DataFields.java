@@ -1,14 +1,18 @@
 package org.tallystick.archive.dump;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.ByteText;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
@@ -16,6 +20,7 @@ import org.tallystick.codecs.schema.Scale;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.OrderField;
 
 /** Writes the fields of messages as members of a JSON object, or as columns of CSV that all wanted messages share. */
 final class DataFields {
@@ -24,6 +29,9 @@ final class DataFields {
     /** The first order of a pair or a bracket has the columns of a single order. */
     private static final List<String> ORDER_PREFIXES = List.of("", "second_", "third_");
 
+    /** The composites whose JSON objects also have the tagged terms. */
+    private static final Set<String> TERMS_TYPES = Set.of("orderEntry", "orderTerms");
+
     private enum What {
         VALUE,
         /** What its number stands for. */
@@ -31,11 +39,14 @@ final class DataFields {
         NANOSECONDS
     }
 
-    /** A value of a message: its name in JSON and its column in CSV. */
-    private record Value(String name, String column, WireField field, What what) {}
+    /** A tagged term of one order of a message. */
+    private record Term(OrderField tag, int leg) {}
+
+    /** A value of a message: its name in JSON and its column in CSV. The term is null for a field of the block. */
+    private record Value(String name, String column, WireField field, What what, Term term) {}
 
     /** A value with the text in front of it, the names of its enumeration or set, and the values of a group's entry. */
-    private record Cell(byte[] before, WireField field, What what, byte[][] names, Layout entry) {}
+    private record Cell(byte[] before, WireField field, What what, Term term, byte[][] names, Layout entry) {}
 
     private record Layout(Scale.Source scale, Cell[] cells, byte[] end) {}
 
@@ -68,13 +79,7 @@ final class DataFields {
                 .filter(message -> schema.topicOf(message) != null)
                 .filter(message -> filter.mayWant(schema.topicOf(message), message.name()))
                 .toList();
-        // Columns keep their places for ever: those of a later version come behind.
-        IntStream.range(0, layouts.length)
-                .boxed()
-                .flatMap(version -> wanted.stream().flatMap(message -> values(message, version).stream()))
-                .map(Value::column)
-                .distinct()
-                .forEach(columns::add);
+        columns.addAll(columnsOf(wanted, layouts.length));
         for (int version = 0; version < layouts.length; version++) {
             for (WireMessage message : wanted) {
                 int least = message.sinceVersions().values().stream()
@@ -84,6 +89,27 @@ final class DataFields {
                         layout(message, values(message, Math.max(version, least)), false);
             }
         }
+    }
+
+    /** Columns keep their places for ever: those of a later version come behind, and each version ends with its tagged terms. */
+    private static Set<String> columnsOf(List<WireMessage> messages, int versions) {
+        Set<String> found = new LinkedHashSet<>();
+        for (int version = 0; version < versions; version++) {
+            List<Value> values = new ArrayList<>();
+            for (WireMessage message : messages) {
+                values.addAll(values(message, version));
+            }
+            values.stream().filter(value -> value.term == null).forEach(value -> found.add(value.column));
+            BitSet tags = WireSchema.orderEntry().valuesIn("OrderField", version);
+            for (FieldDefinition field : DataDictionary.taggedFields()) {
+                if (version == versions - 1 || tags.get(field.tag().value())) {
+                    values.stream()
+                            .filter(value -> value.term != null && value.term.tag == field.tag())
+                            .forEach(value -> found.add(value.column));
+                }
+            }
+        }
+        return found;
     }
 
     private static List<Value> values(WireMessage message, int version) {
@@ -96,9 +122,17 @@ final class DataFields {
             }
             if (field.kind() == FieldKind.COMPOSITE) {
                 String prefix = prefix(message, field);
-                field.parts().forEach(part -> add(values, field.name() + '.', prefix, part, hasSymbol));
+                field.parts().forEach(part -> add(values, field.name() + '.', prefix, part, hasSymbol, null));
+                if (version >= TaggedTerms.VERSION
+                        && message.hasTaggedTerms()
+                        && TERMS_TYPES.contains(field.typeName())) {
+                    int leg = Math.max(0, message.orderEntries().indexOf(field));
+                    for (FieldDefinition term : DataDictionary.taggedFields()) {
+                        add(values, field.name() + '.', prefix, term.wire(), hasSymbol, new Term(term.tag(), leg));
+                    }
+                }
             } else {
-                add(values, "", "", field, hasSymbol);
+                add(values, "", "", field, hasSymbol, null);
             }
         }
         return values;
@@ -114,9 +148,10 @@ final class DataFields {
         return alike.size() > 1 ? composite.name() + '_' : "";
     }
 
-    private static void add(List<Value> values, String inner, String prefix, WireField field, boolean hasSymbol) {
+    private static void add(
+            List<Value> values, String inner, String prefix, WireField field, boolean hasSymbol, Term term) {
         String name = field.name();
-        values.add(new Value(inner + name, WireSchema.snake(prefix + name), field, What.VALUE));
+        values.add(new Value(inner + name, WireSchema.snake(prefix + name), field, What.VALUE, term));
         String second = switch (field.kind()) {
             case TIME -> name + "Ns";
             case INSTRUMENT -> hasSymbol ? null : "symbol";
@@ -125,7 +160,7 @@ final class DataFields {
         };
         if (second != null) {
             What what = field.kind() == FieldKind.TIME ? What.NANOSECONDS : What.NAME;
-            values.add(new Value(inner + second, WireSchema.snake(prefix + second), field, what));
+            values.add(new Value(inner + second, WireSchema.snake(prefix + second), field, what, term));
         }
     }
 
@@ -140,7 +175,8 @@ final class DataFields {
         Cell[] cells = new Cell[before.length - 1];
         for (int i = 0; i < cells.length; i++) {
             Value value = inOrder.get(i);
-            cells[i] = new Cell(before[i], value.field, value.what, names(value.field), entry(message, value.field));
+            cells[i] = new Cell(
+                    before[i], value.field, value.what, value.term, names(value.field), entry(message, value.field));
         }
         return new Layout(new Scale.Source(message), cells, before[cells.length]);
     }
@@ -176,7 +212,7 @@ final class DataFields {
             return null;
         }
         List<Value> values = new ArrayList<>();
-        group.parts().forEach(part -> add(values, "", "", part, false));
+        group.parts().forEach(part -> add(values, "", "", part, false, null));
         return layout(message, values, true);
     }
 
@@ -206,6 +242,10 @@ final class DataFields {
 
     private void append(ByteText out, Layout layout, DirectBuffer buffer, int base, int blockLength) {
         for (Cell cell : layout.cells) {
+            if (cell.term != null) {
+                tagged(out, cell, buffer, base - MessageHeaderDecoder.ENCODED_LENGTH);
+                continue;
+            }
             out.put(cell.before);
             if (cell.entry != null) {
                 group(out, cell, buffer, base + blockLength);
@@ -216,6 +256,14 @@ final class DataFields {
             }
         }
         out.put(layout.end);
+    }
+
+    /** JSON has the key of a tagged term only where the message has the term. */
+    private void tagged(ByteText out, Cell cell, DirectBuffer buffer, int offset) {
+        long number = TaggedTerms.find(buffer, offset, cell.term.leg, cell.term.tag);
+        if (!isJson || number != TaggedTerms.ABSENT) {
+            value(out.put(cell.before), cell, number);
+        }
     }
 
     private void value(ByteText out, Cell cell, DirectBuffer buffer, int base) {
@@ -229,7 +277,11 @@ final class DataFields {
             }
             return;
         }
-        long number = field.number(buffer, base);
+        value(out, cell, field.number(buffer, base));
+    }
+
+    private void value(ByteText out, Cell cell, long number) {
+        WireField field = cell.field;
         if (field.isAbsent(number)) {
             out.put(format.nothing);
         } else if (cell.what == What.VALUE) {

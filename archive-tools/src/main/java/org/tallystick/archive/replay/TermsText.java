@@ -2,6 +2,7 @@ package org.tallystick.archive.replay;
 
 import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.CauseKind;
 import org.tallystick.engine.Transaction;
@@ -22,8 +23,9 @@ public final class TermsText {
         encoder = new FrameEncoder(
                 (buffer, offset, length) -> {
                     frame.wrap(buffer, offset, length).next();
-                    text = lines.value(
-                            WireSchema.events().message(frame.templateId()), buffer, frame.offset(), "terms");
+                    WireMessage event = WireSchema.events().message(frame.templateId());
+                    text = lines.value(event, buffer, frame.offset(), "terms")
+                            + lines.taggedTerms(event, buffer, frame.offset());
                 },
                 orders);
         transaction.begin(CauseKind.COMMAND, 0, 0, 0);

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.OrderField;
 
 /** Orders with terms, pairs and brackets in dumps. */
 final class OrderTypeRowsTest {
@@ -44,6 +45,31 @@ final class OrderTypeRowsTest {
                 DumpedDay.commands(day, DumpFormat.CSV, new DumpFilter()))) {
             rows.forEach(row -> assertEquals(rows.get(0).split(",").length, row.split(",", -1).length, row));
         }
+    }
+
+    @Test
+    void shouldShowATaggedTermOnlyWithTheOrderThatHasIt() {
+        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
+        node.client(Scenario.OPERATOR, "main")
+                .order(1)
+                .account(1)
+                .buy(5)
+                .limit(900)
+                .or()
+                .stop(950)
+                .term(OrderField.ALGO_ID, 7)
+                .send();
+        DumpFilter pair = new DumpFilter().type("NewOrderPair");
+
+        String json = DumpedDay.commands(node, DumpFormat.JSONL, pair).get(0);
+        List<String> csv = DumpedDay.commands(node, DumpFormat.CSV, pair);
+
+        assertEquals(json.indexOf("algoId"), json.lastIndexOf("algoId"), json);
+        assertTrue(json.matches(".*\"second\":\\{[^}]*,\"algoId\":7}.*"), json);
+        List<String> heading = List.of(csv.get(0).split(","));
+        String[] row = csv.get(1).split(",", -1);
+        assertEquals(
+                List.of("", "7"), List.of(row[heading.indexOf("algo_id")], row[heading.indexOf("second_algo_id")]));
     }
 
     private List<String> commands(DumpFilter filter) {

@@ -32,6 +32,7 @@ import org.tallystick.archive.reconcile.CheckReport;
 import org.tallystick.archive.reconcile.StoreCheck;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
+import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
@@ -39,7 +40,12 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.TradingPhase;
 
 /** What holds for every store that is fed. */
 @Timeout(300)
@@ -457,6 +463,42 @@ abstract class StoreExportContract {
         feed(day.node, ExportOptions.ALL, Long.MAX_VALUE);
 
         assertAgrees(day.node);
+    }
+
+    @Test
+    void shouldAddColumnsForTaggedTermsToAnOlderStore() throws SQLException {
+        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
+        ScenarioClient client = node.client(Scenario.OPERATOR, "main");
+        client.defineAccount(1, 1, "a");
+        client.defaultAccount(1);
+        client.instrument(1, "ABC").tradingPhase(1, TradingPhase.CONTINUOUS);
+        client.order(1).buy(5).limit(900).send();
+        feed(node, ExportOptions.ALL, Long.MAX_VALUE);
+        try (Connection connection = connect(address);
+                Statement statement = connection.createStatement()) {
+            for (FieldDefinition field : DataDictionary.taggedFields()) {
+                String column = field.export()
+                        + (field.kind() == FieldKind.PRICE || field.kind() == FieldKind.QUANTITY ? "_units" : "");
+                statement.execute("ALTER TABLE orders DROP COLUMN " + column + " CASCADE");
+                statement.execute("ALTER TABLE rejections DROP COLUMN " + column + " CASCADE");
+            }
+            statement.execute("UPDATE export_checkpoint SET schema_version = " + (ExportTable.VERSION - 1));
+        }
+        assertAgrees(node);
+        client.order(1).buy(5).limit(900).term(OrderField.ALGO_ID, 7).send();
+        client.order(1).buy(-5).limit(900).term(OrderField.ALGO_ID, 8).send();
+
+        feed(node, ExportOptions.ALL, Long.MAX_VALUE);
+
+        assertAgrees(node);
+        try (Connection connection = connect(address);
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT string_agg(coalesce(algo_id, 0) || '', ' ' ORDER BY seq)"
+                                + " FROM (SELECT seq, algo_id FROM orders UNION ALL SELECT seq, algo_id FROM rejections) found")) {
+            assertTrue(row.next());
+            assertEquals("0 7 8", row.getString(1));
+        }
     }
 
     private void feed(Scenario node, ExportOptions options, long untilNs) {

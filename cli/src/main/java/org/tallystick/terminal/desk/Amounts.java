@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -23,10 +24,15 @@ public final class Amounts {
 
     /** A whole number from 1 to the given one. */
     public static long whole(String what, String text, long most) {
+        return whole(what, text, new ValueRange(1, most));
+    }
+
+    /** A whole number of a range. */
+    public static long whole(String what, String text, ValueRange range) {
         long value = DecimalText.parse(text, 0);
-        if (value < 1 || value > most) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is no " + what + ": expected a whole number from 1 to " + most);
+        if (!DecimalText.isNumber(value) || value < range.min() || value > range.max()) {
+            throw new IllegalArgumentException("'" + text + "' is no " + what + ": expected a whole number"
+                    + (range.isBounded() ? " from " + range.min() + " to " + range.max() : ""));
         }
         return value;
     }

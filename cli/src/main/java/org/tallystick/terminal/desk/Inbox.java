@@ -58,15 +58,17 @@ public final class Inbox implements SessionListener, ConnectionListener {
         }
     }
 
-    private static DirectBuffer bytes(MessageDecoderFlyweight message) {
-        byte[] bytes = new byte[message.encodedLength()];
+    private static DirectBuffer bytes(MessageDecoderFlyweight message, int length) {
+        byte[] bytes = new byte[length];
         message.buffer().getBytes(message.offset(), bytes);
         return new UnsafeBuffer(bytes);
     }
 
     /** A report that outlives the call that brought it. */
     public static ExecutionReportDecoder copy(ExecutionReportDecoder report) {
-        return new ExecutionReportDecoder().wrap(bytes(report), 0, report.encodedLength(), report.actingVersion());
+        int blockLength = report.sbeRewind().encodedLength();
+        return new ExecutionReportDecoder()
+                .wrap(bytes(report, report.sbeDecodedLength()), 0, blockLength, report.actingVersion());
     }
 
     @Override
@@ -79,7 +81,8 @@ public final class Inbox implements SessionListener, ConnectionListener {
     @Override
     public void onAlertReport(AlertReportDecoder report) {
         if (report.header().clientSeq() < 0) {
-            add(new AlertReportDecoder().wrap(bytes(report), 0, report.encodedLength(), report.actingVersion()));
+            add(new AlertReportDecoder()
+                    .wrap(bytes(report, report.encodedLength()), 0, report.encodedLength(), report.actingVersion()));
         }
     }
 

@@ -303,7 +303,7 @@ public final class TerminalSession implements AutoCloseable {
         while (isUsable() && !inbox.news.isEmpty()) {
             Object report = inbox.news.remove();
             if (report instanceof ExecutionReportDecoder order) {
-                lines.add(new OrderNews(this, order).line());
+                lines.add(new ReportFormatter(this, order).line());
             } else if (report instanceof AlertReportDecoder alert) {
                 lines.add(new AlertNews(this, alert).line());
             }

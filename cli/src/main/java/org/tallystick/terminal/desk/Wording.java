@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.schema.CommandParameter;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.terminal.console.UsageErrors;
 
 /** How the terminal writes names of values, corrections and long sentences. */
@@ -44,6 +45,11 @@ public final class Wording {
     /** The words that a parameter takes; none unless it is an enumeration or a set. */
     public static List<String> words(CommandParameter parameter) {
         return parameter.words().stream().map(Wording::word).toList();
+    }
+
+    /** The words for all values of a field; empty unless it is an enumeration. */
+    public static List<String> words(FieldDefinition field) {
+        return field.valueNames().stream().map(Wording::word).toList();
     }
 
     /** The words for all values of an enumeration of the schema. */

@@ -21,8 +21,8 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.Inbox;
-import org.tallystick.terminal.desk.OrderNews;
 import org.tallystick.terminal.desk.ReasonFacts;
+import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.OptionSpec;
@@ -59,7 +59,7 @@ final class LiveOrderCommands {
                 hasName = order -> order.clOrdId() == clOrdId;
             } else {
                 String text = name.replaceFirst("^id=", "");
-                hasName = order -> text.equals(OrderNews.textId(order));
+                hasName = order -> text.equals(ReportFormatter.textId(order));
             }
             int accountId = accountName == null
                     ? 0
@@ -68,16 +68,16 @@ final class LiveOrderCommands {
         }
 
         /** The live order of that name, or null. */
-        final OrderNews find() {
+        final ReportFormatter find() {
             Predicate<ExecutionReportDecoder> isNamed = isNamed();
             List<ExecutionReportDecoder> found =
                     desk().list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder.class, isNamed);
             check(found.size() <= 1, "Several accounts have an order '" + name + "': name one with --account");
-            return found.isEmpty() ? null : new OrderNews(desk(), found.get(0));
+            return found.isEmpty() ? null : new ReportFormatter(desk(), found.get(0));
         }
 
-        final OrderNews live() {
-            OrderNews order = find();
+        final ReportFormatter live() {
+            ReportFormatter order = find();
             if (order == null) {
                 throw notLive();
             }
@@ -89,9 +89,9 @@ final class LiveOrderCommands {
                     .list(
                             ListKind.PARTICIPANT_ORDERS,
                             ExecutionReportDecoder.class,
-                            order -> OrderNews.textId(order) != null)
+                            order -> ReportFormatter.textId(order) != null)
                     .stream()
-                    .map(OrderNews::textId)
+                    .map(ReportFormatter::textId)
                     .toList();
             String hint = texts.contains(name)
                     ? "Did you mean id=" + name + "? "
@@ -102,8 +102,8 @@ final class LiveOrderCommands {
                             + "If it has ended, 'tally order status " + name + "' tells how.");
         }
 
-        final RequestOutcome change(OrderNews order, ReasonFacts facts, LongSupplier request) {
-            String number = OrderNews.number(order.report().orderId());
+        final RequestOutcome change(ReportFormatter order, ReasonFacts facts, LongSupplier request) {
+            String number = ReportFormatter.number(order.report().orderId());
             // Whatever the answer needs is asked for first: nothing may fail between a change and its report.
             directory().account(order.report().accountId());
             RequestOutcome answer = desk().request(request, () -> "order status " + number);
@@ -118,7 +118,7 @@ final class LiveOrderCommands {
             return report -> report.orderId() == order.orderId();
         }
 
-        final int tell(RequestOutcome answer, OrderNews order) {
+        final int tell(RequestOutcome answer, ReportFormatter order) {
             return tell(
                     answer.all(ExecutionReportDecoder::new),
                     answer.all(AlertReportDecoder::new),
@@ -133,7 +133,7 @@ final class LiveOrderCommands {
     static final class Cancel extends AboutOrder {
         @Override
         protected int run() {
-            OrderNews order = live();
+            ReportFormatter order = live();
             ExecutionReportDecoder was = order.report();
             return tell(
                     change(
@@ -166,7 +166,7 @@ final class LiveOrderCommands {
                     .toList();
             check(said.size() == 1, "Say how much to take off, as in 'reduce " + name + " by 20'");
             String text = Amounts.number("quantity", said.get(0));
-            OrderNews order = live();
+            ReportFormatter order = live();
             ExecutionReportDecoder was = order.report();
             long quantity = Amounts.quantity(order.instrument(), text);
             return tell(
@@ -224,7 +224,7 @@ final class LiveOrderCommands {
         @Override
         protected int run() {
             readWords();
-            OrderNews order = live();
+            ReportFormatter order = live();
             ReasonFacts facts = desk().facts()
                     .with("price", stop)
                     .with("price", price)
@@ -258,7 +258,7 @@ final class LiveOrderCommands {
             check(total == null || open == null, "'qty' and 'open' do not go together");
         }
 
-        private LongSupplier request(OrderNews order) {
+        private LongSupplier request(ReportFormatter order) {
             ExecutionReportDecoder was = order.report();
             ExchangeSession session = desk().session();
             long limit = price == null ? ABSENT : Amounts.price(order.instrument(), price);
@@ -295,13 +295,13 @@ final class LiveOrderCommands {
             if (own.stream().anyMatch(report -> report.execType() == ExecType.TRADE)
                     && own.get(0).execType() != ExecType.REPLACED) {
                 // There were more reports than the session keeps.
-                return completed(reports, OrderNews.number(orderId));
+                return completed(reports, ReportFormatter.number(orderId));
             }
             if (own.size() != 1 || own.get(0).leavesQty() == 0) {
                 return reports;
             }
             ExecutionReportDecoder replaced = own.get(0);
-            String state = new OrderNews(desk(), replaced).state();
+            String state = new ReportFormatter(desk(), replaced).state();
             try {
                 if (desk()
                         .list(
@@ -309,10 +309,11 @@ final class LiveOrderCommands {
                                 ExecutionReportDecoder.class,
                                 now -> now.orderId() == orderId)
                         .stream()
-                        .anyMatch(now -> new OrderNews(desk(), now).state().equals(state))) {
+                        .anyMatch(
+                                now -> new ReportFormatter(desk(), now).state().equals(state))) {
                     return reports;
                 }
-                return completed(reports, OrderNews.number(orderId));
+                return completed(reports, ReportFormatter.number(orderId));
             } catch (CommandFailure e) {
                 warn("the order was replaced, and may have traded; see 'tally order status " + name + "'. "
                         + e.getMessage());
@@ -334,7 +335,7 @@ final class LiveOrderCommands {
 
         @Override
         protected int run() {
-            OrderNews live = find();
+            ReportFormatter live = find();
             if (live != null && !wantsHistory) {
                 return tell(List.of(live.report()), List.of(), report -> true);
             }

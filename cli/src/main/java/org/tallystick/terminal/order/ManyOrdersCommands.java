@@ -18,7 +18,7 @@ import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -100,20 +100,22 @@ final class ManyOrdersCommands {
 
         @Override
         protected int run() {
-            List<OrderNews> orders = orNone(this::orders);
+            List<ReportFormatter> orders = orNone(this::orders);
             if (isJson()) {
                 return print(new JsonFields()
-                        .put("orders", orders.stream().map(OrderNews::json).toList()));
+                        .put(
+                                "orders",
+                                orders.stream().map(ReportFormatter::json).toList()));
             }
             if (orders.isEmpty()) {
                 return print("no open orders");
             }
             TextTable table = new TextTable("order", "side", "symbol", "price", "open", "filled");
-            for (OrderNews order : orders) {
+            for (ReportFormatter order : orders) {
                 ExecutionReportDecoder report = order.report();
                 Tradable instrument = order.instrument();
                 table.row(
-                        OrderNews.number(report.orderId()),
+                        ReportFormatter.number(report.orderId()),
                         order.side(),
                         instrument.symbol(),
                         instrument.priceText(report.price()),
@@ -124,7 +126,7 @@ final class ManyOrdersCommands {
             boolean hasAccounts = directory().ownAccounts().size() > 1;
             print(lines.get(0) + "  state");
             for (int i = 0; i < orders.size() && !isUnread(); i++) {
-                OrderNews order = orders.get(i);
+                ReportFormatter order = orders.get(i);
                 String account = hasAccounts
                         ? "account "
                                 + directory()
@@ -151,7 +153,7 @@ final class ManyOrdersCommands {
             }
         }
 
-        private List<OrderNews> orders() {
+        private List<ReportFormatter> orders() {
             Side side = side();
             int instrumentId = instrumentId();
             Set<Integer> accountIds = Set.copyOf(accountIds());
@@ -164,7 +166,7 @@ final class ManyOrdersCommands {
                                     && (instrumentId < 0 || order.instrumentId() == instrumentId))
                     .stream()
                     .sorted(Comparator.comparingLong(ExecutionReportDecoder::orderId))
-                    .map(order -> new OrderNews(desk(), order))
+                    .map(order -> new ReportFormatter(desk(), order))
                     .toList();
         }
     }

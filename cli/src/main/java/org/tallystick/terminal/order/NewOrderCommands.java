@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,7 +78,7 @@ final class NewOrderCommands {
         }
 
         private int reject(List<OrderStory> orders, Tradable instrument) {
-            OrderNews cause = orders.stream()
+            ReportFormatter cause = orders.stream()
                     .map(OrderStory::last)
                     .filter(order -> order.report().rejectReason() != RejectReason.NONE)
                     .min(Comparator.comparing(

@@ -2,7 +2,6 @@ package org.tallystick.terminal.order;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,8 +11,8 @@ import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
@@ -28,30 +27,24 @@ import picocli.CommandLine.TypeConversionException;
  */
 final class OrderPhrase {
     /** Side and quantity are null where the second order of a pair takes those of the first. */
-    private record Leg(Side side, String quantity, Map<OrderTerm, String> terms) {}
+    private record Leg(Side side, String quantity, Map<String, String> terms) {}
 
     private static final String EXAMPLE = "as in 'buy 100 ABC at 10.05'";
     private static final String BASIS_POINTS = "bp";
-    private static final List<OrderTerm> TYPES = List.of(
-            OrderTerm.MARKET,
-            OrderTerm.MARKET_TO_LIMIT,
-            OrderTerm.TRAIL,
-            OrderTerm.PEG,
-            OrderTerm.WHEN,
-            OrderTerm.WHEN_ABOVE,
-            OrderTerm.WHEN_BELOW);
-    private static final List<OrderTerm> TRIGGERS =
-            List.of(OrderTerm.STOP, OrderTerm.WHEN, OrderTerm.WHEN_ABOVE, OrderTerm.WHEN_BELOW);
-    private static final List<OrderTerm> TIMES = List.of(
-            OrderTerm.DAY,
-            OrderTerm.GTC,
-            OrderTerm.IOC,
-            OrderTerm.FOK,
-            OrderTerm.AT_THE_OPENING,
-            OrderTerm.AT_THE_CLOSE,
-            OrderTerm.UNTIL);
-    private static final List<OrderTerm> BRACKET =
-            List.of(OrderTerm.TAKE_PROFIT, OrderTerm.STOP_LOSS, OrderTerm.STOP_LOSS_LIMIT);
+    private static final String AT = "at";
+    private static final String MARKET = "market";
+    private static final String STOP = "stop";
+    private static final String SHORT = "short";
+    private static final String MIN_QTY = "min-qty";
+    private static final String TAKE_PROFIT = "take-profit";
+    private static final String STOP_LOSS = "stop-loss";
+    private static final String STOP_LOSS_LIMIT = "stop-loss-limit";
+    private static final List<String> TYPES =
+            List.of(MARKET, "market-to-limit", "trail", "peg", "when", "when-above", "when-below");
+    private static final List<String> TRIGGERS = List.of(STOP, "when", "when-above", "when-below");
+    private static final List<String> TIMES =
+            List.of("day", "gtc", "ioc", "fok", "at-the-opening", "at-the-close", "until");
+    private static final List<String> BRACKET = List.of(TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT);
 
     private final Deque<String> words;
     private final String symbol;
@@ -59,15 +52,15 @@ final class OrderPhrase {
     private Leg second;
 
     /** The options are terms of the first order. */
-    OrderPhrase(List<String> said, Map<OrderTerm, String> options) {
+    OrderPhrase(List<String> said, Map<String, String> options) {
         words = new ArrayDeque<>(said);
         first = sideAndQuantity();
         symbol = next("The symbol");
-        options.forEach((term, value) -> put(first, term, value));
+        options.forEach((term, value) -> put(first, OrderTerm.of(term), value));
         readTerms(first);
         if (skip("or")) {
             boolean hasSide = isNext("buy") || isNext("sell");
-            second = hasSide ? sideAndQuantity() : new Leg(null, null, new EnumMap<>(OrderTerm.class));
+            second = hasSide ? sideAndQuantity() : new Leg(null, null, OrderTerm.newMap());
             skip(symbol);
             readTerms(second);
             require(words.isEmpty(), "A pair has two orders: say 'or' once");
@@ -76,7 +69,7 @@ final class OrderPhrase {
                     "An order is a pair or a bracket, not both");
         }
         require(
-                among(first, BRACKET).isEmpty() || has(OrderTerm.TAKE_PROFIT) && has(OrderTerm.STOP_LOSS),
+                among(first, BRACKET).isEmpty() || has(TAKE_PROFIT) && has(STOP_LOSS),
                 "A bracket needs both take-profit and stop-loss");
     }
 
@@ -84,26 +77,25 @@ final class OrderPhrase {
         return symbol;
     }
 
-    boolean has(OrderTerm term) {
+    private boolean has(String term) {
         return first.terms.containsKey(term);
     }
 
     /** How many orders it makes. */
     int orders() {
-        return has(OrderTerm.TAKE_PROFIT) ? 3 : second == null ? 1 : 2;
+        return has(TAKE_PROFIT) ? 3 : second == null ? 1 : 2;
     }
 
     /** Whether it asks to prevent self-trades within its account. */
     boolean needsNamedAccount() {
-        return !first.terms.getOrDefault(OrderTerm.SELF_TRADE, "none").equalsIgnoreCase("none")
-                && !has(OrderTerm.SELF_TRADE_GROUP);
+        return !first.terms.getOrDefault("self-trade", "none").equalsIgnoreCase("none") && !has("self-trade-group");
     }
 
     private Leg sideAndQuantity() {
-        Map<OrderTerm, String> terms = new EnumMap<>(OrderTerm.class);
+        Map<String, String> terms = OrderTerm.newMap();
         Side side = Wording.value(Side.class, "side", next("The side"));
-        if (skip("short")) {
-            terms.put(OrderTerm.SHORT, "");
+        if (skip(SHORT)) {
+            terms.put(SHORT, "");
         }
         String quantity = next("The quantity");
         require(isNumber(quantity), "'" + quantity + "' is no quantity: a number comes first, " + EXAMPLE);
@@ -116,44 +108,40 @@ final class OrderPhrase {
             if (word.startsWith("@") && word.length() > 1) {
                 words.push(word.substring(1));
             }
-            OrderTerm term = word.startsWith("@") ? OrderTerm.AT : OrderTerm.of(word);
+            OrderTerm term = OrderTerm.of(word.startsWith("@") ? AT : word);
             if (term == null) {
                 String hint = isNumber(word)
                         ? "Did you mean 'at " + word + "'?"
-                        : Wording.didYouMean(word, Wording.words(OrderTerm.class));
+                        : Wording.didYouMean(word, OrderTerm.words());
                 throw new IllegalArgumentException(("'" + word + "' is no term of an order. " + hint).strip());
             }
-            if (term == OrderTerm.AT && skip("market")) {
-                term = OrderTerm.MARKET;
-            } else if (term == OrderTerm.WHEN) {
-                term = skip("above") ? OrderTerm.WHEN_ABOVE : skip("below") ? OrderTerm.WHEN_BELOW : term;
+            if (AT.equals(term.toString()) && skip(MARKET)) {
+                term = OrderTerm.of(MARKET);
+            } else if ("when".equals(term.toString())) {
+                term = skip("above") ? OrderTerm.of("when-above") : skip("below") ? OrderTerm.of("when-below") : term;
             }
             require(
                     term.label() == null || !words.isEmpty(),
                     "'" + word + "' needs a value: " + term + " " + term.label());
             put(leg, term, term.label() == null ? "" : words.remove());
         }
-        for (List<OrderTerm> kind : List.of(TYPES, TRIGGERS, TIMES)) {
-            List<OrderTerm> said = among(leg, kind);
+        for (List<String> kind : List.of(TYPES, TRIGGERS, TIMES)) {
+            List<String> said = among(leg, kind);
             if (said.size() > 1) {
                 throw new IllegalArgumentException(
                         "'" + said.get(0) + "' and '" + said.get(1) + "' do not go together");
             }
         }
+        require(among(leg, List.of(MARKET, STOP, AT)).size() < 3, "A stop runs at the market or at a limit, not both");
         require(
-                among(leg, List.of(OrderTerm.MARKET, OrderTerm.STOP, OrderTerm.AT))
-                                .size()
-                        < 3,
-                "A stop runs at the market or at a limit, not both");
-        require(
-                leg.terms.containsKey(OrderTerm.AT)
-                        || leg.terms.containsKey(OrderTerm.STOP)
+                leg.terms.containsKey(AT)
+                        || leg.terms.containsKey(STOP)
                         || !among(leg, TYPES).isEmpty(),
                 "At which price? Say 'at 10.05', or 'at market' for any price");
     }
 
     private static void put(Leg leg, OrderTerm term, String value) {
-        require(leg.terms.put(term, value) == null, "'" + term + "' is said twice");
+        require(leg.terms.put(term.toString(), value) == null, "'" + term + "' is said twice");
         if ("PRICE".equals(term.label()) || "QUANTITY".equals(term.label())) {
             Amounts.number(term.label().toLowerCase(Locale.ROOT), value);
         }
@@ -164,11 +152,11 @@ final class OrderPhrase {
         write(first, order, instrument, nowNs);
         if (second != null) {
             write(second, order.or(), instrument, nowNs);
-        } else if (has(OrderTerm.TAKE_PROFIT)) {
-            order.takeProfit(Amounts.price(instrument, first.terms.get(OrderTerm.TAKE_PROFIT)));
-            order.stopLoss(Amounts.price(instrument, first.terms.get(OrderTerm.STOP_LOSS)));
-            if (has(OrderTerm.STOP_LOSS_LIMIT)) {
-                order.limit(Amounts.price(instrument, first.terms.get(OrderTerm.STOP_LOSS_LIMIT)));
+        } else if (has(TAKE_PROFIT)) {
+            order.takeProfit(Amounts.price(instrument, first.terms.get(TAKE_PROFIT)));
+            order.stopLoss(Amounts.price(instrument, first.terms.get(STOP_LOSS)));
+            if (has(STOP_LOSS_LIMIT)) {
+                order.limit(Amounts.price(instrument, first.terms.get(STOP_LOSS_LIMIT)));
             }
         }
         return order;
@@ -181,23 +169,22 @@ final class OrderPhrase {
             order.sell(Amounts.quantity(instrument, leg.quantity));
         }
         // First, since they would undo a time in force or a flag that was said.
-        if (leg.terms.containsKey(OrderTerm.MIN_QTY)) {
-            order.atLeast(Amounts.quantity(instrument, leg.terms.get(OrderTerm.MIN_QTY)));
+        if (leg.terms.containsKey(MIN_QTY)) {
+            order.atLeast(Amounts.quantity(instrument, leg.terms.get(MIN_QTY)));
         }
-        if (leg.terms.containsKey(OrderTerm.SHORT)) {
+        if (leg.terms.containsKey(SHORT)) {
             order.flags(ExchangeCommands.SHORT_SALE);
         }
         leg.terms.forEach((term, value) -> write(term, value, order, instrument, nowNs));
     }
 
-    private static OrderBuilder write(
-            OrderTerm term, String value, OrderBuilder order, Tradable instrument, long nowNs) {
+    private static OrderBuilder write(String term, String value, OrderBuilder order, Tradable instrument, long nowNs) {
         return switch (term) {
             case AT -> order.limit(Amounts.price(instrument, value));
             case MARKET -> order.market();
-            case MARKET_TO_LIMIT -> order.marketToLimit();
+            case "market-to-limit" -> order.marketToLimit();
             case STOP -> order.stop(Amounts.price(instrument, value));
-            case TRAIL ->
+            case "trail" ->
                 value.endsWith(BASIS_POINTS)
                         ? order.trailingStop(
                                 Amounts.whole(
@@ -206,21 +193,31 @@ final class OrderPhrase {
                                         9_999),
                                 TrailUnit.BASIS_POINTS)
                         : order.trailingStop(ticks(instrument, value), TrailUnit.TICKS);
-            case PEG -> order.pegged(Wording.value(PegType.class, "price to peg to", value));
-            case WHEN -> order.when(Amounts.price(instrument, value));
-            case WHEN_ABOVE -> order.whenAtOrAbove(Amounts.price(instrument, value));
-            case WHEN_BELOW -> order.whenAtOrBelow(Amounts.price(instrument, value));
-            case OFFSET -> order.offset(ticks(instrument, value));
-            case DISPLAY -> order.display(Amounts.quantity(instrument, value));
-            case POST_ONLY -> order.postOnly();
-            case DAY, GTC, IOC, FOK, AT_THE_OPENING, AT_THE_CLOSE ->
-                order.timeInForce(TimeInForce.valueOf(term.name()));
-            case UNTIL -> order.goodTill(expiry(value, nowNs));
-            case SELF_TRADE -> order.selfTrade(Wording.value(SelfTradePrevention.class, "self-trade mode", value));
-            case SELF_TRADE_GROUP -> order.selfTradeGroup((int) Amounts.whole("group", value, Integer.MAX_VALUE));
-            case ID -> order.text(value);
-            case CL_ORD_ID -> order.id(Amounts.whole("client order id", value, Long.MAX_VALUE));
+            case "peg" -> order.pegged(Wording.value(PegType.class, "price to peg to", value));
+            case "when" -> order.when(Amounts.price(instrument, value));
+            case "when-above" -> order.whenAtOrAbove(Amounts.price(instrument, value));
+            case "when-below" -> order.whenAtOrBelow(Amounts.price(instrument, value));
+            case "offset" -> order.offset(ticks(instrument, value));
+            case "post-only" -> order.postOnly();
+            case "day", "gtc", "ioc", "fok", "at-the-opening", "at-the-close" ->
+                order.timeInForce(Wording.value(TimeInForce.class, "time in force", term));
+            case "until" -> order.goodTill(expiry(value, nowNs));
+            case "id" -> order.text(value);
             case MIN_QTY, SHORT, TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT -> order;
+            default -> {
+                FieldDefinition field = OrderTerm.of(term).field();
+                yield order.set(field, valueOf(field, value, instrument, nowNs));
+            }
+        };
+    }
+
+    private static long valueOf(FieldDefinition field, String text, Tradable instrument, long nowNs) {
+        return switch (field.kind()) {
+            case PRICE -> Amounts.price(instrument, text);
+            case QUANTITY -> Amounts.quantity(instrument, text);
+            case TIME -> expiry(text, nowNs);
+            case ENUM -> field.valueOf(Wording.valueName(Wording.words(field), field.noun(), text));
+            default -> Amounts.whole(field.noun(), text, field.range());
         };
     }
 
@@ -250,7 +247,7 @@ final class OrderPhrase {
         }
     }
 
-    private static List<OrderTerm> among(Leg leg, List<OrderTerm> kind) {
+    private static List<String> among(Leg leg, List<String> kind) {
         return kind.stream().filter(leg.terms::containsKey).toList();
     }
 

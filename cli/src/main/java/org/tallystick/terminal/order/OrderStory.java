@@ -11,32 +11,34 @@ import java.util.StringJoiner;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.TerminalSession;
 
 /** Reports of one order, oldest first, told together. */
-record OrderStory(List<OrderNews> reports) {
+record OrderStory(List<ReportFormatter> reports) {
     private static final int MOST_STEPS = 20;
     private static final int EXTRA_DECIMALS = 4;
 
     /** A story for each order, in the order of their first reports. */
     static List<OrderStory> of(TerminalSession desk, List<ExecutionReportDecoder> reports) {
-        Map<Object, List<OrderNews>> byOrder = new LinkedHashMap<>();
+        Map<Object, List<ReportFormatter>> byOrder = new LinkedHashMap<>();
         for (ExecutionReportDecoder report : reports) {
             Object order = report.execType() == ExecType.REJECTED ? report : report.orderId();
-            byOrder.computeIfAbsent(order, id -> new ArrayList<>()).add(new OrderNews(desk, report));
+            byOrder.computeIfAbsent(order, id -> new ArrayList<>()).add(new ReportFormatter(desk, report));
         }
         return byOrder.values().stream().map(OrderStory::new).toList();
     }
 
-    OrderNews last() {
+    ReportFormatter last() {
         return reports.get(reports.size() - 1);
     }
 
     String text() {
         StringJoiner text = new StringJoiner("\n  ").add(last().title());
-        List<String> steps =
-                reports.stream().map(OrderNews::step).filter(Objects::nonNull).toList();
+        List<String> steps = reports.stream()
+                .map(ReportFormatter::step)
+                .filter(Objects::nonNull)
+                .toList();
         steps.stream().limit(MOST_STEPS).forEach(text::add);
         if (steps.size() > MOST_STEPS) {
             text.add("and " + (steps.size() - MOST_STEPS) + " more");
@@ -51,10 +53,10 @@ record OrderStory(List<OrderNews> reports) {
         return last().json()
                 .optional("why", last().why())
                 .optional("averagePrice", averagePrice())
-                .put("fills", fills().stream().map(OrderNews::fill).toList());
+                .put("fills", fills().stream().map(ReportFormatter::fill).toList());
     }
 
-    private List<OrderNews> fills() {
+    private List<ReportFormatter> fills() {
         return reports.stream()
                 .filter(each -> each.report().execType() == ExecType.TRADE)
                 .toList();
@@ -65,7 +67,7 @@ record OrderStory(List<OrderNews> reports) {
         int decimals = last().instrument().priceDecimals();
         BigDecimal value = BigDecimal.ZERO;
         long quantity = 0;
-        for (OrderNews fill : fills()) {
+        for (ReportFormatter fill : fills()) {
             value = value.add(BigDecimal.valueOf(fill.report().lastPx(), decimals)
                     .multiply(BigDecimal.valueOf(fill.report().lastQty())));
             quantity += fill.report().lastQty();

@@ -14,13 +14,12 @@ import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
-import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.order.OrderTerm;
@@ -72,7 +71,7 @@ final class ShellCompleter implements Completer {
         if (next == null) {
             return List.of();
         }
-        List<String> choices = new ArrayList<>();
+        List<String> choices = new ArrayList<>(choices(command, before.get(before.size() - 1)));
         if (command.userObject() instanceof DictionaryCommand && next.completionCandidates() != null) {
             next.completionCandidates().forEach(choices::add);
         }
@@ -85,6 +84,14 @@ final class ShellCompleter implements Completer {
                 label.equals("WORDS") ? labelInOrder(words, command.name().endsWith("new")) : label,
                 as >= 0 && as + 1 < arguments.size() ? arguments.subList(as, as + 2) : List.of(),
                 word);
+    }
+
+    /** The values that may follow a word or an option that names an enumeration of a new order; else none. */
+    private static List<String> choices(CommandSpec command, String last) {
+        OrderTerm term = OrderTerm.of(last.replaceFirst("^--", ""));
+        boolean isField =
+                term != null && term.field() != null && command.optionsMap().containsKey("--" + term);
+        return isField ? Wording.words(term.field()) : List.of();
     }
 
     /** What the value behind these arguments is for, or null. Collects the words that are no options. */
@@ -142,12 +149,11 @@ final class ShellCompleter implements Completer {
                         desk -> plain(desk.list(ListKind.ALERTS, AlertReportDecoder.class).stream()
                                 .map(each -> Long.toString(each.alert().alertId()))
                                 .toList()));
-            case "TERM" -> plain(Wording.words(OrderTerm.class));
+            case "TERM" -> plain(OrderTerm.words());
             case "SIDE" -> plain(Wording.words(Side.class));
             case "PHASE" -> plain(Wording.words(TradingPhase.class));
             case "TOPIC" -> plain(Wording.words(Topic.class));
             case "TO" -> plain(Wording.words(PegType.class));
-            case "MODE" -> plain(Wording.words(SelfTradePrevention.class));
             case "CONDITION" -> plain(List.of("at", "above", "below"));
             case "CHANGES" -> plain(List.of("at", "qty", "open", "stop", "id"));
             default -> List.of();
@@ -162,17 +168,17 @@ final class ShellCompleter implements Completer {
 
     private static List<Candidate> orders(TerminalSession desk, String word) {
         return desk.list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder.class).stream()
-                .flatMap(order -> Stream.of(OrderNews.number(order.orderId()), textName(order))
+                .flatMap(order -> Stream.of(ReportFormatter.number(order.orderId()), textName(order))
                         .filter(name -> name != null && name.startsWith(word))
-                        .map(name ->
-                                new Candidate(name, name, null, new OrderNews(desk, order).phrase(), null, null, true)))
+                        .map(name -> new Candidate(
+                                name, name, null, new ReportFormatter(desk, order).phrase(), null, null, true)))
                 .limit(MOST_ORDERS)
                 .toList();
     }
 
     /** A text id that could be taken for another kind of name says what it is. */
     private static String textName(ExecutionReportDecoder order) {
-        String text = OrderNews.textId(order);
+        String text = ReportFormatter.textId(order);
         return text == null || text.matches("[A-Za-z][^=]*") ? text : "id=" + text;
     }
 

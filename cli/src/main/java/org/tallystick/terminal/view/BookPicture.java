@@ -16,7 +16,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.ReportFormatter;
 
 /** What a participant sees of a book at one moment. Levels begin with the best, trades with the newest. */
 record BookPicture(
@@ -94,7 +94,7 @@ record BookPicture(
                 .put("trades", trades.stream().map(this::json).toList())
                 .put(
                         "ownOrdersOutside",
-                        ownOutside.stream().map(OrderNews::number).toList());
+                        ownOutside.stream().map(ReportFormatter::number).toList());
     }
 
     private JsonFields json(Rung level) {
@@ -105,12 +105,12 @@ record BookPicture(
                 .put("own", quantityText(level.own))
                 .put(
                         "ownOrders",
-                        level.ownOrders.stream().map(OrderNews::number).toList());
+                        level.ownOrders.stream().map(ReportFormatter::number).toList());
     }
 
     private JsonFields json(Print trade) {
         return new JsonFields()
-                .put("tradeId", OrderNews.number(trade.tradeId))
+                .put("tradeId", ReportFormatter.number(trade.tradeId))
                 .put("time", EngineTime.text(trade.timeNs))
                 .put("price", instrument.priceText(trade.price))
                 .put("quantity", instrument.quantityText(trade.quantity))

@@ -28,7 +28,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.AlertNews;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.OrderNews;
+import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -172,7 +172,7 @@ public final class WatchCommand extends DeskCommand {
         public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
             if (isWanted(report.instrumentId())) {
                 directory().learn(feed, report.instrumentId(), report.accountId());
-                OrderNews order = new OrderNews(desk(), report);
+                ReportFormatter order = new ReportFormatter(desk(), report);
                 tell(
                         report.execType().name(),
                         order::line,
@@ -197,7 +197,7 @@ public final class WatchCommand extends DeskCommand {
         public void onOrderCancelReject(int participantId, OrderCancelRejectDecoder reject) {
             if (isWanted(reject.instrumentId())) {
                 String order = reject.orderId() > 0
-                        ? OrderNews.number(reject.orderId())
+                        ? ReportFormatter.number(reject.orderId())
                         : reject.origClOrdId() > 0
                                 ? "cl=" + reject.origClOrdId()
                                 : "id=" + reject.origClOrdText().replaceAll("[^ -~]", "?");

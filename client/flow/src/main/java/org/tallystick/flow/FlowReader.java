@@ -10,11 +10,9 @@ import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.TimeInForce;
-import org.tallystick.codecs.types.TrailUnit;
 
 /**
  * Reads a flow file row by row.
@@ -36,16 +34,12 @@ public final class FlowReader implements AutoCloseable {
     private static final int QTY = FlowColumn.QTY.ordinal();
     private static final int DISPLAY_QTY = FlowColumn.DISPLAY_QTY.ordinal();
     private static final int FLAGS = FlowColumn.FLAGS.ordinal();
-    private static final int EXPIRE_NS = FlowColumn.EXPIRE_NS.ordinal();
-    private static final int MIN_QTY = FlowColumn.MIN_QTY.ordinal();
-    private static final int TRAIL_OFFSET = FlowColumn.TRAIL_OFFSET.ordinal();
-    private static final int TRAIL_UNIT = FlowColumn.TRAIL_UNIT.ordinal();
-    private static final int PEG_TYPE = FlowColumn.PEG_TYPE.ordinal();
-    private static final int PEG_OFFSET = FlowColumn.PEG_OFFSET.ordinal();
-    private static final int SELF_TRADE = FlowColumn.SELF_TRADE.ordinal();
-    private static final int SELF_TRADE_GROUP = FlowColumn.SELF_TRADE_GROUP.ordinal();
     private static final int CL_ORD_TEXT = FlowColumn.CL_ORD_TEXT.ordinal();
     private static final int CONTINGENCY = FlowColumn.CONTINGENCY.ordinal();
+    private static final Long NO_WORD = FlowRow.ABSENT;
+
+    /** A term that the file has, with the words or the range of its values. */
+    private record Term(FlowColumn column, Words<Long> words, ValueRange range) {}
 
     /** The columns of orders, and behind them those that only operator commands have. */
     private static final List<String> HEADERS = Stream.concat(
@@ -60,6 +54,7 @@ public final class FlowReader implements AutoCloseable {
     private final Instruments instruments;
     private final NameTable accounts = NameTable.ofAccounts();
     private final boolean isExtended;
+    private final Term[] terms;
     private long timeNs;
 
     /** The row before, if its pair or bracket goes on. */
@@ -70,6 +65,11 @@ public final class FlowReader implements AutoCloseable {
         this.instruments = instruments;
         this.commands = new CommandReader(rows, HEADERS, instruments, this::commandField);
         this.isExtended = Stream.of(columns()).anyMatch(FlowColumn::isExtended);
+        this.terms = FlowColumn.TERMS.stream()
+                .filter(column -> rows.has(column.ordinal()))
+                .map(column ->
+                        new Term(column, Words.of(column.term()), column.term().range()))
+                .toArray(Term[]::new);
     }
 
     /** Opens a file and reads its header; the instruments' decimals scale its numbers. */
@@ -109,7 +109,7 @@ public final class FlowReader implements AutoCloseable {
         }
         row.instrument = instrument(SYMBOL);
         row.account = account(ACCOUNT);
-        row.clOrdId = id(CL_ORD_ID, Long.MAX_VALUE);
+        row.clOrdId = whole(CL_ORD_ID, 1, Long.MAX_VALUE);
         row.side = word(SIDE, Words.SIDES, null);
         if (row.action == FlowAction.PHASE) {
             row.phase = word(TYPE, Words.PHASES);
@@ -213,21 +213,29 @@ public final class FlowReader implements AutoCloseable {
     }
 
     private void readExtended(FlowRow row, InstrumentSpec instrument) throws FlowFormatException {
-        long expireNs = rows.wholeNumber(EXPIRE_NS);
-        row.expireNs = rows.isEmpty(EXPIRE_NS) ? FlowRow.ABSENT : instant(EXPIRE_NS, expireNs);
-        row.minQty = number(MIN_QTY, instrument.qtyDecimals());
-        row.trailOffset = offset(TRAIL_OFFSET, "ticks or basis points");
-        row.trailUnit = word(TRAIL_UNIT, Words.TRAIL_UNITS, TrailUnit.NULL_VAL);
-        row.pegType = word(PEG_TYPE, Words.PEG_TYPES, PegType.NULL_VAL);
-        row.pegOffset = offset(PEG_OFFSET, "ticks");
-        row.selfTrade = word(SELF_TRADE, Words.SELF_TRADE_MODES, SelfTradePrevention.NULL_VAL);
-        row.selfTradeGroup = id(SELF_TRADE_GROUP, Integer.MAX_VALUE);
+        for (Term term : terms) {
+            row.set(term.column, value(term, instrument));
+        }
         row.contingency = word(CONTINGENCY, Words.CONTINGENCIES, null);
         row.clOrdText = rows.isEmpty(CL_ORD_TEXT) ? "" : rows.userText(CL_ORD_TEXT);
         if (row.clOrdText.length() > MessageLimits.MAX_CL_ORD_TEXT_LENGTH) {
             throw rows.unexpected(
                     CL_ORD_TEXT, "a text of at most " + MessageLimits.MAX_CL_ORD_TEXT_LENGTH + " characters");
         }
+    }
+
+    private long value(Term term, InstrumentSpec instrument) throws FlowFormatException {
+        int column = term.column.ordinal();
+        return switch (term.column.term().kind()) {
+            case PRICE -> number(column, instrument.priceDecimals());
+            case QUANTITY -> number(column, instrument.qtyDecimals());
+            case ENUM -> word(column, term.words, NO_WORD);
+            case TIME -> {
+                long number = rows.wholeNumber(column);
+                yield rows.isEmpty(column) ? FlowRow.ABSENT : instant(column, number);
+            }
+            default -> term.range.isBounded() ? whole(column, term.range.min(), term.range.max()) : signed(term.column);
+        };
     }
 
     private void link(FlowRow row, FlowRow before) throws FlowFormatException {
@@ -253,12 +261,15 @@ public final class FlowReader implements AutoCloseable {
                 + last.contingency.rows + " consecutive rows";
     }
 
-    private long offset(int column, String unit) throws FlowFormatException {
-        long offset = number(column, 0);
-        if (offset == FlowRow.TOO_MANY_DECIMALS) {
-            throw rows.unexpected(column, "a whole number of " + unit);
+    private long signed(FlowColumn term) throws FlowFormatException {
+        long number = number(term.ordinal(), 0);
+        if (number == FlowRow.TOO_MANY_DECIMALS) {
+            String unit = term == FlowColumn.TRAIL_OFFSET
+                    ? " of ticks or basis points"
+                    : term == FlowColumn.PEG_OFFSET ? " of ticks" : "";
+            throw rows.unexpected(term.ordinal(), "a whole number" + unit);
         }
-        return offset;
+        return number;
     }
 
     private long commandField(FieldKind kind, int column, int decimals) throws FlowFormatException {
@@ -296,15 +307,15 @@ public final class FlowReader implements AutoCloseable {
         return accounts.add(bytes, start, end);
     }
 
-    private long id(int column, long greatest) throws FlowFormatException {
-        long id = rows.wholeNumber(column);
+    private long whole(int column, long least, long greatest) throws FlowFormatException {
+        long number = rows.wholeNumber(column);
         if (rows.isEmpty(column)) {
             return FlowRow.ABSENT;
         }
-        if (id <= 0 || id > greatest) {
-            throw rows.unexpected(column, "a whole number from 1 to " + greatest);
+        if (number < least || number > greatest) {
+            throw rows.unexpected(column, "a whole number from " + least + " to " + greatest);
         }
-        return id;
+        return number;
     }
 
     private <T> T word(int column, Words<T> words) throws FlowFormatException {

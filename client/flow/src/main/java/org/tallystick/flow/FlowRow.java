@@ -1,14 +1,12 @@
 package org.tallystick.flow;
 
+import java.util.Objects;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.codecs.types.TrailUnit;
 
 /**
  * One row of a flow, filled anew for each. Values are the wire's: a row becomes a command by copying fields.
@@ -72,19 +70,6 @@ public final class FlowRow implements Cloneable {
     /** Bits of the wire's OrderFlags. */
     public int flags;
 
-    public long expireNs;
-    public long minQty;
-    public long trailOffset;
-    public long pegOffset;
-
-    // NULL_VAL where the field is empty.
-    public TrailUnit trailUnit;
-    public PegType pegType;
-    public SelfTradePrevention selfTrade;
-
-    /** From 1, or {@link #ABSENT}. */
-    public long selfTradeGroup;
-
     /** Text id of the order, or empty. */
     public String clOrdText;
 
@@ -93,6 +78,12 @@ public final class FlowRow implements Cloneable {
 
     /** A copy of the row before in the same pair or bracket, or null. So the last row has the whole message. */
     public FlowRow linked;
+
+    /** The values of the {@link FlowColumn#TERMS}; null until the row first has one, since most rows never do. */
+    private long[] terms;
+
+    /** A bit for each term that is filled in. */
+    private long statedTerms;
 
     public FlowRow() {
         clearExtended();
@@ -123,31 +114,45 @@ public final class FlowRow implements Cloneable {
     }
 
     private void clearExtended() {
-        expireNs = ABSENT;
-        minQty = ABSENT;
-        trailOffset = ABSENT;
-        pegOffset = ABSENT;
-        trailUnit = TrailUnit.NULL_VAL;
-        pegType = PegType.NULL_VAL;
-        selfTrade = SelfTradePrevention.NULL_VAL;
-        selfTradeGroup = ABSENT;
+        statedTerms = 0;
         clOrdText = "";
         contingency = null;
         linked = null;
     }
 
-    /** Whether any field from {@link #expireNs} on is filled in. */
+    /** Whether it has a term, a text id or a contingency. */
     public boolean isExtended() {
-        return expireNs != ABSENT
-                || minQty != ABSENT
-                || trailOffset != ABSENT
-                || pegOffset != ABSENT
-                || trailUnit != TrailUnit.NULL_VAL
-                || pegType != PegType.NULL_VAL
-                || selfTrade != SelfTradePrevention.NULL_VAL
-                || selfTradeGroup != ABSENT
-                || !clOrdText.isEmpty()
-                || contingency != null;
+        return statedTerms != 0 || !clOrdText.isEmpty() || contingency != null;
+    }
+
+    /** The value of one of the {@link FlowColumn#TERMS}, or {@link #ABSENT}. That of an enumeration is its {@code value()}. */
+    public long get(FlowColumn term) {
+        return (statedTerms >>> term.termIndex() & 1) == 0 ? ABSENT : terms[term.termIndex()];
+    }
+
+    /** Fills in one of the {@link FlowColumn#TERMS}; {@link #ABSENT} empties it. */
+    public void set(FlowColumn term, long value) {
+        int index = Objects.checkIndex(term.termIndex(), Math.min(FlowColumn.TERMS.size(), Long.SIZE));
+        if (value == ABSENT) {
+            statedTerms &= ~(1L << index);
+            return;
+        }
+        if (terms == null) {
+            terms = new long[FlowColumn.TERMS.size()];
+        }
+        terms[index] = value;
+        statedTerms |= 1L << index;
+    }
+
+    /** The first term that is {@link #TOO_MANY_DECIMALS}, or null. */
+    public FlowColumn termWithTooManyDecimals() {
+        for (long left = statedTerms; left != 0; left &= left - 1) {
+            int index = Long.numberOfTrailingZeros(left);
+            if (terms[index] == TOO_MANY_DECIMALS) {
+                return FlowColumn.TERMS.get(index);
+            }
+        }
+        return null;
     }
 
     /** False if further rows of its pair or bracket follow. */
@@ -166,13 +171,15 @@ public final class FlowRow implements Cloneable {
                 || stopPrice == TOO_MANY_DECIMALS
                 || qty == TOO_MANY_DECIMALS
                 || displayQty == TOO_MANY_DECIMALS
-                || minQty == TOO_MANY_DECIMALS;
+                || termWithTooManyDecimals() != null;
     }
 
     @Override
     public FlowRow clone() {
         try {
-            return (FlowRow) super.clone();
+            FlowRow copy = (FlowRow) super.clone();
+            copy.terms = terms == null ? null : terms.clone();
+            return copy;
         } catch (CloneNotSupportedException e) {
             throw new AssertionError(e);
         }

@@ -3,16 +3,17 @@ package org.tallystick.flow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
-import org.tallystick.codecs.types.TrailUnit;
 
 /** Writes a flow file row by row, gzipped if its name ends in {@code .gz}. Equal rows give equal text everywhere. */
 public final class FlowWriter implements AutoCloseable {
@@ -21,6 +22,7 @@ public final class FlowWriter implements AutoCloseable {
     private final Instruments instruments;
     private final NameTable accounts;
     private final Set<FlowColumn> columns;
+    private final FlowColumn[] missingTerms;
 
     private FlowWriter(
             CsvFile csv, Instruments instruments, NameTable accounts, Set<FlowColumn> columns, List<String> headers) {
@@ -29,6 +31,9 @@ public final class FlowWriter implements AutoCloseable {
         this.instruments = instruments;
         this.accounts = accounts;
         this.columns = columns;
+        this.missingTerms = FlowColumn.TERMS.stream()
+                .filter(term -> !columns.contains(term))
+                .toArray(FlowColumn[]::new);
     }
 
     /** Begins a file of rows without accounts, with the required columns and some optional ones. */
@@ -46,8 +51,9 @@ public final class FlowWriter implements AutoCloseable {
     public static FlowWriter create(
             Path file, Instruments instruments, NameTable accounts, List<String> commandColumns, FlowColumn... optional)
             throws IOException {
-        Set<FlowColumn> columns = EnumSet.copyOf(FlowColumn.REQUIRED);
-        columns.addAll(List.of(optional));
+        Set<FlowColumn> columns = Stream.concat(FlowColumn.REQUIRED.stream(), Stream.of(optional))
+                .sorted(Comparator.comparingInt(FlowColumn::ordinal))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         List<String> headers = new ArrayList<>(FlowColumn.headers(columns));
         headers.addAll(commandColumns);
         return new FlowWriter(new CsvFile(file, String.join(",", headers)), instruments, accounts, columns, headers);
@@ -77,35 +83,33 @@ public final class FlowWriter implements AutoCloseable {
     private void put(FlowColumn column, FlowRow row) {
         boolean isNew = row.action == FlowAction.NEW;
         InstrumentSpec instrument = instruments.get(row.instrument);
-        switch (column) {
-            case TIME_NS -> csv.number(row.timeNs);
-            case ACTION -> csv.text(row.action.name());
-            case SYMBOL -> csv.userText(instrument.symbol());
-            case ACCOUNT -> text(accounts.name(row.account));
-            case CL_ORD_ID -> number(row.clOrdId, 0);
-            case SIDE -> csv.text(row.side == null ? "" : row.side == Side.BUY ? "B" : "S");
-            case TYPE -> csv.text(isNew ? row.type.name() : row.phase == null ? "" : row.phase.name());
-            case TIF -> csv.text(isNew && row.tif != TimeInForce.DAY ? row.tif.name() : "");
-            case PRICE -> number(row.price, instrument.priceDecimals());
-            case STOP_PRICE -> number(row.stopPrice, instrument.priceDecimals());
-            case QTY -> number(row.qty, instrument.qtyDecimals());
-            case DISPLAY_QTY -> number(row.displayQty, instrument.qtyDecimals());
-            case FLAGS -> csv.text(flags(row.flags));
-            case EXPIRE_NS -> number(row.expireNs, 0);
-            case MIN_QTY -> number(row.minQty, instrument.qtyDecimals());
-            case TRAIL_OFFSET -> number(row.trailOffset, 0);
-            case TRAIL_UNIT -> word(row.trailUnit, TrailUnit.NULL_VAL);
-            case PEG_TYPE -> word(row.pegType, PegType.NULL_VAL);
-            case PEG_OFFSET -> number(row.pegOffset, 0);
-            case SELF_TRADE -> word(row.selfTrade, SelfTradePrevention.NULL_VAL);
-            case SELF_TRADE_GROUP -> number(row.selfTradeGroup, 0);
-            case CL_ORD_TEXT -> text(row.clOrdText);
-            case CONTINGENCY -> word(row.contingency, null);
+        switch (column.header()) {
+            case "time_ns" -> csv.number(row.timeNs);
+            case "action" -> csv.text(row.action.name());
+            case "symbol" -> csv.userText(instrument.symbol());
+            case "account" -> text(accounts.name(row.account));
+            case "cl_ord_id" -> number(row.clOrdId, 0);
+            case "side" -> csv.text(row.side == null ? "" : row.side == Side.BUY ? "B" : "S");
+            case "type" -> csv.text(isNew ? row.type.name() : row.phase == null ? "" : row.phase.name());
+            case "tif" -> csv.text(isNew && row.tif != TimeInForce.DAY ? row.tif.name() : "");
+            case "price" -> number(row.price, instrument.priceDecimals());
+            case "stop_price" -> number(row.stopPrice, instrument.priceDecimals());
+            case "qty" -> number(row.qty, instrument.qtyDecimals());
+            case "display_qty" -> number(row.displayQty, instrument.qtyDecimals());
+            case "flags" -> csv.text(flags(row.flags));
+            case "cl_ord_text" -> text(row.clOrdText);
+            case "contingency" -> csv.text(row.contingency == null ? "" : row.contingency.name());
+            default -> term(column.term(), row.get(column), instrument);
         }
     }
 
-    private <E extends Enum<E>> void word(E value, E none) {
-        csv.text(value == none ? "" : value.name());
+    private void term(FieldDefinition field, long value, InstrumentSpec instrument) {
+        switch (field.kind()) {
+            case PRICE -> number(value, instrument.priceDecimals());
+            case QUANTITY -> number(value, instrument.qtyDecimals());
+            case ENUM -> csv.text(value == FlowRow.ABSENT ? "" : field.wire().nameOf(value));
+            default -> number(value, 0);
+        }
     }
 
     /** What is not printable ASCII becomes DEL, so that the exchange refuses the copy as it would the original. */
@@ -138,14 +142,11 @@ public final class FlowWriter implements AutoCloseable {
         check(row.stopPrice == FlowRow.ABSENT, FlowColumn.STOP_PRICE);
         check(row.displayQty == FlowRow.ABSENT, FlowColumn.DISPLAY_QTY);
         check(row.flags == 0, FlowColumn.FLAGS);
-        check(row.expireNs == FlowRow.ABSENT, FlowColumn.EXPIRE_NS);
-        check(row.minQty == FlowRow.ABSENT, FlowColumn.MIN_QTY);
-        check(row.trailOffset == FlowRow.ABSENT, FlowColumn.TRAIL_OFFSET);
-        check(row.trailUnit == TrailUnit.NULL_VAL, FlowColumn.TRAIL_UNIT);
-        check(row.pegType == PegType.NULL_VAL, FlowColumn.PEG_TYPE);
-        check(row.pegOffset == FlowRow.ABSENT, FlowColumn.PEG_OFFSET);
-        check(row.selfTrade == SelfTradePrevention.NULL_VAL, FlowColumn.SELF_TRADE);
-        check(row.selfTradeGroup == FlowRow.ABSENT, FlowColumn.SELF_TRADE_GROUP);
+        if (row.isExtended()) {
+            for (FlowColumn term : missingTerms) {
+                check(row.get(term) == FlowRow.ABSENT, term);
+            }
+        }
         check(row.clOrdText.isEmpty(), FlowColumn.CL_ORD_TEXT);
         check(row.contingency == null, FlowColumn.CONTINGENCY);
         if (row.hasTooManyDecimals()) {

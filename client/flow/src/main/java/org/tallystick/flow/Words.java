@@ -2,17 +2,14 @@ package org.tallystick.flow;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.codecs.types.TrailUnit;
 
 /** The words that a column of a flow may hold, the frequent ones first, and their values. */
 final class Words<T> {
@@ -49,10 +46,6 @@ final class Words<T> {
     static final Words<Integer> FLAGS = new Words<>(
             List.of("POST_ONLY", "REDUCE_ONLY", "SHORT"),
             List.of(FlowRow.POST_ONLY, FlowRow.REDUCE_ONLY, FlowRow.SHORT));
-    static final Words<TrailUnit> TRAIL_UNITS = ofNames(List.of(TrailUnit.TICKS, TrailUnit.BASIS_POINTS));
-    static final Words<PegType> PEG_TYPES = ofNames(List.of(PegType.BID, PegType.ASK, PegType.MID));
-    static final Words<SelfTradePrevention> SELF_TRADE_MODES =
-            ofNames(List.copyOf(EnumSet.range(SelfTradePrevention.NONE, SelfTradePrevention.DECREMENT)));
     static final Words<Contingency> CONTINGENCIES = ofNames(List.of(Contingency.values()));
 
     private final List<String> words;
@@ -69,6 +62,13 @@ final class Words<T> {
 
     private static <E extends Enum<E>> Words<E> ofNames(List<E> values) {
         return new Words<>(values.stream().map(Enum::name).toList(), values);
+    }
+
+    /** The values of a field that is an enumeration. */
+    static Words<Long> of(FieldDefinition field) {
+        return new Words<>(
+                field.valueNames(),
+                field.valueNames().stream().map(field::valueOf).toList());
     }
 
     /** Value of the word in a range of bytes, in capitals or not; null where there is no such word. */

@@ -30,6 +30,7 @@ final class ExtendedColumnsTest {
             peg_type         | Mid                 | MID
             peg_offset       | -2.0                | -2
             self_trade       | None                | NONE
+            algo_id          | 7.0                 | 7
             self_trade_group | 2147483647          | 2147483647
             cl_ord_text      | "a, ""b"" c"        | "a, ""b"" c"
             """)
@@ -48,6 +49,7 @@ final class ExtendedColumnsTest {
             peg_offset       | 0.05       | is not a whole number of ticks
             peg_type         | LAST       | is not one of BID, ASK, MID
             self_trade       | yes        | is not one of NONE, CANCEL_AGGRESSOR, CANCEL_RESTING, CANCEL_BOTH, DECREMENT
+            algo_id          | 0          | row 1, column algo_id: "0" is not a whole number from 1 to 2147483647
             self_trade_group | 2147483648 | is not a whole number from 1 to 2147483647
             cl_ord_text      | abcdefghijklmnopqrstuvwxyz0123456789x | is not a text of at most 36 characters
             contingency      | BRACKET    | ends too early: the BRACKET that begins in row 1 needs 3 consecutive rows

@@ -60,6 +60,14 @@ public final class DataDictionary {
                 .orElse(null);
     }
 
+    /** The field that a refusal names, or null. */
+    public static FieldDefinition field(OrderField named) {
+        return FIELDS.stream()
+                .filter(field -> WireSchema.snake(field.name()).equalsIgnoreCase(named.name()))
+                .findFirst()
+                .orElse(null);
+    }
+
     /** All messages that clients send, in the order of the table. */
     public static List<CommandDefinition> commands() {
         return COMMANDS;
@@ -95,22 +103,25 @@ public final class DataDictionary {
 
     private static FieldDefinition toField(Map<String, String> row) {
         String name = row.get(FIELD);
-        WireField fixed = SCHEMA.part("orderEntry", name);
-        if (fixed == null) {
-            fixed = SCHEMA.part("orderTerms", name);
-        }
+        WireField entered = SCHEMA.part("orderEntry", name);
+        WireField reported = SCHEMA.part("orderTerms", name);
+        WireField fixed = entered == null ? reported : entered;
         if (fixed != null && !fixed.typeName().replace("Optional", "").equals(row.get(KIND))) {
             throw new IllegalStateException(FILE + ": the schema gives " + name + " the kind " + fixed.typeName());
         }
         return new FieldDefinition(
                 fixed == null ? SCHEMA.taggedValue(name, row.get(KIND)) : fixed,
+                reported,
                 fixed == null ? constant(OrderField.class, WireSchema.snake(name)) : null,
                 constant(FieldDefinition.Role.class, row.get(ROLE)),
                 Integer.parseInt(row.get(RULES)),
+                row.get("fix"),
                 row.get("flow"),
                 row.get("terminal"),
+                row.get("json"),
                 row.get("http"),
                 row.get("export"),
+                row.get("noun"),
                 row.get("description"));
     }
 

@@ -30,7 +30,6 @@ public final class MessageLines {
     private final Names names;
     private final Scale scale;
     private final LinePattern[] patterns;
-    private final TaggedTerms tagged = new TaggedTerms();
     private DirectBuffer buffer;
     private int body;
     private int blockLength;
@@ -56,8 +55,19 @@ public final class MessageLines {
                 out.length(begin);
             }
         }
+        appendTagged(out, pattern, offset);
+    }
+
+    /** What the tagged terms of a message show, each with a blank in front. */
+    public String taggedTerms(WireMessage message, DirectBuffer source, int offset) {
+        ByteText out = new ByteText(LINE_LENGTH);
+        appendTagged(out, look(message, source, offset), offset);
+        return out.toString();
+    }
+
+    private void appendTagged(ByteText out, LinePattern pattern, int offset) {
         for (LinePattern.Tagged term : pattern.tagged()) {
-            long value = tagged.read(source, offset, term.leg()).get(term.tag());
+            long value = TaggedTerms.find(buffer, offset, term.leg(), term.tag());
             if (value != TaggedTerms.ABSENT) {
                 value(out.put(term.part().text()), term.part(), value);
             }

@@ -3,6 +3,7 @@ package org.tallystick.codecs.schema;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -173,7 +174,7 @@ public final class WireSchema {
     /** The value of a tagged term: 64 bits that mean what a type of the schema means. */
     WireField taggedValue(String name, String typeName) {
         WireField plain = types.ofType(name, typeName);
-        if (plain.kind() == FieldKind.TEXT || plain.kind() == FieldKind.COMPOSITE) {
+        if (EnumSet.of(FieldKind.TEXT, FieldKind.SET, FieldKind.COMPOSITE).contains(plain.kind())) {
             throw new IllegalStateException("the tagged term " + name + " must be a number or an enumeration");
         }
         return new WireField(

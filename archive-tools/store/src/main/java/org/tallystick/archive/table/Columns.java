@@ -13,6 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
@@ -170,25 +172,50 @@ final class Columns {
 
     /** The terms that a refused order has like an accepted one. */
     Columns terms() {
-        return optional("cl_ord_text", "text id")
-                .optional("expire_time_ns", "expiry time (FIX 126), ns since the epoch", "expireTime")
-                .optional("min_qty", "minimum quantity (FIX 110)")
-                .optional("trail_offset", "distance of a trailing stop")
-                .optional("trail_unit", "unit of that distance")
-                .optional("peg_type", "price that a pegged order follows")
-                .optional("peg_offset", "ticks that it adds (FIX 211)")
-                .optional("self_trade_prevention", "mode, if the order states one")
-                .optional("self_trade_group", "its group (FIX 2362)");
+        return fields(
+                "clOrdText expireTime minQty trailOffset trailUnit pegType pegOffset selfTradePrevention selfTradeGroup");
     }
 
     /** The terms that change while an order lives. */
     Columns liveTerms() {
-        return optional("standing", "where it is, or was at its end; none is ACTIVE")
-                .optional("stop_price", "stop price (FIX 99)", "stopPx")
-                .optional("displayed_qty", "what is left of an iceberg's slice")
-                .optional("peg_limit", "limit of a pegged order, whose price is the pegged one")
-                .optional("oco_order_id", "other order of its pair")
-                .optional("bracket_order_id", "of a leg, its entry; of an entry, its take-profit");
+        return fields("standing stopPx displayedQty pegLimit ocoOrderId bracketOrderId");
+    }
+
+    /** Optional columns for fields of the {@link DataDictionary}, whose names are separated by blanks. */
+    Columns fields(String names) {
+        Stream.of(names.split(" ")).map(DataDictionary::field).forEach(this::addField);
+        return this;
+    }
+
+    /**
+     * A column for each tagged term that has none yet. It is the last call that adds columns. A column keeps its place for
+     * ever, so whoever adds another column first names the released tagged terms in {@link #fields}.
+     */
+    Columns taggedTerms() {
+        for (FieldDefinition field : DataDictionary.taggedFields()) {
+            if (field.export() != null
+                    && columns.stream().noneMatch(each -> each.name().equals(field.export()))) {
+                addField(field);
+            }
+        }
+        return this;
+    }
+
+    private void addField(FieldDefinition field) {
+        String meaning = field.description().substring(0, 1).toLowerCase(Locale.ROOT)
+                + field.description().substring(1)
+                + (field.fix() == null ? "" : " (FIX " + field.fix() + ")")
+                + (field.kind() == FieldKind.TIME ? ", ns since the epoch" : "");
+        if (field.isTagged()) {
+            ColumnKind kind = field.range().fitsInt() ? ColumnKind.ID : ColumnKind.of(field.wire());
+            add(
+                    new Column(field.export(), kind, true, field.wire().names(), meaning),
+                    event -> event.hasTaggedTerms()
+                            ? (row, of) -> row.number(of.tagged(field))
+                            : (row, of) -> row.number(ABSENT));
+        } else {
+            optional(field.export(), meaning, field.name());
+        }
     }
 
     /** Columns, separated by commas, by which users search rows. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.WireMessage;
 
 /**
@@ -30,8 +31,9 @@ public enum ExportTable {
                     .optional("price", "limit (FIX 44); none for a market order")
                     .column("qty", "quantity entered (FIX 38)", "leavesQty")
                     .terms()
-                    .optional("display_qty", "size of an iceberg's slices (FIX 1138)")
+                    .fields("displayQty")
                     .liveTerms()
+                    .taggedTerms()
                     .foundBy("order_id")
                     .searchedBy("account_id, cl_ord_id")
                     .searchedByTimeAnd("session_id", "instrument_id", "participant_id")),
@@ -92,6 +94,7 @@ public enum ExportTable {
                     .optional("reject_field", "field for which it was refused")
                     .optional("orig_cl_ord_text", "text id of the order that was named")
                     .terms()
+                    .taggedTerms()
                     .searchedByTimeAnd("session_id", "participant_id")),
     TRADES(
             "every trade, with both orders as they stand after it",
@@ -275,8 +278,14 @@ public enum ExportTable {
                     .plain(ColumnKind.ID, "orders", false, "orders at the level")
                     .searchedBy("instrument_id, sample_time_ns"));
 
-    /** Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. */
-    public static final int VERSION = 4;
+    /**
+     * Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. Each
+     * tagged term raises it by one, so that stores are migrated for it.
+     */
+    public static final int VERSION = 4
+            + (int) DataDictionary.taggedFields().stream()
+                    .filter(field -> field.export() != null)
+                    .count();
 
     /** Tables that say what numbers in other tables stand for; every export has them. */
     public static final Set<ExportTable> REFERENCE =

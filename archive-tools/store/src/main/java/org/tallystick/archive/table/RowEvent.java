@@ -5,7 +5,9 @@ import static org.tallystick.archive.table.TableRows.ABSENT;
 import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
@@ -41,6 +43,16 @@ public final class RowEvent {
         if (field.isAbsent(value) || value == 0 && field.kind() == FieldKind.SET) {
             return ABSENT;
         }
+        return known(field, value);
+    }
+
+    /** The value of a tagged term, of an event that can have such. */
+    long tagged(FieldDefinition field) {
+        long value = TaggedTerms.find(buffer, body - MessageHeaderDecoder.ENCODED_LENGTH, 0, field.tag());
+        return value == TaggedTerms.ABSENT ? ABSENT : known(field.wire(), value);
+    }
+
+    private static long known(WireField field, long value) {
         if (field.kind() == FieldKind.ENUM && field.nameOf(value) == null) {
             throw new ExportException("an event has the unknown value " + value + " in its field " + field.name());
         }

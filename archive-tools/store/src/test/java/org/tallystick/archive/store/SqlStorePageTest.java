@@ -12,23 +12,33 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.testing.Golden;
 
 /** What docs/sql-tables.md says of tables and views is what stores have. */
 final class SqlStorePageTest {
     private static final Path PAGE = Path.of(System.getProperty("tallystick.root"), "docs", "sql-tables.md");
     private static final Pattern VIEW = Pattern.compile("CREATE OR REPLACE (?:VIEW|MACRO|FUNCTION) (\\w+)");
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldListEveryColumn(ExportTable table) throws IOException {
-        String expected = section(table);
+    /** The version and the sections of the tables are golden text, so {@link Golden} can write them anew. */
+    @Test
+    void shouldSayTheVersionAndListEveryColumn() throws IOException {
+        String page = with(
+                Files.readString(PAGE),
+                "Version \\d+ of the tables",
+                "Version " + ExportTable.VERSION + " of the tables");
+        for (ExportTable table : ExportTable.values()) {
+            page = with(page, "### `" + table.tableName() + "`.*\\n\\n(?:\\|.*\\n)+", section(table));
+        }
+        Golden.check(PAGE, page);
+    }
 
-        assertTrue(Files.readString(PAGE).contains(expected), () -> PAGE + " does not have\n" + expected);
+    private static String with(String page, String part, String text) {
+        Matcher found = Pattern.compile(part).matcher(page);
+        assertTrue(found.find(), () -> PAGE + " does not have\n" + text);
+        return found.replaceFirst(Matcher.quoteReplacement(text));
     }
 
     @Test
@@ -42,11 +52,6 @@ final class SqlStorePageTest {
                 }
             }
         }
-    }
-
-    @Test
-    void shouldSayTheVersion() throws IOException {
-        assertTrue(Files.readString(PAGE).contains("Version " + ExportTable.VERSION + " of the tables"));
     }
 
     /** The section of a table, as the page has it. */

@@ -18,6 +18,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.flow.Contingency;
 import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
 
 /** Enters and changes orders of every type in one instrument, with an eye on its book so that few are refused. */
@@ -132,8 +133,8 @@ final class AllTypesTrader {
         row.side = random.coin() ? Side.BUY : Side.SELL;
         row.qty = quantity();
         if (random.oneIn(4)) {
-            row.selfTrade = MODES.get(random.below(MODES.size()));
-            row.selfTradeGroup = random.oneIn(3) ? 1 + random.below(2) : FlowRow.ABSENT;
+            row.set(FlowColumn.SELF_TRADE, MODES.get(random.below(MODES.size())).value());
+            row.set(FlowColumn.SELF_TRADE_GROUP, random.oneIn(3) ? 1 + random.below(2) : FlowRow.ABSENT);
         }
         int percent = random.below(100);
         if (percent < 14 && book.phase() == TradingPhase.CONTINUOUS) {
@@ -171,7 +172,7 @@ final class AllTypesTrader {
         row.type = random.oneIn(3) ? OrdType.MARKET : OrdType.LIMIT;
         row.price = row.type == OrdType.LIMIT || random.coin() ? through(row.side, distance()) : FlowRow.ABSENT;
         row.tif = random.oneIn(4) ? TimeInForce.FOK : TimeInForce.IOC;
-        row.minQty = row.tif == TimeInForce.IOC && random.oneIn(3) ? part(row.qty) : FlowRow.ABSENT;
+        row.set(FlowColumn.MIN_QTY, row.tif == TimeInForce.IOC && random.oneIn(3) ? part(row.qty) : FlowRow.ABSENT);
     }
 
     private void forAuction(FlowRow row) {
@@ -189,8 +190,8 @@ final class AllTypesTrader {
         lifetime(row);
         if (row.linked == null && book.trades() > 0 && random.oneIn(3)) {
             row.type = OrdType.TRAILING_STOP;
-            row.trailUnit = random.coin() ? TrailUnit.TICKS : TrailUnit.BASIS_POINTS;
-            row.trailOffset = shape.half() + distance();
+            row.set(FlowColumn.TRAIL_UNIT, (random.coin() ? TrailUnit.TICKS : TrailUnit.BASIS_POINTS).value());
+            row.set(FlowColumn.TRAIL_OFFSET, shape.half() + distance());
         } else {
             int ticks = distance();
             row.type = random.coin() ? OrdType.STOP : OrdType.STOP_LIMIT;
@@ -205,14 +206,14 @@ final class AllTypesTrader {
         OrdType stated = isAbove ? OrdType.DARK_ABOVE : OrdType.DARK_BELOW;
         row.type = book.trades() > 0 && random.coin() ? OrdType.DARK : stated;
         row.stopPrice = through(isAbove ? Side.BUY : Side.SELL, distance());
-        row.pegOffset = random.below(3) * (row.side == Side.BUY ? 1 : -1);
+        row.set(FlowColumn.PEG_OFFSET, random.below(3) * (row.side == Side.BUY ? 1 : -1));
     }
 
     private void peg(FlowRow row) {
         lifetime(row);
         row.type = OrdType.PEGGED;
-        row.pegType = PEGS[random.below(PEGS.length)];
-        row.pegOffset = random.below(3) * (row.side == Side.BUY ? -1 : 1);
+        row.set(FlowColumn.PEG_TYPE, PEGS[random.below(PEGS.length)].value());
+        row.set(FlowColumn.PEG_OFFSET, random.below(3) * (row.side == Side.BUY ? -1 : 1));
         row.price = random.oneIn(3) ? through(row.side, 0) : FlowRow.ABSENT;
         row.displayQty = random.oneIn(8) ? part(row.qty / 2) : FlowRow.ABSENT;
     }
@@ -237,7 +238,7 @@ final class AllTypesTrader {
     private void lifetime(FlowRow row) {
         if (random.oneIn(8)) {
             row.tif = TimeInForce.GTD;
-            row.expireNs = row.timeNs + 1 + random.below(LIFE_ROWS) * meanGapNs;
+            row.set(FlowColumn.EXPIRE_NS, row.timeNs + 1 + random.below(LIFE_ROWS) * meanGapNs);
         } else if (random.oneIn(4)) {
             row.tif = TimeInForce.GTC;
         }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
@@ -97,7 +98,12 @@ public final class FlowGenerator {
     }
 
     public FlowColumn[] columns() {
-        return allTypes == null ? new FlowColumn[] {FlowColumn.TIF} : FlowColumn.values();
+        return allTypes == null
+                ? new FlowColumn[] {FlowColumn.TIF}
+                : Stream.of(FlowColumn.values())
+                        .filter(column ->
+                                column.term() == null || !column.term().isTagged())
+                        .toArray(FlowColumn[]::new);
     }
 
     /** Makes the next row. */

@@ -21,6 +21,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.flow.run.MarketClient;
@@ -195,9 +196,11 @@ public final class FlowPlayer implements AutoCloseable {
     /** Under the time of day, an order gets its recorded lifetime at the present speed. */
     private void moveExpiries() {
         for (FlowRow row = next; clock == ClockMode.LOG && row != null; row = row.linked) {
-            if (row.expireNs != FlowRow.ABSENT) {
+            long expireNs = row.get(FlowColumn.EXPIRE_NS);
+            if (expireNs != FlowRow.ABSENT) {
                 double speed = pace.speed() > 0 && Double.isFinite(pace.speed()) ? pace.speed() : 1;
-                row.expireNs = (long) (System.currentTimeMillis() * 1e6 + (row.expireNs - row.timeNs) / speed);
+                row.set(FlowColumn.EXPIRE_NS, (long)
+                        (System.currentTimeMillis() * 1e6 + (expireNs - row.timeNs) / speed));
             }
         }
     }

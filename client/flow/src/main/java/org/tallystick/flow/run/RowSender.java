@@ -4,10 +4,12 @@ import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
@@ -48,7 +50,7 @@ public class RowSender {
             case NEW -> {
                 RejectReason reason = whyNotSent(row.price, row.qty);
                 reason = reason == RejectReason.NONE ? whyNotSent(row.stopPrice, row.displayQty) : reason;
-                yield reason == RejectReason.NONE ? whyNotSent(FlowRow.ABSENT, row.minQty) : reason;
+                yield reason == RejectReason.NONE ? whyNotSent(row.termWithTooManyDecimals()) : reason;
             }
             case REPLACE ->
                 row.stopPrice == FlowRow.TOO_MANY_DECIMALS
@@ -59,6 +61,13 @@ public class RowSender {
             case COMMAND -> RowCommands.whyNotSent(row.command);
             case CANCEL, MASS_CANCEL, PHASE -> RejectReason.NONE;
         };
+    }
+
+    private static RejectReason whyNotSent(FlowColumn tooFine) {
+        if (tooFine == null) {
+            return RejectReason.NONE;
+        }
+        return tooFine.term().kind() == FieldKind.PRICE ? RejectReason.PRICE_OFF_TICK : RejectReason.QUANTITY_OFF_LOT;
     }
 
     private static RejectReason whyNotSent(long price, long quantity) {
@@ -165,8 +174,18 @@ public class RowSender {
         OrderBuilder order = row.linked == null
                 ? session.order(instrument)
                 : order(row.linked).linkedOrder(instrument);
-        boolean isInTicks = row.trailUnit == TrailUnit.NULL_VAL && row.trailOffset != ABSENT;
+        if (row.get(FlowColumn.TRAIL_OFFSET) != ABSENT) {
+            order.set(FlowColumn.TRAIL_UNIT.term(), TrailUnit.TICKS.value());
+        }
         long shiftNs = numbers.timeShiftNs();
+        for (int i = 0; i < FlowColumn.TERMS.size(); i++) {
+            FlowColumn column = FlowColumn.TERMS.get(i);
+            long value = row.get(column);
+            if (value != ABSENT) {
+                boolean isTime = column.term().kind() == FieldKind.TIME;
+                order.set(column.term(), isTime ? Math.min(value, Long.MAX_VALUE - shiftNs) + shiftNs : value);
+            }
+        }
         // Type and time in force come last, since the calls before imply some.
         return (row.side == Side.BUY ? order.buy(row.qty) : order.sell(row.qty))
                 .id(row.clOrdId)
@@ -175,12 +194,6 @@ public class RowSender {
                 .stop(row.stopPrice)
                 .display(displayQty(row))
                 .flags(row.flags)
-                .goodTill(row.expireNs == ABSENT ? ABSENT : Math.min(row.expireNs, Long.MAX_VALUE - shiftNs) + shiftNs)
-                .atLeast(row.minQty)
-                .trailingStop(row.trailOffset, isInTicks ? TrailUnit.TICKS : row.trailUnit)
-                .pegged(row.pegType, row.pegOffset)
-                .selfTrade(row.selfTrade)
-                .selfTradeGroup(row.selfTradeGroup == ABSENT ? ExchangeCommands.NO_ID : (int) row.selfTradeGroup)
                 .type(row.type)
                 .timeInForce(row.tif);
     }

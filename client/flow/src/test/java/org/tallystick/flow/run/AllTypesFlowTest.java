@@ -26,6 +26,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.flow.Contingency;
 import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.Instruments;
@@ -104,9 +105,9 @@ final class AllTypesFlowTest {
                     row.type,
                     row.tif,
                     row.phase,
-                    row.pegType,
-                    row.trailUnit,
-                    row.selfTrade,
+                    PegType.get(valueOrNull(row, FlowColumn.PEG_TYPE)),
+                    TrailUnit.get(valueOrNull(row, FlowColumn.TRAIL_UNIT)),
+                    SelfTradePrevention.get(valueOrNull(row, FlowColumn.SELF_TRADE)),
                     row.contingency);
             market.run(row);
         });
@@ -154,5 +155,9 @@ final class AllTypesFlowTest {
             }
         }
         assertEquals(List.of(0L, 1L, 2L, 1L), open);
+    }
+
+    private static short valueOrNull(FlowRow row, FlowColumn term) {
+        return row.get(term) == FlowRow.ABSENT ? PegType.NULL_VAL.value() : (short) row.get(term);
     }
 }

@@ -8,14 +8,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
@@ -194,23 +197,44 @@ final class Fields {
     }
 
     <E extends Enum<E>> E word(String name, Class<E> type, E otherwise) {
+        List<String> names = Stream.of(type.getEnumConstants())
+                .map(Enum::name)
+                .filter(each -> !each.equals("NULL_VAL") && !each.equals("SBE_UNKNOWN"))
+                .toList();
+        return has(name)
+                ? Enum.valueOf(type, word(name, names, otherwise == null ? null : otherwise.name()))
+                : otherwise;
+    }
+
+    /** A request that states the default means the same as one that does not. */
+    private String word(String name, List<String> names, String otherwise) {
         String text = text(name);
-        if (text == null) {
-            return otherwise;
-        }
-        StringJoiner words = new StringJoiner(", ");
-        for (E value : type.getEnumConstants()) {
-            if (!value.name().equals("NULL_VAL") && !value.name().equals("SBE_UNKNOWN")) {
-                if (value.name().equalsIgnoreCase(text.replace('-', '_'))) {
-                    return value == otherwise ? value : means(name, value);
-                }
-                words.add(value.name());
+        for (String each : names) {
+            if (each.equalsIgnoreCase(text.replace('-', '_'))) {
+                return each.equals(otherwise) ? each : means(name, each);
             }
         }
         throw refusal(
                 "BAD_ENUM",
                 name,
-                ApiException.quote(text) + " is none of " + words.toString().toLowerCase(Locale.ROOT));
+                ApiException.quote(text) + " is none of "
+                        + String.join(", ", names).toLowerCase(Locale.ROOT));
+    }
+
+    /** {@return the value of a field of an order, as the wire has it} */
+    long term(String name, FieldDefinition field, Asset asset, long otherwise) {
+        if (!has(name)) {
+            return otherwise;
+        }
+        ValueRange range = field.range();
+        return switch (field.kind()) {
+            case PRICE -> price(name, asset);
+            case QUANTITY -> quantity(name, asset);
+            case TIME -> timeNs(name);
+            case ENUM ->
+                field.valueOf(word(name, field.valueNames(), field.wire().nameOf(otherwise)));
+            default -> range.isBounded() ? whole(name, range.min(), range.max()) : decimal(name, 0, "BAD_VALUE", 1);
+        };
     }
 
     Fields object(String name) {

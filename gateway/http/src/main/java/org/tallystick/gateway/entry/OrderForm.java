@@ -1,15 +1,18 @@
 package org.tallystick.gateway.entry;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.schema.FieldDefinition.Role;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
-import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.PriceCondition;
-import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.gateway.market.Asset;
@@ -17,6 +20,12 @@ import org.tallystick.gateway.market.Asset;
 /** One order of a request, read from its fields. The exchange judges whether its terms go together. */
 final class OrderForm {
     private static final long ABSENT = Fields.ABSENT;
+
+    /** The optional numbers and enumerations of an order. */
+    private static final List<FieldDefinition> TERMS = DataDictionary.fields().stream()
+            .filter(field -> field.http() != null && field.kind() != FieldKind.TEXT)
+            .filter(field -> field.role() == Role.OPTIONAL || field.role() == Role.INHERITED)
+            .toList();
 
     private enum Way {
         BUY,
@@ -29,10 +38,12 @@ final class OrderForm {
     private final long quantity;
     private final OrdType type;
     private final TimeInForce timeInForce;
-    private final long expireTimeNs;
-    private final SelfTradePrevention selfTrade;
-    private final long selfTradeGroup;
-    private final Consumer<OrderBuilder> terms;
+    private final boolean lastsAsLong;
+    private final int flags;
+    private final String text;
+
+    /** The values of the {@link #TERMS}, by their names in the schemas. */
+    private final Map<String, Long> terms = new HashMap<>();
 
     /** {@return the order of a request, and those that are linked with it} */
     static List<OrderForm> read(Fields fields, Asset asset) {
@@ -71,7 +82,7 @@ final class OrderForm {
         way = fields.flag("shortSale") && side == Way.SELL ? Way.SELL_SHORT : side;
         quantity = fields.has("qty") ? fields.quantity("qty", asset) : first.quantity;
         type = readType(first != null);
-        boolean lastsAsLong = first != null
+        lastsAsLong = first != null
                 && (!closes || first.timeInForce == TimeInForce.GTC || first.timeInForce == TimeInForce.GTD);
         timeInForce = fields.word(
                 "timeInForce",
@@ -79,17 +90,30 @@ final class OrderForm {
                 fields.has("expireTime")
                         ? TimeInForce.GTD
                         : fields.has("minQty") ? TimeInForce.IOC : lastsAsLong ? first.timeInForce : TimeInForce.DAY);
-        expireTimeNs = lastsAsLong && timeInForce == TimeInForce.GTD && !fields.has("expireTime")
-                ? first.expireTimeNs
-                : fields.timeNs("expireTime");
-        selfTrade = fields.word(
-                "selfTradePrevention",
-                SelfTradePrevention.class,
-                first == null ? SelfTradePrevention.NULL_VAL : first.selfTrade);
-        selfTradeGroup = first == null || fields.has("selfTradeGroup")
-                ? fields.whole("selfTradeGroup", 1, Integer.MAX_VALUE)
-                : first.selfTradeGroup;
-        terms = readTerms(asset);
+        readTerms(Role.INHERITED, asset, first);
+        forbidNamesOfOtherTypes();
+        readTerms(Role.OPTIONAL, asset, first);
+        flags = (fields.flag("postOnly") ? ExchangeCommands.POST_ONLY : 0)
+                | (way == Way.SELL_SHORT || fields.flag("shortSale") ? ExchangeCommands.SHORT_SALE : 0);
+        text = Objects.requireNonNullElse(fields.id("clientOrderID"), "");
+    }
+
+    private void readTerms(Role role, Asset asset, OrderForm first) {
+        for (FieldDefinition field : TERMS) {
+            if (field.role() == role) {
+                terms.put(field.name(), fields.term(nameOf(field), field, asset, defaultOf(field, first)));
+            }
+        }
+    }
+
+    private long defaultOf(FieldDefinition field, OrderForm first) {
+        if ("trailUnit".equals(field.name())) {
+            return fields.has("trailOffset") ? TrailUnit.TICKS.value() : ABSENT;
+        }
+        boolean isInherited = "expireTime".equals(field.name())
+                ? lastsAsLong && timeInForce == TimeInForce.GTD
+                : first != null && field.role() == Role.INHERITED;
+        return isInherited ? first.terms.get(field.name()) : ABSENT;
     }
 
     private OrdType readType(boolean isLeg) {
@@ -114,7 +138,7 @@ final class OrderForm {
         };
     }
 
-    private Consumer<OrderBuilder> readTerms(Asset asset) {
+    private void forbidNamesOfOtherTypes() {
         if (type != OrdType.MARKET) {
             fields.forbid("worstPrice", "goes with a market order only; other orders have a limit");
         } else if (fields.has("limit") && fields.name("limit").endsWith("price")) {
@@ -126,36 +150,15 @@ final class OrderForm {
         fields.forbid(
                 isDark() ? "pegOffset" : "priceOffset",
                 "does not go with this type; a peg has pegOffset, a dark order priceOffset");
-        long limit = fields.price(nameOf(OrderField.PRICE), asset);
-        long stop = fields.price(nameOf(OrderField.STOP_PX), asset);
-        long display = fields.quantity("displayQty", asset);
-        long least = fields.quantity("minQty", asset);
-        long trail = fields.decimal("trailOffset", 0, "BAD_VALUE", 1);
-        TrailUnit unit =
-                fields.word("trailUnit", TrailUnit.class, trail == ABSENT ? TrailUnit.NULL_VAL : TrailUnit.TICKS);
-        PegType peg = fields.word("pegType", PegType.class, PegType.NULL_VAL);
-        long offset = fields.decimal(nameOf(OrderField.PEG_OFFSET), 0, "BAD_VALUE", 1);
-        int flags = (fields.flag("postOnly") ? ExchangeCommands.POST_ONLY : 0)
-                | (way == Way.SELL_SHORT || fields.flag("shortSale") ? ExchangeCommands.SHORT_SALE : 0);
-        String text = Objects.requireNonNullElse(fields.id("clientOrderID"), "");
-        return order -> order.limit(limit)
-                .stop(stop)
-                .display(display)
-                .atLeast(least)
-                .trailingStop(trail, unit)
-                .pegged(peg, offset)
-                .flags(flags)
-                .text(text);
     }
 
     private void write(OrderBuilder order) {
-        terms.accept(way == Way.BUY ? order.buy(quantity) : order.sell(quantity));
-        // Type and time in force come last, in place of what the other calls imply.
-        order.selfTrade(selfTrade)
-                .selfTradeGroup(selfTradeGroup == ABSENT ? ExchangeCommands.NO_ID : (int) selfTradeGroup)
-                .goodTill(expireTimeNs)
+        (way == Way.BUY ? order.buy(quantity) : order.sell(quantity))
+                .type(type)
                 .timeInForce(timeInForce)
-                .type(type);
+                .flags(flags)
+                .text(text);
+        TERMS.forEach(field -> order.set(field, terms.get(field.name())));
     }
 
     private boolean isDark() {
@@ -169,16 +172,20 @@ final class OrderForm {
 
     /** {@return the field of the request that the exchange has refused} */
     String field(OrderField field) {
-        return fields.name(nameOf(field));
+        if (field == OrderField.FLAGS) {
+            return fields.name(fields.flag("postOnly") ? "postOnly" : "shortSale");
+        }
+        FieldDefinition term = DataDictionary.field(field);
+        return fields.name(term == null || term.http() == null ? Rejections.nameOf(field) : nameOf(term));
     }
 
-    private String nameOf(OrderField field) {
-        return switch (field) {
-            case PRICE -> type == OrdType.MARKET ? "worstPrice" : "limit";
-            case STOP_PX -> isDark() ? "triggerPrice" : "stopPrice";
-            case PEG_OFFSET -> isDark() ? "priceOffset" : "pegOffset";
-            case FLAGS -> fields.flag("postOnly") ? "postOnly" : "shortSale";
-            default -> Rejections.nameOf(field);
+    /** Market orders and dark orders have other names for some fields. */
+    private String nameOf(FieldDefinition field) {
+        return switch (field.name()) {
+            case "price" -> type == OrdType.MARKET ? "worstPrice" : field.http();
+            case "stopPx" -> isDark() ? "triggerPrice" : field.http();
+            case "pegOffset" -> isDark() ? "priceOffset" : field.http();
+            default -> field.http();
         };
     }
 }

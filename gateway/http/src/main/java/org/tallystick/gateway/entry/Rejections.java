@@ -1,5 +1,7 @@
 package org.tallystick.gateway.entry;
 
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
@@ -84,20 +86,7 @@ final class Rejections {
     }
 
     static String nameOf(OrderField field) {
-        return switch (field) {
-            case SIDE -> "side";
-            case TIME_IN_FORCE -> "timeInForce";
-            case FLAGS, PRICE -> "limit";
-            case ORDER_QTY -> "qty";
-            case STOP_PX -> "stopPrice";
-            case DISPLAY_QTY -> "displayQty";
-            case EXPIRE_TIME -> "expireTime";
-            case MIN_QTY -> "minQty";
-            case TRAIL_OFFSET -> "trailOffset";
-            case PEG_TYPE -> "pegType";
-            case PEG_OFFSET -> "pegOffset";
-            case CL_ORD_TEXT -> "clientOrderID";
-            default -> "type";
-        };
+        FieldDefinition named = DataDictionary.field(field == OrderField.FLAGS ? OrderField.PRICE : field);
+        return named == null || named.http() == null ? "type" : named.http();
     }
 }

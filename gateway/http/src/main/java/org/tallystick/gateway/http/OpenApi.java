@@ -23,6 +23,7 @@ public final class OpenApi {
             }
         }
         CommandApi.describe(all);
+        OrderFieldJson.addTo(all);
         ObjectNode paths = ApiJson.object();
         all.get("paths").properties().forEach(path -> paths.set(Routes.PREFIX + path.getKey(), path.getValue()));
         for (Route route : routes.all()) {

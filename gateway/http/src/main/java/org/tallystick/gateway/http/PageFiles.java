@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -25,6 +26,8 @@ final class PageFiles {
             "txt", "text/plain;charset=utf-8",
             "svg", "image/svg+xml",
             "png", "image/png");
+
+    private static final String TAGGED_TERMS = "/base/tagged-terms.js";
 
     record Resource(byte[] bytes, String type, String tag) {
         void send(Request request, Response response, Callback callback) {
@@ -58,6 +61,11 @@ final class PageFiles {
                 return null;
             }
             byte[] bytes = in.readAllBytes();
+            if (TAGGED_TERMS.equals(path)) {
+                bytes = new String(bytes, StandardCharsets.UTF_8)
+                        .replace("[]", OrderFieldJson.forPage().toString())
+                        .getBytes(StandardCharsets.UTF_8);
+            }
             CRC32 sum = new CRC32();
             sum.update(bytes);
             return new Resource(bytes, TYPES.get(name.group(1)), "\"" + Long.toHexString(sum.getValue()) + "\"");

@@ -5,10 +5,17 @@ import static org.tallystick.archive.table.TableRows.ABSENT;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.OrdStatus;
 
 /**
@@ -22,6 +29,17 @@ import org.tallystick.codecs.types.OrdStatus;
  */
 public record OrderInfo(
         Asset asset, EventRow entry, EventRow change, EventRow last, long placedSeq, BigInteger notional, long trades) {
+    /** The fields that {@link #json} tells only where an order has them. */
+    private static final List<FieldDefinition> TERMS = DataDictionary.fields().stream()
+            .filter(field -> field.http() != null && field.export() != null)
+            .filter(field -> field.role() != FieldDefinition.Role.REQUIRED)
+            .filter(field -> !Set.of("price", "clOrdText", "standing").contains(field.name()))
+            .toList();
+
+    /** The columns whose values may change while an order lives. */
+    private static final Set<String> CHANGING =
+            ExportTable.ORDER_EVENTS.columns().stream().map(Column::name).collect(Collectors.toUnmodifiableSet());
+
     /** {@return an order that was just accepted or rejected} */
     public static OrderInfo entered(Asset asset, EventRow entry) {
         return new OrderInfo(asset, entry, entry, entry, entry.seq(), BigInteger.ZERO, 0);
@@ -154,22 +172,19 @@ public record OrderInfo(
 
     private ObjectNode withTerms(ObjectNode json) {
         String flags = Objects.requireNonNullElse(entry.text("flags"), "");
-        long expiryNs = entry.number("expire_time_ns");
         boolean isDark = String.valueOf(entry.text("ord_type")).startsWith("DARK");
-        return json.put("postOnly", flags.contains("POST_ONLY") ? Boolean.TRUE : null)
-                .put("shortSale", flags.contains("SHORT_SALE") ? Boolean.TRUE : null)
-                .put("stopPrice", asset.price(change.number("stop_price")))
-                .put("displayQty", asset.quantity(entry.number("display_qty")))
-                .put("minQty", asset.quantity(entry.number("min_qty")))
-                .put("expireTime", expiryNs == ABSENT ? null : EngineTime.text(expiryNs))
-                .put("trailOffset", Sparse.number(entry.number("trail_offset")))
-                .put("trailUnit", entry.text("trail_unit"))
-                .put("pegType", entry.text("peg_type"))
-                .put(isDark ? "priceOffset" : "pegOffset", Sparse.number(entry.number("peg_offset")))
-                .put("pegLimit", asset.price(change.number("peg_limit")))
-                .put("selfTradePrevention", entry.text("self_trade_prevention"))
-                .put("selfTradeGroup", Sparse.number(entry.number("self_trade_group")))
-                .put("ocoOrderID", Sparse.id(change.number("oco_order_id")))
-                .put("bracketOrderID", Sparse.id(change.number("bracket_order_id")));
+        json.put("postOnly", flags.contains("POST_ONLY") ? Boolean.TRUE : null)
+                .put("shortSale", flags.contains("SHORT_SALE") ? Boolean.TRUE : null);
+        for (FieldDefinition field : TERMS) {
+            EventRow row = CHANGING.contains(field.export()) ? change : entry;
+            String key = isDark && "pegOffset".equals(field.name()) ? "priceOffset" : field.http();
+            long value = row.number(field.export());
+            if (field.kind() == FieldKind.NUMBER && !field.isOrderId()) {
+                json.put(key, Sparse.number(value));
+            } else {
+                json.put(key, field.text(value, asset.priceDecimals(), asset.qtyDecimals()));
+            }
+        }
+        return json;
     }
 }

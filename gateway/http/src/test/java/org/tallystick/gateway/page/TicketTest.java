@@ -27,8 +27,8 @@ class TicketTest extends InBrowser {
         rests("link=BRACKET profit=10.40 loss=9.80 lossLimit=9.75", "Sell Stop limit 9.75 9.80 10 0 Held GTC");
         alice.click("#sell");
         rests(
-                "link= limit=10.10 short selfTradePrevention=DECREMENT selfTradeGroup=7",
-                "Sell Limit 10.10 10 0 Active DAY, short");
+                "link= limit=10.10 short selfTradePrevention=DECREMENT selfTradeGroup=7 algoID=2147483647",
+                "Sell Limit 10.10 10 0 Active DAY, short, algorithm id 2147483647");
         JsonNode open = floor.openOrders(ticker);
         assertEquals(14, open.size());
         assertEquals("DECREMENT", open.at("/13/selfTradePrevention").asText());

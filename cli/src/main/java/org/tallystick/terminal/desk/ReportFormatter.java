@@ -1,9 +1,15 @@
 package org.tallystick.terminal.desk;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
@@ -19,18 +25,27 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
 
 /** An execution report in a trader's words and in JSON: the order, what happened to it, and how it stands. */
-public final class OrderNews {
+public final class ReportFormatter {
     private static final long ABSENT = ExchangeCommands.ABSENT;
+
+    /** The terms that a phrase shows behind the stop and the trail, in its order. */
+    private static final List<FieldDefinition> IN_PHRASE = Stream.concat(
+                    Stream.of("pegType", "pegOffset", "displayQty", "minQty", "expireTime", "selfTradePrevention")
+                            .map(DataDictionary::field),
+                    DataDictionary.taggedFields().stream().filter(field -> field.terminal() != null))
+            .toList();
 
     private final TerminalSession desk;
     private final ExecutionReportDecoder report;
     private final OrderTermsDecoder terms;
+    private final TaggedTerms tagged;
     private final Tradable instrument;
 
-    public OrderNews(TerminalSession desk, ExecutionReportDecoder report) {
+    public ReportFormatter(TerminalSession desk, ExecutionReportDecoder report) {
         this.desk = desk;
         this.report = report;
         this.terms = report.terms();
+        this.tagged = new TaggedTerms().read(report);
         this.instrument = desk.directory().instrument(report.instrumentId());
     }
 
@@ -85,14 +100,12 @@ public final class OrderNews {
                 case DARK_BELOW -> "when below";
                 default -> "stop";
             };
-            text.append(part(stop, price(terms.stopPx())))
-                    .append(part("trail", trail()))
-                    .append(part("peg", word(terms.pegType())))
-                    .append(part("offset", whole(terms.pegOffset())))
-                    .append(part("display", quantity(terms.displayQty())))
-                    .append(part("min-qty", quantity(terms.minQty())))
-                    .append(part("until", expiry()))
-                    .append(part("self-trade", word(terms.selfTradePrevention())));
+            text.append(part(stop, price(terms.stopPx()))).append(part("trail", trail()));
+            for (FieldDefinition field : IN_PHRASE) {
+                String value = text(field, field.valueIn(terms, tagged));
+                boolean isWord = value != null && field.kind() == FieldKind.ENUM;
+                text.append(part(field.terminal(), isWord ? Wording.word(value) : value));
+            }
         }
         if (report.timeInForce() != TimeInForce.DAY && report.timeInForce() != TimeInForce.GTD) {
             text.append(' ').append(Wording.word(report.timeInForce()));
@@ -215,20 +228,31 @@ public final class OrderNews {
                 .optional("reason", reason())
                 .optional("postOnly", report.flags().postOnly() ? true : null)
                 .optional("shortSale", report.flags().shortSale() ? true : null);
-        return terms == null
-                ? order
-                : order.optional("stopPrice", price(terms.stopPx()))
-                        .optional("display", quantity(terms.displayQty()))
-                        .optional("minQuantity", quantity(terms.minQty()))
-                        .optional("expireTime", expiry())
-                        .optional("trail", trail())
-                        .optional("peg", present(terms.pegType()))
-                        .optional("offsetTicks", whole(terms.pegOffset()))
-                        .optional("pegLimit", price(terms.pegLimit()))
-                        .optional("selfTrade", present(terms.selfTradePrevention()))
-                        .optional("selfTradeGroup", terms.selfTradeGroup() > 0 ? terms.selfTradeGroup() : null)
-                        .optional("ocoOrderId", number(terms.ocoOrderId()))
-                        .optional("bracketOrderId", number(terms.bracketOrderId()));
+        for (FieldDefinition field : DataDictionary.fields()) {
+            if (field.json() != null) {
+                order.optional(field.json(), jsonTerm(field));
+            }
+        }
+        return order;
+    }
+
+    /** Null where the order lacks the term, or where {@link #json} has told it already. */
+    private Object jsonTerm(FieldDefinition field) {
+        long value = field.kind() == FieldKind.TEXT ? ABSENT : field.valueIn(terms, tagged);
+        if (value == ABSENT || "standing".equals(field.name())) {
+            return null;
+        }
+        if ("trailOffset".equals(field.name())) {
+            return trail();
+        }
+        if (field.range().fitsInt()) {
+            return (int) value;
+        }
+        return field.wire().typeName().endsWith("OrderId") ? number(value) : text(field, value);
+    }
+
+    private String text(FieldDefinition field, long value) {
+        return field.text(value, instrument.priceDecimals(), instrument.qtyDecimals());
     }
 
     /** The fill that this report tells, or null. */
@@ -258,10 +282,6 @@ public final class OrderNews {
 
     private String quantity(long quantity) {
         return quantity == ABSENT ? null : instrument.quantityText(quantity);
-    }
-
-    private static String whole(long number) {
-        return number == ABSENT ? null : Long.toString(number);
     }
 
     private static Enum<?> present(Enum<?> value) {
