@@ -194,8 +194,9 @@ public final class StoredRecording {
     /** Where the last frame that can be read ends. */
     public static long end(Recording recording) {
         try (RecordingFrames frames = new RecordingFrames(recording, recording.startPosition(), Long.MAX_VALUE)) {
-            while (frames.next()) {
-                // Until the last.
+            boolean isMore = true;
+            while (isMore) {
+                isMore = frames.next();
             }
             return frames.end();
         }
