@@ -15,6 +15,7 @@ import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
@@ -67,7 +68,8 @@ class EmbeddedUpgradeTest implements ConnectionListener {
         }
 
         await(() -> upgrade() == RejectReason.NONE);
-        await(() -> counter(NodeCounter.RULES_VERSION) == 2 && counter(NodeCounter.CONNECTIONS) == 1);
+        await(() -> counter(NodeCounter.RULES_VERSION) == MessageLimits.MAX_RULES_VERSION
+                && counter(NodeCounter.CONNECTIONS) == 1);
         assertEquals(RejectReason.RULES_IN_FORCE, upgrade());
     }
 
@@ -78,7 +80,7 @@ class EmbeddedUpgradeTest implements ConnectionListener {
 
     private RejectReason upgrade() {
         answer = null;
-        await(() -> operator.sendRulesUpgrade(2) > 0);
+        await(() -> operator.sendRulesUpgrade(MessageLimits.MAX_RULES_VERSION) > 0);
         await(() -> answer != null);
         return answer;
     }

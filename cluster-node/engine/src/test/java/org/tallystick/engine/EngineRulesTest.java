@@ -184,6 +184,7 @@ final class EngineRulesTest {
                                 "org.tallystick.engine.book..",
                                 "org.tallystick.engine.index..",
                                 "org.tallystick.engine.request..",
+                                "org.tallystick.engine.risk..",
                                 CODECS,
                                 TYPES,
                                 "org.agrona..",
@@ -192,7 +193,12 @@ final class EngineRulesTest {
                 classes()
                         .that(resideInAPackage("org.tallystick.engine.book.."))
                         .should()
-                        .onlyDependOnClassesThat(resideInAnyPackage("org.tallystick.engine.book..", TYPES, "java.."))
+                        .onlyDependOnClassesThat(resideInAnyPackage(
+                                "org.tallystick.engine.book..",
+                                CODECS,
+                                "org.tallystick.codecs.schema..",
+                                TYPES,
+                                "java.."))
                         .as("the books know nothing else of the engine"),
                 classes()
                         .that(resideInAnyPackage("org.tallystick.engine.index..", "org.tallystick.engine.request.."))
@@ -242,6 +248,7 @@ final class EngineRulesTest {
                                         "org.tallystick.engine.session..",
                                         "org.tallystick.engine.request..",
                                         CODECS,
+                                        "org.tallystick.codecs.schema..",
                                         TYPES,
                                         "org.tallystick.codecs.entry..",
                                         "org.tallystick.codecs.keys..",

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.GenesisEncoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;
@@ -83,7 +84,7 @@ class GenesisTest {
     private static List<Refused> refused() {
         return List.of(
                 new Refused("UNSUPPORTED_RULES", message -> message.rulesVersion(0)),
-                new Refused("UNSUPPORTED_RULES", message -> message.rulesVersion(3)),
+                new Refused("UNSUPPORTED_RULES", message -> message.rulesVersion(MessageLimits.MAX_RULES_VERSION + 1)),
                 new Refused("UNSUPPORTED_RULES", message -> message.rulesVersion(-1)),
                 new Refused("BAD_VALUE", message -> message.ringBytesPerSession(4095)),
                 new Refused("BAD_VALUE", message -> message.ringBytesPerSession((16 << 20) + 1)),

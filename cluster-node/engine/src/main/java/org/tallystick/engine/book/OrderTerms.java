@@ -5,7 +5,6 @@ import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 import java.util.Arrays;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.schema.DataDictionary;
-import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Standing;
 
@@ -13,8 +12,7 @@ import org.tallystick.codecs.types.Standing;
 public final class OrderTerms {
     // Behind the terms: a column for each tagged term of the dictionary.
     private static final int FIRST_TAGGED = Term.ALL.length;
-    private static final OrderField[] TAGS =
-            DataDictionary.taggedFields().stream().map(FieldDefinition::tag).toArray(OrderField[]::new);
+    private static final OrderField[] TAGS = tags();
 
     // Behind those: columns that reach neither an event nor a snapshot.
     static final int TEXT = FIRST_TAGGED + TAGS.length;
@@ -35,6 +33,12 @@ public final class OrderTerms {
     OrderTerms(Orders orders, long indexSeed) {
         this.orders = orders;
         texts = new TextIds(orders, this, indexSeed);
+    }
+
+    private static OrderField[] tags() {
+        OrderField[] tags = new OrderField[DataDictionary.taggedFields().size()];
+        Arrays.setAll(tags, i -> DataDictionary.taggedFields().get(i).tag());
+        return tags;
     }
 
     /** Number of the orders that have terms. */

@@ -59,7 +59,8 @@ final class OrderTypeBugs {
                 .in(
                         "market/Cascades.java",
                         "trailingStops.trail(instrument);",
-                        "elect(instrument); trailingStops.trail(instrument);");
+                        "elect(instrument); trailingStops.trail(instrument);")
+                .in("market/Cascades.java", "electionsLeft > 0 && isTrading(instrument)", "electionsLeft > 0");
         bug(bugs, "elections without a bound").fromSeed(11).in("market/Cascades.java", "electionsLeft--;", "");
         bug(bugs, "sell stops elected before buy stops")
                 .fromSeed(11)
