@@ -121,7 +121,7 @@ final class OrderFieldsTest {
         for (String table : List.of("orders.csv", "rejections.csv")) {
             assertEquals(stored(field), cell(Files.readString(folder.resolve(table)), field.export()), table);
         }
-        Typed diff = Typed.alone("log diff " + node + " " + run("without", field, ""));
+        Typed diff = Typed.alone("log diff --by-cause --dir " + node + " --dir " + run("without", field, ""));
         assertEquals(ExitCodes.FAILED, diff.exitCode(), diff::toString);
         assertTrue(diff.out().contains(WireSchema.snake(field.name()) + "="), diff::toString);
     }
