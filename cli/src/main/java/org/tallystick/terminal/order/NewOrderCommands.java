@@ -60,7 +60,7 @@ final class NewOrderCommands {
             if (reports.stream().anyMatch(report -> report.execType() == ExecType.REJECTED)) {
                 return reject(OrderStory.of(desk(), reports), instrument);
             }
-            desk().facts().check(answer, "CommandRejected", "The order was rejected.");
+            desk().facts().needsRules(phrase.rules()).check(answer, "CommandRejected", "The order was rejected.");
             Predicate<ExecutionReportDecoder> isNew = report -> report.accountId() == account.id()
                     && IntStream.range(0, phrase.orders()).anyMatch(leg -> order.clOrdId(leg) == report.clOrdId());
             if (reports.isEmpty()) {

@@ -5,7 +5,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.trading.Tradable;
@@ -84,6 +86,16 @@ final class OrderPhrase {
     /** How many orders it makes. */
     int orders() {
         return has(TAKE_PROFIT) ? 3 : second == null ? 1 : 2;
+    }
+
+    /** The version of the rules that brought its newest plain field; at least 2, which brought all other terms. */
+    int rules() {
+        return Stream.of(first, second == null ? first : second)
+                .flatMap(leg -> leg.terms.keySet().stream())
+                .map(word -> OrderTerm.of(word).field())
+                .filter(Objects::nonNull)
+                .mapToInt(FieldDefinition::rules)
+                .reduce(2, Math::max);
     }
 
     /** Whether it asks to prevent self-trades within its account. */

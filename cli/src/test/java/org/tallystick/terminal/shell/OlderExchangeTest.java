@@ -1,10 +1,12 @@
 package org.tallystick.terminal.shell;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,7 +18,11 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.gateway.Gateway;
+import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.testing.Polling;
+import org.tallystick.testing.WebClient;
 
 /** The terminal at an exchange that somebody else began. */
 @Timeout(180)
@@ -50,17 +56,47 @@ final class OlderExchangeTest {
     @Test
     void shouldTakePlainOrdersUnderTheFirstRules() {
         try (Seat seat = new Seat(dir)) {
-            try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
-                    ExchangeConnection connection = exchange.connect("BOSS", new ConnectionListener() {})) {
-                Polling.await(() -> connection.sendGenesis(
-                                GenesisParameters.of(1, ClockMode.LOG, "BOSS").rulesVersion(1))
-                        > 0);
-                assertTrue(connection.awaitEstablished(
-                        connection.openSession(SessionConfig.of("BOSS", "desk"), new SessionListener() {})));
-            }
+            begin(seat, 1);
             seat.type("instrument add ABC", "buy 10 ABC at 10", "replace 1 at 11")
                     .says("order 1: buy 10 ABC at 11.00");
             seat.type("buy 10 ABC at 10 id new").fails(1, "needs version 2");
+        }
+    }
+
+    @Test
+    void shouldRefuseATaggedTermUnderTheSecondRulesAndGoOn() {
+        try (Seat seat = new Seat(dir)) {
+            begin(seat, 2);
+            seat.type("instrument add ABC", "participant add ALICE").done();
+            seat.type("buy 10 ABC at 10 algo-id 7").fails(1, "needs version 3");
+            seat.type("buy 10 ABC at 10").says("order 1");
+
+            Path data = dir.resolve("gateway");
+            try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
+                    Gateway gateway = Gateway.launch(
+                            GatewayConfig.of(exchange, "BOSS", data).port(0).build())) {
+                WebClient user = new WebClient(gateway.address())
+                        .bearing(new ApiTokens(data).create("ALICE", List.of("trade"), ""));
+                String make = "/assets/ABC/orders/makeOrder";
+                String bid = "{'side':'buy','type':'limit','qty':1,'limit':2%s}";
+
+                WebClient.Answer refused = user.post(make, bid.formatted(",'algoID':7"));
+
+                assertEquals("400 UNSUPPORTED_RULES", refused.error(), refused::toString);
+                assertTrue(refused.json().get("message").asText().contains("tally cluster upgrade"), refused::toString);
+                assertEquals("2", user.post(make, bid.formatted("")).text("orderID"));
+            }
+        }
+    }
+
+    private static void begin(Seat seat, int rules) {
+        try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
+                ExchangeConnection connection = exchange.connect("BOSS", new ConnectionListener() {})) {
+            Polling.await(() -> connection.sendGenesis(
+                            GenesisParameters.of(1, ClockMode.LOG, "BOSS").rulesVersion(rules))
+                    > 0);
+            assertTrue(connection.awaitEstablished(
+                    connection.openSession(SessionConfig.of("BOSS", "desk"), new SessionListener() {})));
         }
     }
 }

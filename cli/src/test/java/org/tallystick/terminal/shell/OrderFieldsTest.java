@@ -139,7 +139,7 @@ final class OrderFieldsTest {
                 .at("/orders/0");
 
         assertEquals(sample(field), order.path(field.json()).asText());
-        seat.type("open --as ALICE").says(term);
+        assertTrue(seat.type("open --as ALICE").done().replaceAll("\\s+", " ").contains(term));
         String path = "/assets/ABC/orders/" + order.get("orderId").asText();
         assertEquals(
                 sample(field),

@@ -155,6 +155,10 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
     }
 
     OwnTransaction outcome(Call call, PendingCommand.Receipt receipt) {
+        // The exchange could not read the message, so there is no transaction of the caller.
+        if (receipt.reason() == RejectReason.UNSUPPORTED_RULES) {
+            throw Rejections.of(receipt.reason(), null, null, null);
+        }
         try {
             return history.transaction(
                     call.caller().participantId(),

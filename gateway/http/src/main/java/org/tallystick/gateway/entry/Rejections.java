@@ -34,6 +34,8 @@ final class Rejections {
             case WORK_PENDING -> "An earlier mass cancel or expiry has not ended; try again.";
             case DISPLAY_ABOVE_QUANTITY, MIN_QTY_ABOVE_QUANTITY -> field + " " + value + " is above qty.";
             case ICEBERG_CANNOT_REST -> "Only an order that can rest has a display quantity.";
+            case UNSUPPORTED_RULES ->
+                "The request needs a newer version of the rules than the exchange follows. An operator runs tally cluster upgrade.";
             case UNSUPPORTED -> "The exchange does not support these terms.";
             default ->
                 Reasons.of("", reason.name())
