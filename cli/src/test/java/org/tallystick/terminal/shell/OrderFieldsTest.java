@@ -22,6 +22,7 @@ import org.jline.reader.impl.DefaultParser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.tallystick.testing.WebClient;
 
 /** Every field of the dictionary is in each interface that names it, and a tagged term goes all the way to the export. */
 @Timeout(180)
+@Tag("process")
 final class OrderFieldsTest {
     private static final String MAKE = "/assets/ABC/orders/makeOrder";
 
