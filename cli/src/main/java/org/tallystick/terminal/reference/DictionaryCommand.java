@@ -26,6 +26,8 @@ public final class DictionaryCommand extends DeskCommand {
     /** The label of an account of any participant. */
     public static final String ANY_ACCOUNT = "OWNER/ACCOUNT";
 
+    private static final int BEFORE_OTHER_OPTIONS = -2;
+
     private final CommandDefinition definition;
     private final Map<CommandParameter, ArgSpec> arguments = new LinkedHashMap<>();
 
@@ -61,7 +63,7 @@ public final class DictionaryCommand extends DeskCommand {
 
     private static CommandSpec group(List<CommandDefinition> commands) {
         CommandSpec spec = CommandSpec.forAnnotatedObject(new Group());
-        spec.usageMessage().description("Has the operator's commands " + names(commands, ", ") + ".");
+        spec.usageMessage().description("Sends operator commands (" + names(commands, ", ") + ").");
         return spec;
     }
 
@@ -79,6 +81,7 @@ public final class DictionaryCommand extends DeskCommand {
                     + (words.isEmpty() ? "" : ": " + String.join(", ", words)) + ".";
             ArgSpec argument = parameter.isOptional()
                     ? OptionSpec.builder("--" + parameter.terminal())
+                            .order(BEFORE_OTHER_OPTIONS)
                             .type(String.class)
                             .paramLabel(label)
                             .description(help)

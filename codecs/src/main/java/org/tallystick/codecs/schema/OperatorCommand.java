@@ -1,6 +1,7 @@
 package org.tallystick.codecs.schema;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.agrona.MutableDirectBuffer;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
@@ -112,7 +113,7 @@ public final class OperatorCommand {
                 .blockLength(blockLength)
                 .templateId(message.templateId())
                 .schemaId(MessageHeaderEncoder.SCHEMA_ID)
-                .version(MessageHeaderEncoder.SCHEMA_VERSION);
+                .version(oldestVersion(message));
         buffer.setMemory(body, blockLength, (byte) 0);
         for (CommandParameter parameter : definition.parameters()) {
             WireField field = parameter.wire();
@@ -126,5 +127,12 @@ public final class OperatorCommand {
             }
         }
         return MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+    }
+
+    /** As the generated encoders do, it states version 0 unless a later version has appended fields to the message. */
+    private static int oldestVersion(WireMessage message) {
+        List<WireField> fields = message.fields();
+        int last = message.since(fields.get(fields.size() - 1));
+        return last == message.since(fields.get(0)) ? 0 : last;
     }
 }
