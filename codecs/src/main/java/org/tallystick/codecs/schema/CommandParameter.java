@@ -55,17 +55,18 @@ public record CommandParameter(
         };
     }
 
-    /** The greatest unsigned number and the least signed one stand for an absent value. */
     private long greatest() {
-        long signed = Long.MAX_VALUE >> Long.SIZE - wire.length() * Byte.SIZE;
-        return wire.isUnsigned() ? 2 * signed : signed;
+        return Math.min(widest(), ValueRange.of(wire).max());
     }
 
     private long least() {
-        return switch (kind()) {
-            case INSTRUMENT, PARTICIPANT, ACCOUNT, SESSION, ORDER, CL_ORD_ID -> 1;
-            default -> wire.isUnsigned() ? 0 : -greatest();
-        };
+        return Math.max(wire.isUnsigned() ? 0 : -widest(), ValueRange.of(wire).min());
+    }
+
+    /** The greatest unsigned number and the least signed one stand for an absent value. */
+    private long widest() {
+        long signed = Long.MAX_VALUE >> Long.SIZE - wire.length() * Byte.SIZE;
+        return wire.isUnsigned() ? 2 * signed : signed;
     }
 
     /** What the wire has for a value that is left out. */
@@ -73,7 +74,7 @@ public record CommandParameter(
         if (kind() == FieldKind.SET) {
             return 0;
         }
-        return kind() != FieldKind.ENUM && wire.isUnsigned() ? greatest() + 1 : wire.absent();
+        return kind() != FieldKind.ENUM && wire.isUnsigned() ? widest() + 1 : wire.absent();
     }
 
     boolean allows(long number) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Topic;
 
@@ -19,6 +20,7 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
     private static final String FILE = "/sbe/message-lines.txt";
     private static final String VALUE = "value ";
     private static final String TOPIC = "topic ";
+    private static final String COMMANDS = "{operatorCommands}";
     private static final String LEFT_OUT = " - ";
 
     enum How {
@@ -106,7 +108,21 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
 
         Parser(WireMessage message, String line) {
             this.message = message;
-            this.line = withComposites(message, line);
+            this.line = withComposites(message, line.contains(COMMANDS) ? line.replace(COMMANDS, refusals()) : line);
+        }
+
+        private static String refusals() {
+            StringJoiner choices = new StringJoiner("|");
+            for (CommandDefinition command : DataDictionary.operatorCommands()) {
+                String name = command.message().name();
+                String word = command.flow() == null ? WireSchema.snake(name).toUpperCase(Locale.ROOT) : command.flow();
+                FieldKind kind = command.parameters().isEmpty()
+                        ? FieldKind.NUMBER
+                        : command.parameters().get(0).kind();
+                String entity = kind == FieldKind.INSTRUMENT ? "{entityId:instrument}" : kind.label() + "{entityId}";
+                choices.add("{refTemplateId=" + name + "}" + word + "_REJECTED[ " + entity + "]");
+            }
+            return choices.toString();
         }
 
         /** Puts the line of its type in the place of each composite. */

@@ -184,6 +184,11 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
+    Browser choose(String selector, String value) {
+        find(selector).findElement(By.cssSelector("[value='" + value + "']")).click();
+        return this;
+    }
+
     Browser chooseFile(String selector, Path file) {
         driver.findElement(By.cssSelector(selector)).sendKeys(file.toString());
         return this;
@@ -202,8 +207,7 @@ final class Browser implements AutoCloseable {
             if (parts.length == 1) {
                 click(selector);
             } else if (find(selector).getTagName().equals("select")) {
-                driver.findElement(By.cssSelector(selector + " [value='" + parts[1] + "']"))
-                        .click();
+                choose(selector, parts[1]);
             } else {
                 type(selector, parts[1]);
             }

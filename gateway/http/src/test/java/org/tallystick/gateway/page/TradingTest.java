@@ -137,14 +137,14 @@ class TradingTest extends InBrowser {
     @Test
     void shouldOfferAFormForEachOtherOperatorCommand() {
         Browser operator = floor.page(1, "OPERATOR", ticker).expectFailedRequests();
-        operator.click("#operator-command [value=SELF_TRADE_DEFAULT]")
+        operator.choose("#operator-command", "SELF_TRADE_DEFAULT")
                 .click("#operator-open")
                 .click("#ask-yes");
         operator.shows("#ask-error", "Participant is missing").type("#command-participant", "<b>BOB</b>");
-        operator.click("#command-selfTradePrevention [value=CANCEL_RESTING]").click("#ask-yes");
+        operator.choose("#command-selfTradePrevention", "CANCEL_RESTING").click("#ask-yes");
         operator.wasTold("knows no participant '<b>BOB</b>'");
         operator.click("#operator-open").type("#command-participant", "BOB");
-        operator.click("#command-selfTradePrevention [value=CANCEL_RESTING]").click("#ask-yes");
+        operator.choose("#command-selfTradePrevention", "CANCEL_RESTING").click("#ask-yes");
         operator.wasTold("BOB CANCEL_RESTING Done");
     }
 
