@@ -26,6 +26,7 @@
     <module>gateway</module>
     <module>perf</module>
     <module>cli</module>
+    <!-- Last: Surefire gives the numbers of its four forks to later modules too, and their ports would be above 32767. -->
     <module>cluster-node/system-tests</module>
   </modules>
 

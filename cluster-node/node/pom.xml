@@ -13,12 +13,6 @@
   <name>tallystick-node</name>
   <description>The engine as a clustered service.</description>
 
-  <properties>
-    <!-- The longest tests here wait for elections and timeouts, so a third process finds an idle core. -->
-    <test.forks>3</test.forks>
-    <test.ports>2${surefire.forkNumber}000-2${surefire.forkNumber}999</test.ports>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
