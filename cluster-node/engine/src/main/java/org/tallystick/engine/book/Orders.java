@@ -28,19 +28,20 @@ public final class Orders {
     static final int CUM = 4;
     /** Level handle in the low half, account id in the high half. */
     static final int LEVEL_ACCOUNT = 5;
-    /** Side, type, time in force and flags, a byte each as on the wire; instrument id in the high half. */
+    /** Side, type, time in force and flags, a byte each as on the wire; then 12 bits of marks, and the instrument id. */
     static final int ATTRIBUTES = 6;
 
-    /** Marks in the low half, of which 30 bits are free; session id in the high half. */
-    static final int MARKS_SESSION = 7;
+    /** Session id in the low half. The high half is free. */
+    static final int SESSION = 7;
 
     private static final int TYPE_SHIFT = 8;
     private static final int TIF_SHIFT = 16;
     private static final int FLAGS_SHIFT = 24;
+    private static final int INSTRUMENT_SHIFT = 44;
     private static final int BYTE_MASK = 0xFF;
 
-    private static final long HAS_TERMS = 1;
-    private static final long ALIASED = 2;
+    private static final long HAS_TERMS = 1L << 32;
+    private static final long ALIASED = 1L << 33;
 
     public static final int MAX_INSTRUMENT_ID = MessageLimits.MAX_INSTRUMENTS;
 
@@ -232,11 +233,11 @@ public final class Orders {
     }
 
     public boolean hasTerms(int order) {
-        return (get(order, MARKS_SESSION) & HAS_TERMS) != 0;
+        return (get(order, ATTRIBUTES) & HAS_TERMS) != 0;
     }
 
     void markTerms(int order) {
-        records(order)[at(order) + MARKS_SESSION] |= HAS_TERMS;
+        records(order)[at(order) + ATTRIBUTES] |= HAS_TERMS;
     }
 
     /** Order behind this one in its level, or {@link #NONE}. */
@@ -254,7 +255,7 @@ public final class Orders {
     }
 
     public int sessionId(int order) {
-        return (int) (get(order, MARKS_SESSION) >>> 32);
+        return (int) get(order, SESSION);
     }
 
     public void lowerLeaves(int order, long quantity) {
@@ -293,7 +294,7 @@ public final class Orders {
         records[at + CL_ORD_ID] = clOrdId;
         records[at + LEVEL_ACCOUNT] = pack(Levels.NONE, accountId);
         records[at + ATTRIBUTES] = attributes;
-        records[at + MARKS_SESSION] = pack(0, sessionId);
+        records[at + SESSION] = sessionId;
         records[at + CUM] = 0;
         reprice(order, price, quantity);
     }
@@ -314,25 +315,25 @@ public final class Orders {
         long[] records = records(order);
         int at = at(order);
         records[at + CL_ORD_ID] = clOrdId;
-        records[at + MARKS_SESSION] |= ALIASED;
+        records[at + ATTRIBUTES] |= ALIASED;
     }
 
     /** Whether the order also goes by names it had before a replace. */
     public boolean isAliased(int order) {
-        return (get(order, MARKS_SESSION) & ALIASED) != 0;
+        return (get(order, ATTRIBUTES) & ALIASED) != 0;
     }
 
     /** Not 0 where the order has terms or old names. */
     public int extras(int order) {
-        return (int) (get(order, MARKS_SESSION) & (HAS_TERMS | ALIASED));
+        return (int) ((get(order, ATTRIBUTES) & (HAS_TERMS | ALIASED)) >>> 32);
     }
 
     public void markAliased(int order) {
-        records(order)[at(order) + MARKS_SESSION] |= ALIASED;
+        records(order)[at(order) + ATTRIBUTES] |= ALIASED;
     }
 
     public int instrumentId(int order) {
-        return (int) (get(order, ATTRIBUTES) >>> 32);
+        return (int) (get(order, ATTRIBUTES) >>> INSTRUMENT_SHIFT);
     }
 
     public boolean isBuy(int order) {
@@ -382,7 +383,7 @@ public final class Orders {
 
     /** Whether the order is of this instrument and has neither flags nor terms nor old names: it rests in the book then. */
     public boolean isOrdinary(int order, int instrumentId) {
-        return get(order, ATTRIBUTES) >>> FLAGS_SHIFT == (long) instrumentId << Byte.SIZE && extras(order) == 0;
+        return get(order, ATTRIBUTES) >>> FLAGS_SHIFT == (long) instrumentId << INSTRUMENT_SHIFT - FLAGS_SHIFT;
     }
 
     /** Flags of the order, as on the wire. */
@@ -392,7 +393,7 @@ public final class Orders {
 
     public static long attributes(int instrumentId, Side side, OrdType type, TimeInForce timeInForce, int flags) {
         int kind = side.value() | type.value() << TYPE_SHIFT | timeInForce.value() << TIF_SHIFT | flags << FLAGS_SHIFT;
-        return pack(kind, instrumentId);
+        return kind & 0xFFFF_FFFFL | (long) instrumentId << INSTRUMENT_SHIFT;
     }
 
     static long pack(int low, int high) {

@@ -152,10 +152,13 @@ public final class Exchange {
     /** A new order; answers with {@link MarketEvents#orderAccepted} and what follows, or {@link MarketEvents#orderRejected}. */
     public RejectReason newOrder(NewOrder request) {
         Instrument instrument = instruments.get(request.instrumentId);
-        RejectReason reason = checks.newOrder(request, instrument);
+        boolean isOrdinary = request.isOrdinary();
+        RejectReason reason = checks.newOrder(request, instrument, isOrdinary);
         if (reason != NONE) {
             events.orderRejected(request, reason);
-        } else if (!frequent.enter(request, instrument)) {
+        } else if (isOrdinary) {
+            frequent.enter(request, instrument);
+        } else {
             entry.enter(request, instrument);
         }
         return reason;

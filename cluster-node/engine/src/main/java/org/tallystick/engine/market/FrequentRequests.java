@@ -1,7 +1,6 @@
 package org.tallystick.engine.market;
 
 import org.tallystick.codecs.types.CancelReason;
-import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.OrderText;
@@ -13,8 +12,8 @@ import org.tallystick.engine.request.OrderChange;
 
 /**
  * The short way of most requests: an ordinary limit order, and its cancel or move. An order or a move has passed the
- * {@link PreTradeChecks}. Where a method answers false nothing has changed, and {@link OrderEntry} or {@link OrderChanges}
- * carries the request out. Both ways cause the same bytes.
+ * {@link PreTradeChecks}. Where a method answers false nothing has changed, and {@link OrderChanges} carries the
+ * request out. Both ways cause the same bytes.
  */
 final class FrequentRequests {
     private final LiveOrders live;
@@ -38,10 +37,7 @@ final class FrequentRequests {
         this.events = events;
     }
 
-    boolean enter(NewOrder request, Instrument instrument) {
-        if (!isOrdinary(request)) {
-            return false;
-        }
+    void enter(NewOrder request, Instrument instrument) {
         long price = request.price;
         long orderId = live.ids().take();
         int order = live.record(request, orderId);
@@ -55,14 +51,6 @@ final class FrequentRequests {
             instrument.book().rest(order, side, price);
         }
         instrument.touched();
-        return true;
-    }
-
-    private static boolean isOrdinary(NewOrder request) {
-        return request.ordType == OrdType.LIMIT
-                && request.timeInForce.ordinal() <= TimeInForce.IOC.ordinal()
-                && request.flags == 0
-                && request.terms.areAbsent();
     }
 
     boolean cancel(OrderChange request) {
@@ -84,7 +72,7 @@ final class FrequentRequests {
 
     boolean move(OrderChange request, int order, Instrument instrument) {
         long price = request.price;
-        if (!isMove(request) || !isOrdinary(order, instrument)) {
+        if (!request.isMove() || !isOrdinary(order, instrument)) {
             return false;
         }
         OrderBook book = instrument.book();
@@ -92,7 +80,7 @@ final class FrequentRequests {
         long previousPrice = orders.price(order);
         long previousOpen = orders.leavesQty(order);
         boolean keepsQuantity = request.quantity == NewOrder.ABSENT;
-        // Where nothing is filled, both meanings of the quantity agree.
+
         if (price == previousPrice || book.isMarketable(side, price) || !keepsQuantity && orders.cumQty(order) > 0) {
             return false;
         }
@@ -102,13 +90,6 @@ final class FrequentRequests {
         instrument.touched();
         events.orderReplaced(order, orders.clOrdId(order), previousPrice, previousOpen, false, noText);
         return true;
-    }
-
-    private static boolean isMove(OrderChange request) {
-        return request.price != NewOrder.ABSENT
-                && request.clOrdId == NewOrder.ABSENT
-                && request.stopPrice == NewOrder.ABSENT
-                && request.text.isEmpty();
     }
 
     private boolean isOrdinary(int order, Instrument instrument) {

@@ -27,6 +27,9 @@ public final class Instrument {
     private final Divisor tick;
     private final Divisor lot;
     private final int id;
+    private final long mostTicks;
+    private final long leastLots;
+    private final long mostLots;
 
     private TradingPhase phase = TradingPhase.CLOSED;
     private long lastPrice = NO_PRICE;
@@ -60,6 +63,9 @@ public final class Instrument {
         this.lot = new Divisor(definition.lotSize());
         this.book = book;
         id = definition.id();
+        mostTicks = Long.MAX_VALUE / definition.tickSize();
+        leastLots = definition.minQty() / definition.lotSize();
+        mostLots = definition.maxQty() / definition.lotSize();
     }
 
     public InstrumentDefinition definition() {
@@ -235,5 +241,16 @@ public final class Instrument {
         boolean fits = ((ticks ^ sum) & (offset ^ sum)) >= 0
                 && Math.multiplyHigh(sum, definition.tickSize()) == price >> Long.SIZE - 1;
         return fits && allowsSignOf(price) ? price : NO_PRICE;
+    }
+
+    /** Whether orders match now, and this is a positive price on the tick. */
+    boolean tradesAt(long price) {
+        long ticks = tick.exactQuotient(price);
+        return phase == TradingPhase.CONTINUOUS && ticks > 0 && ticks <= mostTicks && !hasDueOrders();
+    }
+
+    boolean isOrderQuantity(long quantity) {
+        long lots = lot.exactQuotient(quantity);
+        return lots >= leastLots && lots <= mostLots;
     }
 }

@@ -12,6 +12,7 @@ import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.index.OrderNames;
 import org.tallystick.engine.request.NewOrder;
 
 /** What the matching rules ask of a new order in the market as it is, in the order of {@code docs/matching-rules.md}. */
@@ -27,12 +28,23 @@ final class NewOrderRules {
 
     private final ListedInstruments instruments;
     private final LiveOrders live;
+    private final OrderNames names;
     private final OrderTerms terms;
 
     NewOrderRules(LiveOrders live) {
         this.instruments = live.instruments();
         this.live = live;
+        this.names = live.names();
         this.terms = live.orders().terms();
+    }
+
+    /** Accepts most {@linkplain NewOrder#isOrdinary ordinary} orders with few comparisons. Only {@link #check} refuses. */
+    boolean isCertainlyGood(NewOrder request, Instrument instrument) {
+        return instrument != null
+                && instrument.tradesAt(request.price)
+                && instrument.isOrderQuantity(request.quantity)
+                && live.hasRoom(1)
+                && names.isFree(request.accountId, request.clOrdId);
     }
 
     /** An order that comes alone; its instrument is null where that is unknown. */

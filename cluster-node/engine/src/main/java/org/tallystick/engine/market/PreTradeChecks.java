@@ -52,9 +52,11 @@ public final class PreTradeChecks {
         band = rule;
     }
 
-    /** A new order; its instrument is null where that is unknown. */
-    RejectReason newOrder(NewOrder request, Instrument instrument) {
-        RejectReason reason = newOrders.check(request, instrument);
+    /** A new order, which may be {@linkplain NewOrder#isOrdinary ordinary}; its instrument is null where that is unknown. */
+    RejectReason newOrder(NewOrder request, Instrument instrument, boolean isOrdinary) {
+        RejectReason reason = isOrdinary && newOrders.isCertainlyGood(request, instrument)
+                ? NONE
+                : newOrders.check(request, instrument);
         return reason == NONE && checks.length > 0
                 ? judgeNew(Way.NEW, request, 0, instrument, NewOrderRules.standingOf(request, instrument))
                 : reason;

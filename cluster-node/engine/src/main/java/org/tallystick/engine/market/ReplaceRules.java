@@ -27,6 +27,25 @@ final class ReplaceRules {
     }
 
     RejectReason check(OrderChange request, int order, Instrument instrument) {
+        return isCertainlyGood(request, order, instrument) ? NONE : judge(request, order, instrument);
+    }
+
+    /** Accepts most replaces with few comparisons. Only {@link #judge} refuses. */
+    private boolean isCertainlyGood(OrderChange request, int order, Instrument instrument) {
+        return request.isMove()
+                && orders.isOrdinary(order, instrument.id())
+                && instrument.tradesAt(request.price)
+                && (request.quantity == NewOrder.ABSENT || isWhole(request, order, instrument));
+    }
+
+    /** Where nothing is filled, both meanings of the quantity agree. */
+    private boolean isWhole(OrderChange request, int order, Instrument instrument) {
+        return orders.cumQty(order) == 0
+                && request.assumedCumQty == NewOrder.ABSENT
+                && instrument.isOrderQuantity(request.quantity);
+    }
+
+    private RejectReason judge(OrderChange request, int order, Instrument instrument) {
         RejectReason reason = checkReplace(request, order, instrument);
         if (reason == NONE
                 && OrderRules.isPostOnly(orders.flags(order))

@@ -47,6 +47,14 @@ public final class NewOrder {
         }
     }
 
+    /** Whether it is a limit order for the day, till cancelled or immediate, with neither flags nor terms. */
+    public boolean isOrdinary() {
+        return ordType == OrdType.LIMIT
+                && timeInForce.ordinal() <= TimeInForce.IOC.ordinal()
+                && flags == 0
+                && terms.areAbsent();
+    }
+
     /** Notes the field if there is a reason, and answers the reason. */
     public RejectReason refuse(OrderField field, RejectReason reason) {
         rejectField = reason == RejectReason.NONE ? null : field;

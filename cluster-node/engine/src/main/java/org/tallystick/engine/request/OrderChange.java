@@ -37,6 +37,11 @@ public final class OrderChange {
     /** Set by the check that refuses it, where that names a field; otherwise null. */
     public OrderField rejectField;
 
+    /** Whether a replace states a price, and at most a quantity besides. */
+    public boolean isMove() {
+        return price != NewOrder.ABSENT && clOrdId == NewOrder.ABSENT && stopPrice == NewOrder.ABSENT && text.isEmpty();
+    }
+
     /** Notes the field if there is a reason, and answers the reason. */
     public RejectReason refuse(OrderField field, RejectReason reason) {
         rejectField = reason == RejectReason.NONE ? null : field;

@@ -52,9 +52,13 @@ public class FastPathTest {
     void shouldChangeNoByte() throws ReflectiveOperationException {
         SeededBug without = new SeededBug("no fast path")
                 .in(
-                        FREQUENT,
-                        "return request.ordType == OrdType.LIMIT",
-                        "return false && request.ordType == OrdType.LIMIT")
+                        "request/NewOrder.java",
+                        "return ordType == OrdType.LIMIT",
+                        "return false && ordType == OrdType.LIMIT")
+                .in(
+                        "request/OrderChange.java",
+                        "return price != NewOrder.ABSENT",
+                        "return false && price != NewOrder.ABSENT")
                 .in(FREQUENT, "return order != Orders.NONE", "return false && order != Orders.NONE")
                 .in(EXECUTIONS, "if (areOrdinary(taker, maker)) {", "if (false) {");
 
