@@ -89,7 +89,7 @@ final class ClientMessages {
             if (since > rules.schemaVersion()) {
                 break;
             }
-            boolean isOrder = message.orderEntries().contains(field);
+            boolean isOrder = "orderEntry".equals(field.typeName());
             List<FieldRule> parts = (field.parts().isEmpty() ? List.of(field) : field.parts())
                     .stream()
                             .map(part -> rule(

@@ -27,6 +27,8 @@ public final class DataDictionary {
     private static final String RULES = "rules";
 
     private static final WireSchema SCHEMA = WireSchema.orderEntry();
+    private static final Map<String, WireField> ENTERED = SCHEMA.parts("orderEntry");
+    private static final Map<String, WireField> REPORTED = SCHEMA.parts("orderTerms");
     private static final List<Map<String, String>> ROWS = readRows();
     private static final List<FieldDefinition> FIELDS = ROWS.stream()
             .filter(row -> row.containsKey(FIELD))
@@ -103,8 +105,8 @@ public final class DataDictionary {
 
     private static FieldDefinition toField(Map<String, String> row) {
         String name = row.get(FIELD);
-        WireField entered = SCHEMA.part("orderEntry", name);
-        WireField reported = SCHEMA.part("orderTerms", name);
+        WireField entered = ENTERED.get(name);
+        WireField reported = REPORTED.get(name);
         WireField fixed = entered == null ? reported : entered;
         if (fixed != null && !fixed.typeName().replace("Optional", "").equals(row.get(KIND))) {
             throw new IllegalStateException(FILE + ": the schema gives " + name + " the kind " + fixed.typeName());

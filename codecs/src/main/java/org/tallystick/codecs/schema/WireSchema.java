@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.tallystick.codecs.types.TaggedTermDecoder;
 import org.tallystick.codecs.types.Topic;
 
@@ -26,6 +29,7 @@ public final class WireSchema {
     };
 
     private static final int EVENTS_PER_TOPIC = 10;
+    private static final Pattern WORD_BEGIN = Pattern.compile("(?<=[a-z0-9])([A-Z])");
 
     /** Requests about orders have the template ids below it. */
     private static final int FIRST_ADMIN_TEMPLATE = 40;
@@ -94,7 +98,7 @@ public final class WireSchema {
 
     /** A name in lower case with underscores: {@code clOrdId} as {@code cl_ord_id}. */
     public static String snake(String name) {
-        return name.replaceAll("(?<=[a-z0-9])([A-Z])", "_$1").toLowerCase(Locale.ROOT);
+        return WORD_BEGIN.matcher(name).replaceAll("_$1").toLowerCase(Locale.ROOT);
     }
 
     /** Name of a message; {@code template 99} where the schema has none. */
@@ -163,12 +167,13 @@ public final class WireSchema {
         return types.descriptions.get(field);
     }
 
-    /** A part of a composite that begins at offset 0, or null. */
-    WireField part(String composite, String name) {
-        return types.ofType(composite, composite).parts().stream()
-                .filter(part -> part.name().equals(name))
-                .findFirst()
-                .orElse(null);
+    /** The parts of a composite that begins at offset 0, by their names. */
+    Map<String, WireField> parts(String composite) {
+        Map<String, WireField> parts = new HashMap<>();
+        for (WireField part : types.ofType(composite, composite).parts()) {
+            parts.put(part.name(), part);
+        }
+        return parts;
     }
 
     /** The value of a tagged term: 64 bits that mean what a type of the schema means. */
