@@ -1,6 +1,5 @@
 package org.tallystick.engine.market;
 
-
 import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
