@@ -168,6 +168,7 @@ public final class ExchangeNode implements Agent {
                     this,
                     snapshots.isEmpty() ? 0 : snapshots.get(0).logPosition(),
                     System.nanoTime());
+            ExchangeService.readSchemas();
             launch(new NodeContexts(config, aeronFolder, folder, dutyCycle.idleStrategy(), gate));
         } catch (IllegalStateException | NodeFailedException e) {
             onClose();

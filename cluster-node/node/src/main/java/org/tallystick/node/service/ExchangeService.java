@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.CommandValidator;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.FailStop;
 import org.tallystick.node.NodeStorage;
@@ -91,6 +94,15 @@ public final class ExchangeService implements ClusteredService {
         this.afterTimer = afterTimer;
         this.memberId = memberId;
         this.isOnOwnThread = isOnOwnThread;
+    }
+
+    /**
+     * Reads the schemas and the dictionary, as the first engine of a process would. Call it before Aeron starts: nothing
+     * keeps Aeron's client alive while {@link #onStart} builds the engine, and a busy machine can exceed its timeout.
+     */
+    public static void readSchemas() {
+        CommandValidator.ofRules(Rules.NEWEST.version());
+        WireSchema.snapshot();
     }
 
     @Override
