@@ -93,6 +93,7 @@
         <choice name="postOnly" description="Participate, do not initiate (FIX 18=6)">0</choice>
         <choice name="reduceOnly" description="May only reduce a position">1</choice>
         <choice name="shortSale" description="Sell short (FIX 54=5)">2</choice>
+        <choice name="quote" description="A side of a mass quote; only the exchange sets it" sinceVersion="2">3</choice>
     </set>
     <enum name="TradingPhase" encodingType="uint8" description="Trading phase of an instrument (compare FIX 625)">
         <validValue name="PRE_OPEN">1</validValue>
@@ -101,6 +102,8 @@
         <validValue name="CLOSING_AUCTION">4</validValue>
         <validValue name="HALTED">5</validValue>
         <validValue name="CLOSED">6</validValue>
+        <validValue name="VOLATILITY_AUCTION" description="The call that a price band starts" sinceVersion="2">7</validValue>
+        <validValue name="REOPENING_AUCTION" description="The call that ends a halt" sinceVersion="2">8</validValue>
     </enum>
     <enum name="InstrumentKind" encodingType="uint8" description="Kind of an instrument">
         <validValue name="SPOT">1</validValue>
@@ -170,6 +173,9 @@
         <validValue name="OCO" description="An order linked with it traded, was elected or ended" sinceVersion="1">11</validValue>
         <validValue name="MIN_QTY_NOT_FILLABLE" description="Less than its minimum quantity could trade" sinceVersion="1">12</validValue>
         <validValue name="AUCTION_REMAINDER" description="Rest of an order that was for one auction only" sinceVersion="1">13</validValue>
+        <validValue name="PRICE_BAND" description="It would have traded outside the price band" sinceVersion="2">14</validValue>
+        <validValue name="KILLED" description="Its participant, account or session was killed" sinceVersion="2">15</validValue>
+        <validValue name="QUOTE_REPLACED" description="A newer quote of its account took its place" sinceVersion="2">16</validValue>
     </enum>
     <enum name="RejectReason" encodingType="uint8" description="Why something was refused; one list for all messages">
         <validValue name="NONE" description="Not refused">0</validValue>
@@ -259,6 +265,17 @@
         <validValue name="LAST_ADMIN_KEY" description="No admin key of an operator would be left: register another first" sinceVersion="1">125</validValue>
         <validValue name="BAD_SIGNATURE" description="The signature does not answer the challenge" sinceVersion="1">126</validValue>
         <validValue name="TOO_MANY_ATTEMPTS" description="Too many attempts to connect at once: try again" sinceVersion="1">127</validValue>
+
+        <validValue name="LIMIT_EXCEEDED" description="A limit of the participant, account or session does not allow it" sinceVersion="2">130</validValue>
+        <validValue name="BLOCKED" description="The participant, account or session is blocked or killed" sinceVersion="2">131</validValue>
+        <validValue name="PRICE_COLLAR" description="The price is further through the reference price than the collar allows" sinceVersion="2">132</validValue>
+        <validValue name="QUOTE_CROSSED" description="The bid of a quote is not below its ask" sinceVersion="2">133</validValue>
+        <validValue name="UNKNOWN_TRADE" description="No recent trade of the instrument has this id" sinceVersion="2">134</validValue>
+        <validValue name="ALREADY_BUSTED" description="The trade was busted before" sinceVersion="2">135</validValue>
+        <validValue name="UNKNOWN_CALENDAR" description="No calendar has this name" sinceVersion="2">136</validValue>
+        <validValue name="STEPS_OVERLAP" description="A step does not come after the one before it and its random end" sinceVersion="2">137</validValue>
+        <validValue name="NO_NEXT_STEP" description="The instrument has no scheduled step left" sinceVersion="2">138</validValue>
+        <validValue name="SESSION_IN_USE" description="The session is attached, has live orders, or is part of unfinished work" sinceVersion="2">139</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -297,6 +314,7 @@
         <validValue name="TRAILED" description="A trailing stop has a new stop price">6</validValue>
         <validValue name="ENTRY_FILLED" description="A leg of a bracket takes on a fill of its entry">7</validValue>
         <validValue name="DECREMENTED" description="Self-trade prevention took quantity off">8</validValue>
+        <validValue name="OTHER_FILLED" description="The order linked with it traded, and took that quantity off" sinceVersion="2">9</validValue>
     </enum>
     <enum name="OrderField" encodingType="uint8" description="A field of an order: the one for which it was refused (compare FIX 371), or the tag of a tagged term">
         <validValue name="INSTRUMENT">1</validValue>
@@ -315,6 +333,7 @@
         <validValue name="PEG_OFFSET">14</validValue>
         <validValue name="CL_ORD_TEXT">15</validValue>
         <validValue name="ALGO_ID" sinceVersion="2">16</validValue>
+        <validValue name="CONTINGENCY_TYPE" sinceVersion="2">17</validValue>
     </enum>
     <enum name="PriceCondition" encodingType="uint8" description="The trade price that an alert waits for (compare FIX 1109)">
         <validValue name="AT_OR_ABOVE">1</validValue>
@@ -335,6 +354,10 @@
         <validValue name="SESSION_ORDERS" description="Live orders that this session entered">5</validValue>
         <validValue name="PARTICIPANT_ORDERS" description="Live orders of all sessions of its participant">6</validValue>
         <validValue name="ALERTS" description="Alerts of its participant">7</validValue>
+        <validValue name="LIMITS" description="Limits and their use: of its participant, or of all whom it may see" sinceVersion="2">8</validValue>
+        <validValue name="BLOCKS" description="Who of these is blocked or killed" sinceVersion="2">9</validValue>
+        <validValue name="PROTECTIONS" description="Collar, bands and next phase of the instruments that have any" sinceVersion="2">10</validValue>
+        <validValue name="SCHEDULE" description="The steps that one instrument has ahead" sinceVersion="2">11</validValue>
     </enum>
     <composite name="alertState" description="A price alert">
         <ref name="alertId" type="Sequence" description="Given by the exchange"/>
@@ -368,5 +391,65 @@
         <type name="value" primitiveType="int64" description="A number, or the value of an enumeration"/>
         <ref name="tag" type="OrderField"/>
         <type name="leg" primitiveType="uint8" description="Which order of a pair or bracket has it, from 0; 0 in all other messages"/>
+    </composite>
+
+    <type name="OptionalName" primitiveType="char" length="24" characterEncoding="US-ASCII" description="As Name; may be empty"/>
+    <type name="Decimal" primitiveType="int64" description="A number with four decimals whatever the instrument, 0 to 10^14: 25000 stands for 2.5"/>
+    <type name="OptionalDecimal" primitiveType="int64" presence="optional" description="As Decimal; absent where it does not apply"/>
+    <type name="OptionalPercent" primitiveType="int64" presence="optional" description="A percentage with four decimals, 0.0001 to 100: 25000 stands for 2.5"/>
+    <type name="OptionalSeconds" primitiveType="int32" presence="optional" description="A duration, 1 s to a day"/>
+    <type name="OptionalHour" primitiveType="int32" presence="optional" description="An hour of the day in UTC, 0 to 23"/>
+    <enum name="ContingencyType" encodingType="uint8" description="How the orders of a pair or bracket are linked (FIX 1385)">
+        <validValue name="ONE_CANCELS_OTHER" description="A fill of one leg cancels the other; the default">1</validValue>
+        <validValue name="ONE_TRIGGERS_OTHER" description="A pair that is a bracket with one leg">2</validValue>
+        <validValue name="ONE_REDUCES_OTHER" description="A fill of one leg takes the same quantity off the other">3</validValue>
+    </enum>
+    <enum name="LimitKind" encodingType="uint8" description="What a limit bounds, in the order in which limits are checked">
+        <validValue name="MARKET" description="Whether orders may be entered at all">1</validValue>
+        <validValue name="SHORT_SALES" description="Whether short sales are allowed, must be marked, or are forbidden">2</validValue>
+        <validValue name="MESSAGE_RATE" description="Messages a second that enter or replace orders">3</validValue>
+        <validValue name="ORDER_QUANTITY" description="Open quantity of one order">4</validValue>
+        <validValue name="ORDER_VALUE" description="Price times open quantity of one order">5</validValue>
+        <validValue name="OPEN_ORDERS" description="Number of live orders">6</validValue>
+        <validValue name="OPEN_QUANTITY" description="Open quantity of all orders of one side">7</validValue>
+        <validValue name="OPEN_VALUE" description="Value of all orders of one side">8</validValue>
+        <validValue name="DAY_QUANTITY" description="Quantity traded today, plus what is open">9</validValue>
+        <validValue name="DAY_VALUE" description="Value traded today, plus what is open">10</validValue>
+    </enum>
+    <enum name="Permission" encodingType="uint8" description="The setting of the limits MARKET and SHORT_SALES">
+        <validValue name="ALLOWED">1</validValue>
+        <validValue name="MARKED" description="SHORT_SALES only: a sale beyond the holding needs the flag SHORT">2</validValue>
+        <validValue name="FORBIDDEN">3</validValue>
+    </enum>
+    <enum name="Scope" encodingType="uint8" description="Whose limit or block it is">
+        <validValue name="PARTICIPANT">1</validValue>
+        <validValue name="ACCOUNT">2</validValue>
+        <validValue name="SESSION">3</validValue>
+    </enum>
+    <enum name="TraderStatus" encodingType="uint8" description="Whether a participant, account or session may enter orders">
+        <validValue name="ACTIVE">1</validValue>
+        <validValue name="BLOCKED" description="New orders are refused; live ones stay">2</validValue>
+        <validValue name="KILLED" description="Blocked, and its orders are cancelled">3</validValue>
+    </enum>
+    <enum name="PhaseReason" encodingType="uint8" description="Why the exchange itself changes a phase">
+        <validValue name="SCHEDULE" description="A step of the calendar">1</validValue>
+        <validValue name="PRICE_BAND" description="A trade would have left the band">2</validValue>
+        <validValue name="AUCTION_END" description="The time of a volatility or reopening auction is over">3</validValue>
+        <validValue name="PROLONGED_AUCTION_END" description="The same, after the auction was prolonged">4</validValue>
+    </enum>
+    <enum name="StepAction" encodingType="uint8" description="What an operator does with the next scheduled step">
+        <validValue name="MOVE">1</validValue>
+        <validValue name="SKIP">2</validValue>
+    </enum>
+    <enum name="OrderIdKind" encodingType="uint8" description="What the ids of a list are">
+        <validValue name="ORDER_ID">1</validValue>
+        <validValue name="CL_ORD_ID">2</validValue>
+    </enum>
+    <composite name="refusal" description="What a limit, a block or a collar says of an order that it refuses; all null otherwise">
+        <ref name="limitValue" type="OptionalDecimal" description="What the limit allows"/>
+        <ref name="limitAsked" type="OptionalDecimal" description="What the order would have made of it; saturates above 10^14"/>
+        <ref name="collarPrice" type="OptionalPrice" description="The furthest price that the collar allows"/>
+        <ref name="limitKind" type="LimitKind"/>
+        <ref name="limitScope" type="Scope" description="Whose limit or block it is"/>
     </composite>
 </types>

@@ -85,6 +85,7 @@
         <field name="reason" id="103" type="RejectReason"/>
         <field name="terms" id="5200" type="orderTerms" sinceVersion="1" description="Without stopPx and displayQty, which stand above"/>
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
+        <field name="refusal" id="5230" type="refusal" sinceVersion="2"/>
         <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
             <field name="term" id="5221" type="taggedTerm"/>
         </group>
@@ -138,6 +139,7 @@
         <field name="origClOrdText" id="5202" type="ClOrdText" sinceVersion="1"/>
         <field name="clOrdText" id="5201" type="ClOrdText" sinceVersion="1"/>
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
+        <field name="refusal" id="5230" type="refusal" sinceVersion="2"/>
     </sbe:message>
     <sbe:message name="MassCancelCompleted" id="17" description="A mass cancel has ended all orders it reached">
         <field name="affectedOrders" id="533" type="Count"/>
@@ -164,6 +166,19 @@
             <field name="term" id="5221" type="taggedTerm"/>
         </group>
     </sbe:message>
+    <sbe:message name="MassCancelEnded" id="113" sinceVersion="2" description="A MassCancelRequest or a kill has reached all its orders">
+        <field name="massCancelId" id="11" type="OptionalClOrdId"/>
+        <field name="found" id="5646" type="Count" description="Orders that matched: cancelled and too late together"/>
+        <field name="cancelled" id="5647" type="Count"/>
+        <field name="tooLate" id="5648" type="Count" description="Orders that had ended before their turn, and listed ids of no live order"/>
+        <field name="participantId" id="453" type="OptionalId" description="Absent: all participants"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="instrumentId" id="48" type="OptionalId"/>
+        <field name="side" id="54" type="Side" presence="optional"/>
+        <field name="sessionId" id="5005" type="Id" description="The session that asked"/>
+        <field name="reason" id="5006" type="CancelReason" description="MASS_CANCEL or KILLED"/>
+    </sbe:message>
 
     <!-- Topic ORDERS: alerts -->
     <sbe:message name="AlertSet" id="110" sinceVersion="1" description="An alert waits for its price">
@@ -188,6 +203,18 @@
         <field name="buyClOrdText" id="5203" type="ClOrdText" sinceVersion="1"/>
         <field name="sellClOrdText" id="5204" type="ClOrdText" sinceVersion="1"/>
         <field name="selfTrade" id="5205" type="uint8" sinceVersion="1" description="1: both orders of the trade have one owner"/>
+    </sbe:message>
+    <sbe:message name="TradeBusted" id="21" sinceVersion="2" description="An operator cancelled a trade; books and orders stay as they are">
+        <field name="tradeId" id="1003" type="OrderId"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="quantity" id="32" type="Quantity"/>
+        <field name="buyOrderId" id="5663" type="OrderId"/>
+        <field name="sellOrderId" id="5664" type="OrderId"/>
+        <field name="buyClOrdId" id="5665" type="ClOrdId"/>
+        <field name="sellClOrdId" id="5666" type="ClOrdId"/>
+        <field name="buyAccountId" id="5667" type="Id"/>
+        <field name="sellAccountId" id="5668" type="Id"/>
+        <field name="instrumentId" id="48" type="Id"/>
     </sbe:message>
 
     <!-- Topic BOOKS -->
@@ -221,6 +248,49 @@
         <field name="instrumentId" id="48" type="Id"/>
         <field name="phase" id="625" type="TradingPhase"/>
         <field name="previousPhase" id="5113" type="TradingPhase"/>
+        <field name="triggerPrice" id="5232" type="OptionalPrice" sinceVersion="2" description="With PRICE_BAND: the price of the trade that did not happen"/>
+        <field name="phaseReason" id="5661" type="PhaseReason" presence="optional" sinceVersion="2" description="Absent where an operator set the phase"/>
+    </sbe:message>
+    <sbe:message name="ProtectionSet" id="42" sinceVersion="2" description="Collar and bands of an instrument, with their reference prices">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="collar" id="5627" type="OptionalPercent"/>
+        <field name="dynamicBand" id="5628" type="OptionalPercent"/>
+        <field name="staticBand" id="5629" type="OptionalPercent"/>
+        <field name="minTicks" id="5630" type="OptionalId"/>
+        <field name="auctionSeconds" id="5626" type="OptionalSeconds"/>
+        <field name="randomEndSeconds" id="5631" type="OptionalSeconds"/>
+        <field name="referencePrice" id="5652" type="OptionalPrice" description="Of the collar and the dynamic band"/>
+        <field name="staticReferencePrice" id="5653" type="OptionalPrice"/>
+    </sbe:message>
+    <sbe:message name="ReferencePriceSet" id="43" sinceVersion="2" description="An operator set both reference prices">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price"/>
+    </sbe:message>
+    <sbe:message name="CalendarSet" id="44" sinceVersion="2" description="The steps of a calendar from an instant on were replaced">
+        <field name="calendar" id="5632" type="Name"/>
+        <field name="fromTime" id="5633" type="OptionalTimeNs"/>
+        <group name="steps" id="5634" dimensionType="groupSizeEncoding">
+            <field name="stepTime" id="5635" type="TimeNs"/>
+            <field name="randomEndSeconds" id="5631" type="OptionalSeconds"/>
+            <field name="phase" id="625" type="TradingPhase"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ScheduleSet" id="45" sinceVersion="2" description="An instrument follows a calendar, or none">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="calendar" id="5632" type="OptionalName"/>
+    </sbe:message>
+    <sbe:message name="StepOverridden" id="46" sinceVersion="2" description="An operator moved or skipped the next scheduled step">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="stepTime" id="5635" type="TimeNs" description="Its time in the calendar"/>
+        <field name="movedTo" id="5637" type="OptionalTimeNs" description="Absent: it is skipped"/>
+        <field name="phase" id="625" type="TradingPhase"/>
+    </sbe:message>
+    <sbe:message name="NextPhaseSet" id="47" sinceVersion="2" description="What the exchange will do next by itself has changed">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="nextTime" id="5658" type="OptionalTimeNs" description="When the exchange changes the phase by itself; absent if it will not"/>
+        <field name="latestTime" id="5659" type="OptionalTimeNs" description="The same with the greatest random delay"/>
+        <field name="nextPhase" id="5660" type="TradingPhase" presence="optional"/>
+        <field name="phaseReason" id="5661" type="PhaseReason" presence="optional"/>
     </sbe:message>
 
     <!-- Topic ACCOUNTS -->
@@ -256,6 +326,22 @@
         <field name="owner" id="448" type="Name"/>
         <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
+    </sbe:message>
+    <sbe:message name="LimitChanged" id="55" sinceVersion="2" description="A limit was set; without value and permission, it was removed">
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="instrumentId" id="48" type="OptionalId"/>
+        <field name="limitKind" id="5638" type="LimitKind"/>
+        <field name="limitValue" id="5639" type="OptionalDecimal"/>
+        <field name="permission" id="5640" type="Permission" presence="optional"/>
+        <field name="dayStartHour" id="5641" type="OptionalHour"/>
+    </sbe:message>
+    <sbe:message name="TraderStatusChanged" id="56" sinceVersion="2" description="A participant, account or session was blocked, killed or released">
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="status" id="5651" type="TraderStatus"/>
     </sbe:message>
 
     <!-- Topic SESSIONS -->
@@ -334,6 +420,7 @@
         <field name="sessionId" id="5005" type="Id"/>
         <field name="refTemplateId" id="372" type="Id"/>
         <field name="reason" id="5006" type="RejectReason"/>
+        <field name="badField" id="5231" type="OptionalName" sinceVersion="2" description="The field for which a command of schema version 2 was refused"/>
     </sbe:message>
     <sbe:message name="HashReported" id="72" description="Answer to a HashRequest: the state before this event">
         <field name="marketHash" id="5062" type="Hash64"/>
@@ -343,6 +430,10 @@
     <sbe:message name="RulesUpgraded" id="73" sinceVersion="1" description="A newer version of the rules holds from this frame on">
         <field name="rulesVersion" id="5032" type="Id"/>
         <field name="previousRulesVersion" id="5206" type="Id"/>
+    </sbe:message>
+    <sbe:message name="SharesSet" id="74" sinceVersion="2" description="The reserve of the common bounds">
+        <field name="reservePercent" id="5642" type="Decimal"/>
+        <field name="guaranteedPercent" id="5643" type="Decimal"/>
     </sbe:message>
 
     <!-- Topic BLOCKS -->

@@ -299,6 +299,35 @@
         <field name="bodyHash" id="5405" type="Hash64" description="Any 64 bits that tell a repetition from another request with this key"/>
     </sbe:message>
 
+    <!-- Mass actions: sequenced. -->
+    <sbe:message name="MassQuote" id="34" sinceVersion="2" description="Replace the quote of an account in each of up to 25 instruments (FIX i). MassQuoteReport answers">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="quoteId" id="117" type="ClOrdId" description="Client order id of the first bid. Its ask has the next id, the second bid the one after that, and so on"/>
+        <field name="flags" id="18" type="OrderFlags" description="Of all sides; shortSale goes to the asks only"/>
+        <group name="quotes" id="5620" dimensionType="groupSizeEncoding">
+            <field name="instrumentId" id="48" type="Id"/>
+            <field name="bidPx" id="132" type="OptionalPrice"/>
+            <field name="bidQty" id="134" type="OptionalQuantity" description="Absent or 0: no bid"/>
+            <field name="askPx" id="133" type="OptionalPrice"/>
+            <field name="askQty" id="135" type="OptionalQuantity" description="Absent or 0: no ask"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="MassCancelRequest" id="35" sinceVersion="2" description="Cancel the live orders that meet all stated conditions (FIX q). MassCancelReport answers">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="massCancelId" id="11" type="OptionalClOrdId" description="Echoed in the report"/>
+        <field name="participantId" id="453" type="OptionalId" description="Absent: the owner of the account or session, else the sender's participant. Only an operator may name another"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId" description="The session that entered the orders"/>
+        <field name="instrumentId" id="48" type="OptionalId"/>
+        <field name="side" id="54" type="Side" presence="optional"/>
+        <field name="allParticipants" id="5622" type="uint8" description="1: where no participant, account or session is stated, the orders of all participants. For operators"/>
+        <field name="idKind" id="5623" type="OrderIdKind" presence="optional" description="Null: there is no list of ids. CL_ORD_ID needs an account"/>
+        <group name="ids" id="5624" dimensionType="groupSizeEncoding">
+            <field name="listedId" id="5625" type="ClOrdId"/>
+        </group>
+    </sbe:message>
+
     <!-- Administration: sequenced, role operator. -->
     <sbe:message name="ParticipantDefinition" id="40" description="Define a participant">
         <field name="header" id="5000" type="commandHeader"/>
@@ -369,6 +398,97 @@
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
 
+    <!-- Protection and limits: sequenced, answered by AdminReport. -->
+    <sbe:message name="AuctionEndRequest" id="100" sinceVersion="2" description="Uncross, and begin the next phase in the same transaction">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="phase" id="625" type="TradingPhase" presence="optional" description="The next phase; CLOSED after a closing auction and CONTINUOUS after other calls, if left out"/>
+    </sbe:message>
+    <sbe:message name="HaltRequest" id="101" sinceVersion="2" description="Halt an instrument, or all">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="The instrument; all if left out"/>
+    </sbe:message>
+    <sbe:message name="ResumeRequest" id="102" sinceVersion="2" description="End the halt of an instrument, or of all, with a reopening auction">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="The instrument; all if left out"/>
+        <field name="auctionSeconds" id="5626" type="OptionalSeconds" description="Length of the auction; that of the instrument's volatility auctions, or 60, if left out"/>
+    </sbe:message>
+    <sbe:message name="ProtectionRequest" id="103" sinceVersion="2" description="Set collar and price bands of an instrument. What is left out is switched off">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="collar" id="5627" type="OptionalPercent" description="Percent by which a limit may be through the reference price"/>
+        <field name="dynamicBand" id="5628" type="OptionalPercent" description="Percent by which a trade may differ from the last trade price"/>
+        <field name="staticBand" id="5629" type="OptionalPercent" description="Percent by which a trade may differ from the last auction price"/>
+        <field name="minTicks" id="5630" type="OptionalId" description="Least width of collar and bands in ticks; 1 if left out"/>
+        <field name="auctionSeconds" id="5626" type="OptionalSeconds" description="Length of a volatility auction. Without it, the rest of an order is cancelled at the band"/>
+        <field name="randomEndSeconds" id="5631" type="OptionalSeconds" description="Greatest random delay of the end of a volatility or reopening auction"/>
+    </sbe:message>
+    <sbe:message name="ReferencePriceRequest" id="104" sinceVersion="2" description="Set the price around which collar and bands lie">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price" description="The reference price"/>
+    </sbe:message>
+    <sbe:message name="TradeBustRequest" id="105" sinceVersion="2" description="Cancel a recent trade">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="tradeId" id="1003" type="OrderId" description="The id of the trade"/>
+    </sbe:message>
+    <sbe:message name="CalendarRequest" id="106" sinceVersion="2" description="Replace the steps of a calendar from an instant on by up to 64 others. A longer calendar takes several messages">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="calendar" id="5632" type="Name" description="Created by its first message"/>
+        <field name="fromTime" id="5633" type="OptionalTimeNs" description="Steps at or after it are removed; absent: all"/>
+        <group name="steps" id="5634" dimensionType="groupSizeEncoding" description="In the order of their times">
+            <field name="stepTime" id="5635" type="TimeNs"/>
+            <field name="randomEndSeconds" id="5631" type="OptionalSeconds" description="Greatest random delay, where the step ends a call"/>
+            <field name="phase" id="625" type="TradingPhase"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ScheduleRequest" id="107" sinceVersion="2" description="Let an instrument follow a calendar">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="calendar" id="5632" type="OptionalName" description="The name of the calendar; none if left out"/>
+    </sbe:message>
+    <sbe:message name="StepRequest" id="108" sinceVersion="2" description="Move or skip the next scheduled step of an instrument">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="stepAction" id="5636" type="StepAction" description="What happens to the step"/>
+        <field name="movedTo" id="5637" type="OptionalTimeNs" description="For MOVE: the new time of the step"/>
+    </sbe:message>
+    <sbe:message name="LimitRequest" id="109" sinceVersion="2" description="Set or remove a limit">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
+        <field name="targetSessionId" id="5621" type="OptionalId" description="Only this session of the participant"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="Only this instrument, where it replaces the limit for all instruments"/>
+        <field name="limitKind" id="5638" type="LimitKind" description="What the limit bounds"/>
+        <field name="limitValue" id="5639" type="OptionalDecimal" description="The greatest number, quantity or value; of SHORT_SALES, the holding. Without it and a permission, the limit is removed"/>
+        <field name="permission" id="5640" type="Permission" presence="optional" description="For MARKET and SHORT_SALES"/>
+        <field name="dayStartHour" id="5641" type="OptionalHour" description="For DAY_QUANTITY and DAY_VALUE: the hour in UTC at which a day begins; at first 0"/>
+    </sbe:message>
+    <sbe:message name="BlockRequest" id="110" sinceVersion="2" description="Operator, or the participant itself: refuse new orders">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
+        <field name="targetSessionId" id="5621" type="OptionalId" description="Only this session of the participant"/>
+    </sbe:message>
+    <sbe:message name="KillRequest" id="111" sinceVersion="2" description="Operator, or the participant itself: block, and cancel all live orders">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
+        <field name="targetSessionId" id="5621" type="OptionalId" description="Only this session of the participant"/>
+    </sbe:message>
+    <sbe:message name="ReleaseRequest" id="112" sinceVersion="2" description="End a block or a kill">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId" description="Only this account of the participant"/>
+        <field name="targetSessionId" id="5621" type="OptionalId" description="Only this session of the participant"/>
+    </sbe:message>
+    <sbe:message name="SharesRequest" id="113" sinceVersion="2" description="Set the reserve of the bounds that participants have in common">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="reservePercent" id="5642" type="Decimal" description="Percent of each common bound that is kept in reserve, 0 to 50; at first 10"/>
+        <field name="guaranteedPercent" id="5643" type="Decimal" description="Percent of the reserve that one participant may have and still draw on it, 0 to 100; at first 1"/>
+    </sbe:message>
+
     <!-- Reports: sequenced, kept in the session's ring. -->
     <sbe:message name="ExecutionReport" id="60" description="What happened to an order (FIX 8)" semanticType="8">
         <field name="header" id="5000" type="reportHeader"/>
@@ -398,6 +518,7 @@
         <field name="restateReason" id="378" type="RestateReason" presence="optional" sinceVersion="1"/>
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
         <field name="selfTrade" id="5205" type="uint8" sinceVersion="1" description="1: both orders of the trade have one owner"/>
+        <field name="refusal" id="5230" type="refusal" sinceVersion="2"/>
         <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
             <field name="term" id="5221" type="taggedTerm"/>
         </group>
@@ -414,6 +535,7 @@
         <field name="origClOrdText" id="5202" type="ClOrdText" sinceVersion="1"/>
         <field name="clOrdText" id="5201" type="ClOrdText" sinceVersion="1"/>
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
+        <field name="refusal" id="5230" type="refusal" sinceVersion="2"/>
     </sbe:message>
     <sbe:message name="OrderMassCancelReport" id="62" description="A mass cancel was refused or is complete (FIX r)" semanticType="r">
         <field name="header" id="5000" type="reportHeader"/>
@@ -434,6 +556,7 @@
         <field name="refTemplateId" id="372" type="Id"/>
         <field name="entityId" id="5061" type="OptionalId" description="Participant, account or instrument"/>
         <field name="reason" id="5006" type="RejectReason" description="NONE: applied"/>
+        <field name="badField" id="5231" type="OptionalName" sinceVersion="2" description="The field for which a command of schema version 2 was refused"/>
     </sbe:message>
     <sbe:message name="HashReport" id="65" description="Answer to HashRequest">
         <field name="header" id="5000" type="reportHeader"/>
@@ -529,5 +652,90 @@
         <field name="firstTime" id="5409" type="TimeNs" description="Its engine time"/>
         <field name="firstReason" id="5410" type="RejectReason" description="Why it was refused, or NONE"/>
         <field name="reason" id="5006" type="RejectReason" description="DUPLICATE_REQUEST or REQUEST_KEY_REUSED"/>
+    </sbe:message>
+    <sbe:message name="MassQuoteReport" id="75" sinceVersion="2" description="Answer to MassQuote, in place of the reports of its new, kept and replaced orders (FIX b). Their trades follow">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="quoteId" id="117" type="ClOrdId"/>
+        <field name="refusal" id="5644" type="refusal" description="Of the first side that a limit, block or collar refused"/>
+        <group name="sides" id="5645" dimensionType="groupSizeEncoding" description="Each side that had a quantity, in the order of the message">
+            <field name="orderId" id="37" type="OptionalOrderId" description="Absent where it was refused"/>
+            <field name="clOrdId" id="11" type="ClOrdId" description="A side that was kept has its old id"/>
+            <field name="instrumentId" id="48" type="Id"/>
+            <field name="side" id="54" type="Side"/>
+            <field name="reason" id="5006" type="RejectReason" description="NONE: it stands"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="MassCancelReport" id="76" sinceVersion="2" description="A MassCancelRequest is complete (FIX r). A refusal is a BusinessMessageReject">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="massCancelId" id="11" type="OptionalClOrdId"/>
+        <field name="found" id="5646" type="Count" description="Orders that matched: cancelled and too late together"/>
+        <field name="cancelled" id="5647" type="Count"/>
+        <field name="tooLate" id="5648" type="Count" description="Orders that had ended before their turn, and listed ids of no live order"/>
+        <field name="participantId" id="453" type="OptionalId" description="Absent: all participants"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="instrumentId" id="48" type="OptionalId"/>
+        <field name="side" id="54" type="Side" presence="optional"/>
+    </sbe:message>
+    <sbe:message name="TradeBustReport" id="77" sinceVersion="2" description="A trade of an order of this session was busted (compare FIX 150=H). The order is unchanged, and may have ended">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="tradeId" id="1003" type="OrderId"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="quantity" id="32" type="Quantity"/>
+        <field name="orderId" id="37" type="OrderId"/>
+        <field name="clOrdId" id="11" type="ClOrdId"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="side" id="54" type="Side"/>
+    </sbe:message>
+    <sbe:message name="ListedLimit" id="78" sinceVersion="2" description="An entry of the list LIMITS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="instrumentId" id="48" type="OptionalId"/>
+        <field name="limitKind" id="5638" type="LimitKind"/>
+        <field name="limitValue" id="5639" type="OptionalDecimal"/>
+        <field name="permission" id="5640" type="Permission" presence="optional"/>
+        <field name="dayStartHour" id="5641" type="OptionalHour"/>
+        <field name="used" id="5649" type="OptionalDecimal" description="How much of it is used; of OPEN_QUANTITY and OPEN_VALUE, by buys"/>
+        <field name="usedBySells" id="5650" type="OptionalDecimal" description="Of OPEN_QUANTITY and OPEN_VALUE"/>
+    </sbe:message>
+    <sbe:message name="ListedBlock" id="79" sinceVersion="2" description="An entry of the list BLOCKS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="status" id="5651" type="TraderStatus"/>
+    </sbe:message>
+    <sbe:message name="ListedProtection" id="80" sinceVersion="2" description="An entry of the list PROTECTIONS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="collar" id="5627" type="OptionalPercent"/>
+        <field name="dynamicBand" id="5628" type="OptionalPercent"/>
+        <field name="staticBand" id="5629" type="OptionalPercent"/>
+        <field name="minTicks" id="5630" type="OptionalId"/>
+        <field name="auctionSeconds" id="5626" type="OptionalSeconds"/>
+        <field name="randomEndSeconds" id="5631" type="OptionalSeconds"/>
+        <field name="referencePrice" id="5652" type="OptionalPrice" description="Of the collar and the dynamic band"/>
+        <field name="staticReferencePrice" id="5653" type="OptionalPrice"/>
+        <field name="lowerBand" id="5654" type="OptionalPrice" description="The lowest price that may trade now"/>
+        <field name="upperBand" id="5655" type="OptionalPrice"/>
+        <field name="lowerCollar" id="5656" type="OptionalPrice" description="The lowest limit of a sell"/>
+        <field name="upperCollar" id="5657" type="OptionalPrice"/>
+        <field name="nextTime" id="5658" type="OptionalTimeNs"/>
+        <field name="latestTime" id="5659" type="OptionalTimeNs"/>
+        <field name="nextPhase" id="5660" type="TradingPhase" presence="optional"/>
+        <field name="phaseReason" id="5661" type="PhaseReason" presence="optional"/>
+        <field name="calendar" id="5632" type="OptionalName"/>
+        <field name="calendarEnd" id="5662" type="OptionalTimeNs" description="Its last step"/>
+    </sbe:message>
+    <sbe:message name="ListedStep" id="81" sinceVersion="2" description="An entry of the list SCHEDULE">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="stepTime" id="5635" type="TimeNs"/>
+        <field name="randomEndSeconds" id="5631" type="OptionalSeconds"/>
+        <field name="phase" id="625" type="TradingPhase"/>
     </sbe:message>
 </sbe:messageSchema>

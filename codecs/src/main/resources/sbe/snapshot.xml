@@ -226,6 +226,100 @@
         <field name="divergedBlock" id="2" type="Count" description="First block from which it differs, 0 where it agrees"/>
         <field name="memberId" id="3" type="Member"/>
     </sbe:message>
+    <sbe:message name="SharesRecord" id="50" sinceVersion="2" description="Only if the shares are not those of the start">
+        <field name="reservePercent" id="5642" type="Decimal"/>
+        <field name="guaranteedPercent" id="5643" type="Decimal"/>
+    </sbe:message>
+    <sbe:message name="ProtectionRecord" id="51" sinceVersion="2" description="In order of instrument id">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="collar" id="5627" type="OptionalPercent"/>
+        <field name="dynamicBand" id="5628" type="OptionalPercent"/>
+        <field name="staticBand" id="5629" type="OptionalPercent"/>
+        <field name="minTicks" id="5630" type="OptionalId"/>
+        <field name="auctionSeconds" id="5626" type="OptionalSeconds"/>
+        <field name="randomEndSeconds" id="5631" type="OptionalSeconds"/>
+        <field name="referencePrice" id="5652" type="OptionalPrice"/>
+        <field name="staticReferencePrice" id="5653" type="OptionalPrice"/>
+    </sbe:message>
+    <sbe:message name="CalendarChunk" id="52" sinceVersion="2" description="Steps of a calendar; by name, then by time">
+        <field name="calendar" id="5632" type="Name"/>
+        <group name="steps" id="5634" dimensionType="groupSizeEncoding">
+            <field name="stepTime" id="5635" type="TimeNs"/>
+            <field name="randomEndSeconds" id="5631" type="OptionalSeconds"/>
+            <field name="phase" id="625" type="TradingPhase"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ScheduleRecord" id="53" sinceVersion="2" description="An instrument with a calendar, or in an auction that ends by itself; in order of instrument id">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="doneTime" id="5669" type="OptionalTimeNs" description="Steps up to this time were taken or skipped"/>
+        <field name="movedStepTime" id="5670" type="OptionalTimeNs" description="The step that an operator moved"/>
+        <field name="movedTo" id="5637" type="OptionalTimeNs"/>
+        <field name="auctionEndTime" id="5671" type="OptionalTimeNs"/>
+        <field name="randomEndSeconds" id="5631" type="OptionalSeconds" description="Of that auction"/>
+        <field name="prolonged" id="5672" type="uint8"/>
+        <field name="held" id="5673" type="uint8" description="1: an operator halted it"/>
+        <field name="calendar" id="5632" type="OptionalName"/>
+    </sbe:message>
+    <sbe:message name="LimitsRecord" id="54" sinceVersion="2" description="The limits of an owner for one instrument or all, with what cannot be counted from the live orders; by participant, scope, owner and instrument">
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="instrumentId" id="48" type="OptionalId"/>
+        <field name="dayQuantity" id="5674" type="Count"/>
+        <field name="dayValue" id="5675" type="Count"/>
+        <field name="dayEndTime" id="5676" type="TimeNs"/>
+        <field name="netSold" id="5677" type="int64" description="Sold less bought since the holding was stated"/>
+        <field name="holdingTradeId" id="5678" type="OrderId" description="The first trade that counts for it"/>
+        <field name="spentTokens" id="5679" type="Count" description="Of the message rate, in 10^-9 messages"/>
+        <field name="tokenTime" id="5680" type="TimeNs"/>
+        <field name="dayStartHour" id="5641" type="OptionalHour"/>
+        <group name="limits" id="5681" dimensionType="groupSizeEncoding">
+            <field name="limitKind" id="5638" type="LimitKind"/>
+            <field name="limitValue" id="5639" type="OptionalDecimal"/>
+            <field name="permission" id="5640" type="Permission" presence="optional"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ValuePriceRecord" id="55" sinceVersion="2" description="The price at which limits count an order that has none; by instrument, pegs first, each in order of entry">
+        <field name="orderId" id="37" type="OrderId"/>
+        <field name="price" id="44" type="Price"/>
+    </sbe:message>
+    <sbe:message name="TraderStatusRecord" id="56" sinceVersion="2" description="Who is blocked or killed; by participant, scope and owner">
+        <field name="participantId" id="453" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="status" id="5651" type="TraderStatus"/>
+    </sbe:message>
+    <sbe:message name="CancelJobRecord" id="57" sinceVersion="2" description="An unfinished MassCancelRequest or kill, in the order of their turns">
+        <field name="massCancelId" id="11" type="OptionalClOrdId"/>
+        <field name="cancelled" id="5647" type="Count"/>
+        <field name="tooLate" id="5648" type="Count"/>
+        <field name="participantId" id="453" type="OptionalId"/>
+        <field name="accountId" id="1" type="OptionalId"/>
+        <field name="targetSessionId" id="5621" type="OptionalId"/>
+        <field name="instrumentId" id="48" type="OptionalId"/>
+        <field name="side" id="54" type="Side" presence="optional"/>
+        <field name="sessionId" id="5005" type="Id"/>
+        <field name="reason" id="5006" type="CancelReason"/>
+        <field name="nextOrderId" id="5682" type="OrderId" description="Order to visit next; 0 where none is left of its account"/>
+        <field name="endOrderId" id="5683" type="OrderId" description="Orders from this one on are not reached"/>
+        <field name="visitedAccountId" id="5684" type="Id" description="The account whose orders it visits"/>
+    </sbe:message>
+    <sbe:message name="TradeChunk" id="58" sinceVersion="2" description="Recent trades, oldest first; the last has the newest trade id">
+        <field name="firstTradeId" id="5685" type="OrderId"/>
+        <group name="trades" id="5686" dimensionType="groupSizeEncoding">
+            <field name="price" id="44" type="Price"/>
+            <field name="quantity" id="32" type="Quantity" description="Negative where it was busted"/>
+            <field name="buyOrderId" id="5663" type="OrderId"/>
+            <field name="sellOrderId" id="5664" type="OrderId"/>
+            <field name="buyClOrdId" id="5665" type="ClOrdId"/>
+            <field name="sellClOrdId" id="5666" type="ClOrdId"/>
+            <field name="buyAccountId" id="5667" type="Id"/>
+            <field name="sellAccountId" id="5668" type="Id"/>
+            <field name="buySessionId" id="5687" type="Id"/>
+            <field name="sellSessionId" id="5688" type="Id"/>
+            <field name="instrumentId" id="48" type="Id"/>
+        </group>
+    </sbe:message>
     <sbe:message name="SnapshotFooter" id="10" description="Last message: what must have been read">
         <field name="participants" id="1" type="Count"/>
         <field name="accounts" id="2" type="Count"/>

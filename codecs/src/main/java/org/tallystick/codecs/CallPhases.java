@@ -10,6 +10,8 @@ public final class CallPhases {
     public static boolean include(TradingPhase phase) {
         return phase == TradingPhase.PRE_OPEN
                 || phase == TradingPhase.OPENING_AUCTION
-                || phase == TradingPhase.CLOSING_AUCTION;
+                || phase == TradingPhase.CLOSING_AUCTION
+                || phase == TradingPhase.VOLATILITY_AUCTION
+                || phase == TradingPhase.REOPENING_AUCTION;
     }
 }

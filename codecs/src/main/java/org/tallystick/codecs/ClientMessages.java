@@ -27,6 +27,7 @@ final class ClientMessages {
     private static final Map<String, ValueRange> RANGES = Map.ofEntries(
             Map.entry("clientSeq", from1(MAX_SEQUENCE)),
             Map.entry("sessionId", ID),
+            Map.entry("allParticipants", new ValueRange(0, 1)),
             Map.entry("priceDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("qtyDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("Establish.cancelWindowNs", new ValueRange(0, MessageLimits.MAX_CANCEL_WINDOW_NS)),
@@ -137,7 +138,8 @@ final class ClientMessages {
                 // The engine judges a text id, so that its refusal names the order.
                 yield field.isTextId()
                         ? FieldRule.anyText(field, since)
-                        : FieldRule.text(field, since, isFree || MAY_BE_EMPTY.equals(path), isFree);
+                        : FieldRule.text(
+                                field, since, isFree || field.mayBeEmpty() || MAY_BE_EMPTY.equals(path), isFree);
             }
             default -> {
                 ValueRange range = RANGES.getOrDefault(path, RANGES.getOrDefault(field.name(), ValueRange.of(field)));

@@ -222,4 +222,19 @@ public final class DecimalText {
             throw new IllegalArgumentException("decimals must be 0 to " + MAX_DECIMALS + ", not " + decimals);
         }
     }
+
+    /** As {@link #toString(long, int)}, without zeros at the end of the fraction: {@code 2.5} and {@code 100}. */
+    public static String toShortString(final long value, final int decimals) {
+        final int kept = significantDecimals(value, decimals);
+        final String text = toString(value, decimals);
+        return text.substring(0, text.length() - (decimals - kept) - (kept == 0 && decimals > 0 ? 1 : 0));
+    }
+
+    private static int significantDecimals(final long value, final int decimals) {
+        int kept = decimals;
+        for (long rest = value; kept > 0 && rest % 10 == 0; rest /= 10) {
+            kept--;
+        }
+        return kept;
+    }
 }

@@ -118,5 +118,41 @@ public final class MessageLimits {
     /** Live keys of one client: the old and the new one of a rotation. */
     public static final int MAX_LIVE_KEYS_PER_CLIENT = 2;
 
+    /** The number 1 as a {@code Decimal} of the schemas, which has four decimals. */
+    public static final long DECIMAL_ONE = 10_000;
+
+    /** Greatest {@code Decimal}: it stands for 10^14. */
+    public static final long MAX_DECIMAL = 1_000_000_000_000_000_000L;
+
+    /** Greatest {@code Percent} of the schemas. */
+    public static final long HUNDRED_PERCENT = 100 * DECIMAL_ONE;
+
+    /** Longest auction and longest random delay, in seconds. */
+    public static final int MAX_SECONDS = 86_400;
+
+    /** Most instruments of one mass quote; fixed by version 3 of the rules, like the next seven. */
+    public static final int MAX_QUOTES = 25;
+
+    /** Most unfinished mass cancels by conditions that one participant has asked for. */
+    public static final int MAX_PENDING_MASS_CANCELS = 16;
+
+    /** Most owners with limits. Each instrument for which an owner has limits of its own counts as one more. */
+    public static final int MAX_LIMIT_SETS = 32_768;
+
+    /** Greatest limit of messages a second. */
+    public static final long MAX_MESSAGE_RATE = 1_000_000_000;
+
+    /** Most steps of one calendar message. */
+    public static final int MAX_STEPS_PER_MESSAGE = 64;
+
+    /** Most calendars. */
+    public static final int MAX_CALENDARS = 1_024;
+
+    /** Most steps of all calendars together. */
+    public static final int MAX_CALENDAR_STEPS = 262_144;
+
+    /** The newest trades, which an operator can bust. */
+    public static final int MAX_RECENT_TRADES = 131_072;
+
     private MessageLimits() {}
 }

@@ -24,7 +24,11 @@ public record Rules(int version) {
         /** A connection may prove a key, and gets the roles of that key. */
         KEYS(2),
         /** Orders and reports may carry {@link TaggedTerms}. */
-        TAGGED_TERMS(3);
+        TAGGED_TERMS(3),
+        /** The bounds that participants have in common keep a reserve. */
+        SHARES(3),
+        /** Limits, blocks, bands, schedules and mass quotes; the recent trades are kept for a bust. */
+        CONTROLS(3);
 
         private final int since;
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.EngineTime;
 
 /**
@@ -51,6 +52,8 @@ public record CommandParameter(
             case SET -> "one of " + String.join(", ", words()) + ", or several with + between";
             case TIME -> "a time like 2030-01-31T17:00:00Z";
             case TEXT -> "a text of at most " + wire.length() + " printable ASCII characters";
+            case DECIMAL ->
+                "a number from " + format(least()) + " to " + format(greatest()) + " with at most four decimals";
             default -> "a whole number from " + least() + " to " + greatest();
         };
     }
@@ -95,11 +98,20 @@ public record CommandParameter(
                             .mapToLong(each -> 1L << valueOf(each))
                             .reduce(0, (a, b) -> a | b);
                 case TIME -> EngineTime.parse(text);
+                case DECIMAL -> decimal(text);
                 default -> Long.parseLong(text);
             };
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(problem(text), e);
         }
+    }
+
+    private long decimal(String text) {
+        long number = DecimalText.parse(text, FieldKind.DECIMALS);
+        if (!DecimalText.isNumber(number)) {
+            throw new IllegalArgumentException(text);
+        }
+        return number;
     }
 
     private int valueOf(String text) {
@@ -110,7 +122,12 @@ public record CommandParameter(
                 .orElseThrow(IllegalArgumentException::new);
     }
 
-    String problem(Object value) {
+    /** A number is in the unit of the wire. */
+    String problem(long number) {
+        return problem(kind() == FieldKind.DECIMAL ? format(number) : Long.toString(number));
+    }
+
+    String problem(String value) {
         return "'" + value + "' is no " + terminal + ": expected " + expected();
     }
 
@@ -123,6 +140,7 @@ public record CommandParameter(
                         .mapToObj(this::word)
                         .collect(Collectors.joining("+"));
             case TIME -> EngineTime.text(number);
+            case DECIMAL -> DecimalText.toShortString(number, FieldKind.DECIMALS);
             default -> Long.toString(number);
         };
     }

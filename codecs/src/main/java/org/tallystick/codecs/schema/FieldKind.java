@@ -30,7 +30,12 @@ public enum FieldKind {
     TEXT,
     COMPOSITE,
     /** Entries, as many as the message says, of several fields each. */
-    GROUP;
+    GROUP,
+    /** A number with {@link #DECIMALS} decimals, whatever the instrument: a limit, or a percentage. */
+    DECIMAL;
+
+    /** Decimals of a {@link #DECIMAL}. */
+    public static final int DECIMALS = 4;
 
     /** What stands in front of a number of this kind that has no name, for example {@code instrument:}. */
     String label() {

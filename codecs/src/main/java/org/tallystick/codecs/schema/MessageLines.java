@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 
@@ -141,6 +142,7 @@ public final class MessageLines {
     private boolean value(ByteText out, LinePattern.Part part, long value) {
         switch (part.kind()) {
             case PRICE, QUANTITY -> out.decimal(value, Math.max(0, scale.decimals(part.kind())));
+            case DECIMAL -> out.put(DecimalText.toShortString(value, FieldKind.DECIMALS));
             case TIME -> out.time(value);
             case HASH -> out.hex(value);
             case TOKEN -> out.put("***");

@@ -25,13 +25,26 @@ final class SchemaXml {
     private static final Map<String, Integer> LENGTHS =
             Map.of(CHARACTER, 1, "int8", 1, "uint8", 1, "int16", 2, "uint16", 2, "int32", 4, "uint32", 4, "int64", 8);
     private static final Map<String, FieldKind> BY_TYPE = Map.of(
-            "Price", FieldKind.PRICE,
-            "OptionalPrice", FieldKind.PRICE,
-            "Quantity", FieldKind.QUANTITY,
-            "OptionalQuantity", FieldKind.QUANTITY,
-            "TimeNs", FieldKind.TIME,
-            "OptionalTimeNs", FieldKind.TIME,
-            "Hash64", FieldKind.HASH);
+            "Price",
+            FieldKind.PRICE,
+            "OptionalPrice",
+            FieldKind.PRICE,
+            "Quantity",
+            FieldKind.QUANTITY,
+            "OptionalQuantity",
+            FieldKind.QUANTITY,
+            "TimeNs",
+            FieldKind.TIME,
+            "OptionalTimeNs",
+            FieldKind.TIME,
+            "Decimal",
+            FieldKind.DECIMAL,
+            "OptionalDecimal",
+            FieldKind.DECIMAL,
+            "OptionalPercent",
+            FieldKind.DECIMAL,
+            "Hash64",
+            FieldKind.HASH);
 
     /** Parts of composites have primitive types; what they mean stands in their names. */
     private static final Map<String, FieldKind> BY_NAME = Map.ofEntries(
@@ -39,6 +52,11 @@ final class SchemaXml {
             Map.entry("instrumentId", FieldKind.INSTRUMENT),
             Map.entry("accountId", FieldKind.ACCOUNT),
             Map.entry("sessionId", FieldKind.SESSION),
+            Map.entry("targetSessionId", FieldKind.SESSION),
+            Map.entry("buyAccountId", FieldKind.ACCOUNT),
+            Map.entry("sellAccountId", FieldKind.ACCOUNT),
+            Map.entry("buyOrderId", FieldKind.ORDER),
+            Map.entry("sellOrderId", FieldKind.ORDER),
             Map.entry("participantId", FieldKind.PARTICIPANT),
             Map.entry("orderId", FieldKind.ORDER),
             Map.entry("clOrdId", FieldKind.CL_ORD_ID),

@@ -58,6 +58,11 @@ public record WireField(
         return typeName.equals("ClOrdText");
     }
 
+    /** Whether it is a text that may be left out. */
+    public boolean mayBeEmpty() {
+        return typeName.equals("Description") || typeName.equals("OptionalName");
+    }
+
     /** Whether a number that was read says that there is none. */
     public boolean isAbsent(long number) {
         return hasAbsent && number == absent;
