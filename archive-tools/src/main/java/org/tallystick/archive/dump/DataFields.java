@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.ByteText;
@@ -315,6 +316,10 @@ final class DataFields {
                     out.put(format.quote).decimal(number, decimals).put(format.quote);
                 }
             }
+            case DECIMAL ->
+                out.put(format.quote)
+                        .put(DecimalText.toShortString(number, FieldKind.DECIMALS))
+                        .put(format.quote);
             case TIME -> out.put(format.quote).time(number).put(format.quote);
             case HASH -> out.put(format.quote).hex(number).put(format.quote);
             case TOKEN -> out.put(format.quote).put("***").put(format.quote);

@@ -15,8 +15,11 @@ import java.util.StringJoiner;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Topic;
 
-/** The form of a message's line, as {@code message-lines.txt} has it; others are fields that it does not name. */
-record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List<Tagged> tagged) {
+/**
+ * The form of a message's line, as {@code message-lines.txt} has it. Others are fields that it does not name. The entry is the
+ * form of its group's entries, and null where the file has none.
+ */
+record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List<Tagged> tagged, LinePattern entry) {
     private static final String FILE = "/sbe/message-lines.txt";
     private static final String VALUE = "value ";
     private static final String TOPIC = "topic ";
@@ -170,7 +173,19 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
                     new Scale.Source(message),
                     parts,
                     List.copyOf(others),
-                    message.hasTaggedTerms() ? tagged() : List.of());
+                    message.hasTaggedTerms() ? tagged() : List.of(),
+                    entry());
+        }
+
+        private LinePattern entry() {
+            for (WireField field : message.fields()) {
+                String name = message.name() + '.' + field.name();
+                if (field.kind() == FieldKind.GROUP && LINES.containsKey(name)) {
+                    WireMessage entry = new WireMessage(name, message.templateId(), field.parts(), Map.of());
+                    return new Parser(entry, LINES.get(name)).pattern();
+                }
+            }
+            return null;
         }
 
         /** Those of a pair or bracket are named behind their order. */
@@ -242,6 +257,7 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
                 case "number" -> FieldKind.NUMBER;
                 case "id" -> FieldKind.ORDER;
                 case "instrument" -> FieldKind.INSTRUMENT;
+                case "participant" -> FieldKind.PARTICIPANT;
                 default -> FieldKind.ENUM;
             };
             if (how.equals("message")) {

@@ -31,6 +31,7 @@ public final class MessageLines {
     private final Names names;
     private final Scale scale;
     private final LinePattern[] patterns;
+    private LinePattern pattern;
     private DirectBuffer buffer;
     private int body;
     private int blockLength;
@@ -43,7 +44,12 @@ public final class MessageLines {
 
     /** Appends a message that {@link WireMessage#fits}, without a line end. Its SBE header is at the offset. */
     public void append(ByteText out, WireMessage message, DirectBuffer source, int offset) {
-        LinePattern pattern = look(message, source, offset);
+        look(message, source, offset);
+        appendFields(out);
+        appendTagged(out, offset);
+    }
+
+    private void appendFields(ByteText out) {
         for (LinePattern.Part part : pattern.parts()) {
             if (!append(out, part)) {
                 out.put(ABSENT);
@@ -56,17 +62,17 @@ public final class MessageLines {
                 out.length(begin);
             }
         }
-        appendTagged(out, pattern, offset);
     }
 
     /** What the tagged terms of a message show, each with a blank in front. */
     public String taggedTerms(WireMessage message, DirectBuffer source, int offset) {
         ByteText out = new ByteText(LINE_LENGTH);
-        appendTagged(out, look(message, source, offset), offset);
+        look(message, source, offset);
+        appendTagged(out, offset);
         return out.toString();
     }
 
-    private void appendTagged(ByteText out, LinePattern pattern, int offset) {
+    private void appendTagged(ByteText out, int offset) {
         for (LinePattern.Tagged term : pattern.tagged()) {
             long value = TaggedTerms.find(buffer, offset, term.leg(), term.tag());
             if (value != TaggedTerms.ABSENT) {
@@ -75,13 +81,20 @@ public final class MessageLines {
         }
     }
 
-    private LinePattern look(WireMessage message, DirectBuffer source, int offset) {
+    private void look(WireMessage message, DirectBuffer source, int offset) {
         buffer = source;
-        body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        blockLength = WireMessage.blockLength(source, offset);
-        LinePattern pattern = patterns[message.templateId()];
-        scale.of(pattern.scale(), source, body, blockLength);
-        return pattern;
+        look(
+                patterns[message.templateId()],
+                offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                WireMessage.blockLength(source, offset));
+    }
+
+    /** Turns to a message's block, or to an entry of its group. */
+    private void look(LinePattern form, int begin, int length) {
+        pattern = form;
+        body = begin;
+        blockLength = length;
+        scale.of(form.scale(), buffer, begin, length);
     }
 
     public String line(WireMessage message, DirectBuffer source, int offset) {
@@ -134,7 +147,8 @@ public final class MessageLines {
         long value = field.number(buffer, body);
         return switch (part.how()) {
             case TEST -> value == part.operand();
-            case OTHER -> value != part.other().number(buffer, body) && value(out, part, value);
+            case OTHER ->
+                !field.isAbsent(value) && value != part.other().number(buffer, body) && value(out, part, value);
             default -> !field.isAbsent(value) && value(out, part, value);
         };
     }
@@ -208,11 +222,15 @@ public final class MessageLines {
         return length > 0;
     }
 
-    /** Entries with a plus sign between. */
+    /** Entries as their own line says, or else their values with a plus sign between. */
     private boolean group(ByteText out, LinePattern.Part part) {
         int group = body + blockLength;
         int count = WireMessage.groupCount(buffer, group);
         int entryLength = WireMessage.groupEntryLength(buffer, group);
+        if (pattern.entry() != null) {
+            entries(out, group + WireMessage.GROUP_HEADER_LENGTH, count, entryLength);
+            return count > 0;
+        }
         for (int i = 0; i < count; i++) {
             out.put(i == 0 ? "" : "+");
             int entry = group + WireMessage.GROUP_HEADER_LENGTH + i * entryLength;
@@ -221,5 +239,17 @@ public final class MessageLines {
             }
         }
         return count > 0;
+    }
+
+    /** An entry that names an instrument has the decimals of that one. */
+    private void entries(ByteText out, int first, int count, int entryLength) {
+        LinePattern message = pattern;
+        int block = body;
+        int length = blockLength;
+        for (int i = 0; i < count; i++) {
+            look(message.entry(), first + i * entryLength, entryLength);
+            appendFields(out.put(i == 0 ? "" : ", "));
+        }
+        look(message, block, length);
     }
 }
