@@ -27,6 +27,8 @@ record CountedTable(ExportTable inStore, boolean isByInstrument, String column, 
             case ORDERS -> new CountedTable(table, true, "qty_units", null);
             case ORDER_EVENTS -> new CountedTable(table, true, "open_change_units", null);
             case TRADES -> new CountedTable(table, true, "qty_units", "quantity");
+            case TRADE_BUSTS -> new CountedTable(table, true, "qty_units", "quantity");
+            case MASS_CANCEL_JOBS -> new CountedTable(table, false, "cancelled", "cancelled");
             case MASS_CANCELS -> new CountedTable(table, false, "affected_orders", "affectedOrders");
             case AUCTIONS -> new CountedTable(table, true, "volume_units", "volume");
             case BLOCKS -> new CountedTable(table, false, "block", "block");

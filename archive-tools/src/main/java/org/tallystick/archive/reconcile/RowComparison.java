@@ -163,6 +163,9 @@ final class RowComparison implements RowSink, AutoCloseable {
     }
 
     private static long number(Column column, ResultSet found, int at) throws SQLException {
+        if (column.kind() == ColumnKind.DECIMAL) {
+            return TableRows.units(found.getBigDecimal(at));
+        }
         long value = column.kind() == ColumnKind.FLAG ? (found.getBoolean(at) ? 1 : 0) : found.getLong(at);
         return found.wasNull() ? TableRows.ABSENT : value;
     }

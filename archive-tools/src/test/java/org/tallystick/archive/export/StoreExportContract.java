@@ -40,9 +40,6 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
-import org.tallystick.codecs.schema.DataDictionary;
-import org.tallystick.codecs.schema.FieldDefinition;
-import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.TradingPhase;
@@ -59,8 +56,14 @@ abstract class StoreExportContract {
             27,
             ExportTable.TRADES,
             26,
+            ExportTable.PHASES,
+            8,
             ExportTable.CONTROLS,
             15);
+
+    /** Version 4 had no tagged terms yet. */
+    private static final Map<ExportTable, Integer> COLUMNS_OF_VERSION_4 =
+            Map.of(ExportTable.ORDERS, 33, ExportTable.REJECTIONS, 38, ExportTable.PHASES, 8);
 
     private static final long CLUSTER_ID = 711;
     private static final ExportOptions WITH_BOOKS =
@@ -445,18 +448,11 @@ abstract class StoreExportContract {
         feed(day.node, ExportOptions.ALL, day.upgradedNs);
         try (Connection connection = connect(address);
                 Statement statement = connection.createStatement()) {
-            for (ExportTable table : COLUMNS_OF_VERSION_1.keySet()) {
-                for (int i = table.columns().size() - 1; i >= COLUMNS_OF_VERSION_1.get(table); i--) {
-                    statement.execute("ALTER TABLE " + table.tableName() + " DROP COLUMN "
-                            + table.columns().get(i).storeName() + " CASCADE");
-                }
-            }
-            statement.execute("DROP TABLE alerts");
+            goBack(statement, 1, COLUMNS_OF_VERSION_1);
             // The one view that a check reads, good for orders that have not changed.
             statement.execute(
                     "CREATE OR REPLACE VIEW order_last AS SELECT order_id, seq, '' AS what, '' AS reason, cl_ord_id,"
                             + " price_units AS limit_units, qty_units AS leaves_units, 0 * seq AS cum_units FROM orders");
-            statement.execute("UPDATE export_checkpoint SET schema_version = 1");
         }
         assertAgrees(day.node);
 
@@ -476,13 +472,7 @@ abstract class StoreExportContract {
         feed(node, ExportOptions.ALL, Long.MAX_VALUE);
         try (Connection connection = connect(address);
                 Statement statement = connection.createStatement()) {
-            for (FieldDefinition field : DataDictionary.taggedFields()) {
-                String column = field.export()
-                        + (field.kind() == FieldKind.PRICE || field.kind() == FieldKind.QUANTITY ? "_units" : "");
-                statement.execute("ALTER TABLE orders DROP COLUMN " + column + " CASCADE");
-                statement.execute("ALTER TABLE rejections DROP COLUMN " + column + " CASCADE");
-            }
-            statement.execute("UPDATE export_checkpoint SET schema_version = " + (ExportTable.VERSION - 1));
+            goBack(statement, 4, COLUMNS_OF_VERSION_4);
         }
         assertAgrees(node);
         client.order(1).buy(5).limit(900).term(OrderField.ALGO_ID, 7).send();
@@ -499,6 +489,21 @@ abstract class StoreExportContract {
             assertTrue(row.next());
             assertEquals("0 7 8", row.getString(1));
         }
+    }
+
+    /** Takes away the tables and columns that a version did not have. */
+    private static void goBack(Statement statement, int version, Map<ExportTable, Integer> columns)
+            throws SQLException {
+        for (ExportTable table : ExportTable.values()) {
+            for (int i = table.columns().size() - 1; i >= columns.getOrDefault(table, Integer.MAX_VALUE); i--) {
+                statement.execute("ALTER TABLE " + table.tableName() + " DROP COLUMN "
+                        + table.columns().get(i).storeName() + " CASCADE");
+            }
+            if (table.since() > version) {
+                statement.execute("DROP TABLE " + table.tableName() + " CASCADE");
+            }
+        }
+        statement.execute("UPDATE export_checkpoint SET schema_version = " + version);
     }
 
     private void feed(Scenario node, ExportOptions options, long untilNs) {

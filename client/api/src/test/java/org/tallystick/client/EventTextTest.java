@@ -54,6 +54,7 @@ import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
@@ -156,7 +157,9 @@ final class EventTextTest {
                 .wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(ABC)
                 .phase(TradingPhase.CONTINUOUS)
-                .previousPhase(TradingPhase.CLOSED);
+                .previousPhase(TradingPhase.CLOSED)
+                .triggerPrice(PhaseChangedEncoder.triggerPriceNullValue())
+                .phaseReason(PhaseReason.NULL_VAL);
 
         assertEquals("5 PHASE ABC CONTINUOUS was=CLOSED", text.render(5, PhaseChangedEncoder.TEMPLATE_ID, buffer, 0));
     }
@@ -465,7 +468,8 @@ final class EventTextTest {
                         .entityId(entityId)
                         .sessionId(7)
                         .refTemplateId(refTemplateId)
-                        .reason(RejectReason.BAD_VALUE));
+                        .reason(RejectReason.BAD_VALUE)
+                        .badField(""));
     }
 
     @Test

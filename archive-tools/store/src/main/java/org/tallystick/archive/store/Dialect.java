@@ -2,6 +2,7 @@ package org.tallystick.archive.store;
 
 import java.util.Locale;
 import org.tallystick.archive.table.Column;
+import org.tallystick.codecs.schema.FieldKind;
 
 /** How the SQL of the databases differs. */
 public enum Dialect {
@@ -38,6 +39,7 @@ public enum Dialect {
         String type = switch (column.kind()) {
             case NUMBER, TIME, PRICE, QUANTITY -> "BIGINT";
             case ID -> "INTEGER";
+            case DECIMAL -> "NUMERIC(19, " + FieldKind.DECIMALS + ")";
             case FLAG -> "BOOLEAN";
             case WORD, TEXT -> "TEXT";
         };

@@ -313,6 +313,7 @@ final class DuckDbStore extends RowStore {
         switch (of.kind()) {
             case ID -> appender.append((int) value);
             case FLAG -> appender.append(value != 0);
+            case DECIMAL -> appender.append(TableRows.decimal(value));
             case WORD -> appender.append(of.words().get((int) value));
             default -> appender.append(value);
         }

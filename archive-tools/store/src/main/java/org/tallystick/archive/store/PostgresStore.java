@@ -24,6 +24,7 @@ import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
+import org.tallystick.codecs.schema.FieldKind;
 
 /**
  * A schema of a PostgreSQL database. An export holds an advisory lock, which the server releases when the process ends.
@@ -196,6 +197,10 @@ final class PostgresStore extends RowStore {
         /** From the epoch of Unix to that of PostgreSQL, 2000-01-01. */
         private static final long EPOCH_MICROS = 946_684_800_000_000L;
 
+        private static final int NUMERIC_BASE = 10_000;
+        private static final short NUMERIC_DIGITS = 5;
+        private static final long FIRST_NUMERIC_PLACE = 10_000_000_000_000_000L;
+
         /** Has room for a row behind a full chunk. */
         private final ByteBuffer buffer = ByteBuffer.allocate(2 * CHUNK_BYTES);
 
@@ -253,6 +258,7 @@ final class PostgresStore extends RowStore {
                 switch (kind) {
                     case ID -> buffer.putInt(Integer.BYTES).putInt((int) value);
                     case FLAG -> buffer.putInt(1).put((byte) value);
+                    case DECIMAL -> putNumeric(value);
                     case WORD -> putBytes(words.get(i)[(int) value]);
                     case TIME -> {
                         buffer.putInt(Long.BYTES).putLong(value);
@@ -260,6 +266,16 @@ final class PostgresStore extends RowStore {
                     }
                     default -> buffer.putInt(Long.BYTES).putLong(value);
                 }
+            }
+        }
+
+        /** A NUMERIC has digits to the base 10,000, so the last one holds the four decimals. No decimal is negative. */
+        private void putNumeric(long value) {
+            buffer.putInt((4 + NUMERIC_DIGITS) * Short.BYTES);
+            buffer.putShort(NUMERIC_DIGITS).putShort((short) (NUMERIC_DIGITS - 2));
+            buffer.putShort((short) 0).putShort((short) FieldKind.DECIMALS);
+            for (long place = FIRST_NUMERIC_PLACE; place > 0; place /= NUMERIC_BASE) {
+                buffer.putShort((short) (value / place % NUMERIC_BASE));
             }
         }
 

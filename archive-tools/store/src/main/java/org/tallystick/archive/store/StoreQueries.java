@@ -7,6 +7,7 @@ import static org.tallystick.archive.table.ExportTable.REJECTIONS;
 import static org.tallystick.archive.table.ExportTable.TRADES;
 import static org.tallystick.archive.table.TableRows.ABSENT;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -144,7 +145,8 @@ public final class StoreQueries {
         List<Sums> all = select(
                 "SELECT order_id, max(seq) FILTER (amount IS NULL), max(seq), max(seq) FILTER (placed),"
                         + " coalesce(sum(amount), 0), count(amount) FROM (SELECT order_id, seq,"
-                        + " NOT priority_kept OR restate_reason <> 'DECREMENTED' AS placed, CAST(NULL AS HUGEINT) AS amount"
+                        + " NOT priority_kept OR restate_reason NOT IN ('DECREMENTED', 'OTHER_FILLED') AS placed,"
+                        + " CAST(NULL AS HUGEINT) AS amount"
                         + " FROM order_events WHERE " + in("order_id", ids) + since + trades + ") GROUP BY order_id",
                 row -> new Sums(
                         row.getLong(1),
@@ -180,14 +182,14 @@ public final class StoreQueries {
         return orders;
     }
 
-    /** Candles that start within the times of the range. */
+    /** Candles that start within the times of the range, without busted trades. */
     public List<Candle> candles(int instrumentId, Timescale scale, RowRange range) {
         String start = scale.startOf(TIME);
         return select(
                 "SELECT " + start + ", arg_min(price_units, seq), max(price_units), min(price_units),"
                         + " arg_max(price_units, seq), sum(qty_units), count(*), max(seq) FROM trades WHERE instrument_id = "
                         + instrumentId + " AND " + TIME + " >= " + range.fromNs() + " AND " + range.condition(start)
-                        + " GROUP BY 1" + range.orderedBy("1"),
+                        + " AND trade_id NOT IN (SELECT trade_id FROM trade_busts) GROUP BY 1" + range.orderedBy("1"),
                 row -> new Candle(
                         row.getLong(1),
                         row.getLong(2),
@@ -256,6 +258,8 @@ public final class StoreQueries {
                     one.text((String) value);
                 } else if (value instanceof Boolean flag) {
                     one.number(flag ? 1 : 0);
+                } else if (value instanceof BigDecimal decimal) {
+                    one.number(TableRows.units(decimal));
                 } else if (value instanceof Number number) {
                     one.number(number.longValue());
                 } else {

@@ -15,7 +15,9 @@ public enum ColumnKind {
     /** A quantity in units of the instrument's quantity decimals. */
     QUANTITY,
     WORD,
-    TEXT;
+    TEXT,
+    /** A limit or a percentage. Rows keep it in units of 10^-4; stores and files have an exact decimal number. */
+    DECIMAL;
 
     /** Whether it is kept in units of an instrument's decimals. */
     public boolean isScaled() {
@@ -26,6 +28,7 @@ public enum ColumnKind {
         return switch (field.kind()) {
             case PRICE -> PRICE;
             case QUANTITY -> QUANTITY;
+            case DECIMAL -> DECIMAL;
             case ENUM, SET -> WORD;
             case TEXT, HASH, GROUP -> TEXT;
             default -> field.length() == Long.BYTES ? NUMBER : ID;

@@ -170,6 +170,21 @@ final class Columns {
                 .column(side + "_cum_qty", "filled quantity of that order after the trade", side + ".cumQty");
     }
 
+    /** The order of one side of a busted trade. */
+    Columns bustedSide(String side) {
+        return column(side + "_order_id", "its order")
+                .column(side + "_cl_ord_id", "client order id that this order had in the trade")
+                .column(side + "_account_id", "account of that order")
+                .owner(side + "_participant_id", "participant whose account it is", side + "AccountId");
+    }
+
+    /** Whom a limit or a block applies to. */
+    Columns trader() {
+        return column("participant_id", "participant (FIX 453)")
+                .optional("account_id", "only this account of it")
+                .optional("session_id", "only this session of it", "targetSessionId");
+    }
+
     /** The terms that a refused order has like an accepted one. */
     Columns terms() {
         return fields(

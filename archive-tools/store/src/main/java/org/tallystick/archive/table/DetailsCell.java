@@ -2,6 +2,7 @@ package org.tallystick.archive.table;
 
 import java.util.List;
 import java.util.StringJoiner;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
@@ -27,18 +28,33 @@ final class DetailsCell implements Cell {
         StringJoiner members = new StringJoiner(",", "{", "}");
         for (WireField field : fields) {
             ColumnKind kind = ColumnKind.of(field);
-            members.add(quoted(WireSchema.snake(field.name()) + (kind.isScaled() ? "_units" : ""))
-                    + ':'
-                    + (kind == ColumnKind.TEXT ? quoted(event.text(field)) : number(field, event.number(field))));
+            members.add(
+                    kind == ColumnKind.TEXT
+                            ? key(field) + quoted(event.text(field))
+                            : member(field, event.number(field)));
         }
         row.text(fields.isEmpty() ? null : members.toString());
+    }
+
+    /** A number or the value of an enumeration, as a member of a JSON object. */
+    static String member(WireField field, long value) {
+        return key(field) + number(field, value);
+    }
+
+    private static String key(WireField field) {
+        String unit = field.kind() == FieldKind.TIME ? "_ns" : "";
+        return quoted(WireSchema.snake(field.name()) + (ColumnKind.of(field).isScaled() ? "_units" : unit)) + ':';
     }
 
     private static String number(WireField field, long value) {
         if (value == TableRows.ABSENT) {
             return "null";
         }
-        return field.kind() == FieldKind.ENUM ? quoted(field.nameOf(value)) : Long.toString(value);
+        return switch (field.kind()) {
+            case ENUM -> quoted(field.nameOf(value));
+            case DECIMAL -> DecimalText.toShortString(value, FieldKind.DECIMALS);
+            default -> Long.toString(value);
+        };
     }
 
     /** The texts of events are printable ASCII. */

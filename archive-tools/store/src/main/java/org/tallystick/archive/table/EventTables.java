@@ -18,11 +18,17 @@ final class EventTables {
     /** The events of each table, as a pattern of their names. Refusals and events of an order need no entry. */
     private static final Map<String, String> EVENTS = Map.ofEntries(
             Map.entry("trades", "Trade"),
+            Map.entry("trade_busts", "TradeBusted"),
             Map.entry("mass_cancels", "MassCancelCompleted"),
+            Map.entry("mass_cancel_jobs", "MassCancelEnded"),
             Map.entry("alerts", "Alert(Set|Cancelled|Triggered)"),
             Map.entry("auctions", "Auction(IndicativeChanged|Uncrossed)"),
             Map.entry("instruments", "InstrumentDefined"),
             Map.entry("phases", "PhaseChanged"),
+            Map.entry("protections", "(Protection|ReferencePrice)Set"),
+            Map.entry("schedules", "(Calendar|Schedule|NextPhase)Set|StepOverridden"),
+            Map.entry("limits", "LimitChanged"),
+            Map.entry("trader_statuses", "TraderStatusChanged"),
             Map.entry("participants", "ParticipantDefined"),
             Map.entry("accounts", "AccountDefined"),
             Map.entry("sessions", "SessionCreated"),

@@ -4,11 +4,11 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What is exported, fixed for the life of a store. Books are sampled at an interval, 0 for never. */
-public record ExportOptions(Set<ExportTable> tables, long bookIntervalNs, int bookDepth) {
+/** What is exported, fixed for the life of a store. Books are sampled at an interval, 0 for never. The version is that of the tables. */
+public record ExportOptions(Set<ExportTable> tables, long bookIntervalNs, int bookDepth, int version) {
     public static final ExportOptions ALL = new ExportOptions(ExportTable.OF_EVENTS, 0, 0);
 
-    /** Adds the tables of reference, and the books if they are sampled. */
+    /** Adds the tables of reference, the busts to the trades, and the books if they are sampled. */
     public ExportOptions {
         EnumSet<ExportTable> whole = EnumSet.copyOf(ExportTable.REFERENCE);
         whole.addAll(tables);
@@ -18,14 +18,21 @@ public record ExportOptions(Set<ExportTable> tables, long bookIntervalNs, int bo
         } else {
             bookDepth = 0;
         }
+        if (whole.contains(ExportTable.TRADES)) {
+            whole.add(ExportTable.TRADE_BUSTS);
+        }
+        whole.removeIf(table -> table.since() > version);
         tables = Set.copyOf(whole);
     }
 
+    /** For the tables of this release. */
+    public ExportOptions(Set<ExportTable> tables, long bookIntervalNs, int bookDepth) {
+        this(tables, bookIntervalNs, bookDepth, ExportTable.VERSION);
+    }
+
     /** Without the tables that a store of this version lacks. */
-    public ExportOptions ofVersion(int version) {
-        Set<ExportTable> present = EnumSet.copyOf(tables);
-        present.removeIf(table -> table.since() > version);
-        return new ExportOptions(present, bookIntervalNs, bookDepth);
+    public ExportOptions ofVersion(int older) {
+        return new ExportOptions(tables, bookIntervalNs, bookDepth, older);
     }
 
     public boolean hasBooks() {
@@ -45,7 +52,10 @@ public record ExportOptions(Set<ExportTable> tables, long bookIntervalNs, int bo
     public String asText() {
         String names = tables.containsAll(ExportTable.OF_EVENTS)
                 ? "all"
-                : EnumSet.copyOf(tables).stream().map(ExportTable::tableName).collect(Collectors.joining(","));
+                : EnumSet.copyOf(tables).stream()
+                        .filter(table -> table != ExportTable.TRADE_BUSTS || !has(ExportTable.TRADES))
+                        .map(ExportTable::tableName)
+                        .collect(Collectors.joining(","));
         return "tables=" + names + (hasBooks() ? " books=" + bookIntervalNs + "ns depth=" + bookDepth : "");
     }
 

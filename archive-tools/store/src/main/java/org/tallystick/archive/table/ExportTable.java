@@ -94,10 +94,17 @@ public enum ExportTable {
                     .optional("reject_field", "field for which it was refused")
                     .optional("orig_cl_ord_text", "text id of the order that was named")
                     .terms()
+                    .fields("algoId")
+                    .optional("limit_kind", "limit that refused it")
+                    .optional("limit_scope", "whose limit or block refused it")
+                    .optional("limit_value", "what that limit allows")
+                    .optional("limit_asked", "what the order would have made of it")
+                    .optional("collar_price", "furthest price that the collar allowed")
+                    .optional("bad_field", "field for which a command was refused, by its name in the schema")
                     .taggedTerms()
                     .searchedByTimeAnd("session_id", "participant_id")),
     TRADES(
-            "every trade, with both orders as they stand after it",
+            "every trade, with both orders as they stand after it; a busted one is also in trade_busts",
             Columns.of("trades")
                     .column("trade_id", "trade id (FIX 1003), without gaps")
                     .column("instrument_id", "instrument (FIX 48)")
@@ -118,8 +125,18 @@ public enum ExportTable {
                             "instrument_id",
                             "buy_participant_id",
                             "sell_participant_id")),
+    TRADE_BUSTS(
+            "trades that an operator cancelled; it is exported whenever trades is",
+            Columns.of("trade_busts")
+                    .column("trade_id", "trade id (FIX 1003)")
+                    .column("instrument_id", "instrument (FIX 48)")
+                    .column("price", "price of the trade")
+                    .column("qty", "quantity of the trade", "quantity")
+                    .bustedSide("buy")
+                    .bustedSide("sell")
+                    .foundBy("trade_id")),
     MASS_CANCELS(
-            "every mass cancel that has ended; the orders that it ended are in order_events",
+            "every mass cancel of one account that has ended; the orders that it ended are in order_events",
             Columns.of("mass_cancels")
                     .optional("mass_cancel_id", "client order id of the request (FIX 11)")
                     .column("account_id", "account (FIX 1)")
@@ -128,6 +145,20 @@ public enum ExportTable {
                     .optional("instrument_id", "instrument; none for all")
                     .optional("side", "side; none for both")
                     .column("affected_orders", "orders that it ended (FIX 533)")),
+    MASS_CANCEL_JOBS(
+            "every mass cancel by conditions, and every kill, that has reached all its orders",
+            Columns.of("mass_cancel_jobs")
+                    .column("reason", "MASS_CANCEL or KILLED, as in order_events")
+                    .optional("mass_cancel_id", "client order id of the request (FIX 11)")
+                    .column("session_id", "session that asked for it")
+                    .optional("participant_id", "participant whose orders it reached; none for all")
+                    .optional("account_id", "only orders of this account")
+                    .optional("target_session_id", "only orders that this session entered")
+                    .optional("instrument_id", "instrument; none for all")
+                    .optional("side", "side; none for both")
+                    .column("found", "orders that met the conditions")
+                    .column("cancelled", "orders that it ended")
+                    .column("too_late", "orders that had ended before their turn, and listed ids of no live order")),
     ALERTS(
             "price alerts that were set, cancelled or triggered",
             Columns.of("alerts")
@@ -172,7 +203,53 @@ public enum ExportTable {
             Columns.of("phases")
                     .column("instrument_id", "instrument (FIX 48)")
                     .column("phase", "phase from now on (FIX 625)")
-                    .column("previous_phase", "phase before")),
+                    .column("previous_phase", "phase before")
+                    .optional("phase_reason", "why the exchange itself changed it; none where an operator did")
+                    .optional("trigger_price", "price outside the band that started a volatility auction")),
+    PROTECTIONS(
+            "every change of an instrument's collar and price bands, and reference prices that an operator set",
+            Columns.of("protections")
+                    .kind("what was set")
+                    .column("instrument_id", "instrument (FIX 48)")
+                    .optional("collar", "width of the collar, percent")
+                    .optional("dynamic_band", "width of the dynamic band, percent")
+                    .optional("static_band", "width of the static band, percent")
+                    .optional("min_ticks", "least width of all three")
+                    .optional("auction_seconds", "length of a volatility auction")
+                    .optional("random_end_seconds", "greatest random delay of its end")
+                    .optional("reference_price", "reference price at that moment", "referencePrice", "price")
+                    .optional(
+                            "static_reference_price",
+                            "static reference price at that moment",
+                            "staticReferencePrice",
+                            "price")),
+    SCHEDULES(
+            "changes of calendars, who follows them, overridden steps, and what each instrument will do next",
+            Columns.of("schedules")
+                    .kind("what happened")
+                    .optional("instrument_id", "instrument; none where a calendar was set")
+                    .optional("calendar", "name of the calendar; none where the instrument no longer follows one")
+                    .optional("from_time_ns", "steps from this time on were replaced; none for all", "fromTime")
+                    .optional("steps", "the new steps, as a JSON array")
+                    .optional("phase", "phase of the overridden step, or the next phase", "phase", "nextPhase")
+                    .optional("step_time_ns", "time that the overridden step has in the calendar", "stepTime")
+                    .optional("moved_to_ns", "its new time; none where it is skipped", "movedTo")
+                    .optional("next_time_ns", "when the next phase begins", "nextTime")
+                    .optional("latest_time_ns", "the same with the greatest random delay", "latestTime")
+                    .optional("phase_reason", "why it will begin")),
+    LIMITS(
+            "every change of a limit; without a value and a permission, it was removed",
+            Columns.of("limits")
+                    .trader()
+                    .optional("instrument_id", "instrument; none for all together")
+                    .column("limit_kind", "what the limit bounds")
+                    .optional("limit_value", "greatest number, quantity or value; of SHORT_SALES, the holding")
+                    .optional("permission", "setting of MARKET and SHORT_SALES")
+                    .optional("day_start_hour", "hour in UTC at which the day of a daily limit begins")
+                    .searchedByTimeAnd("participant_id")),
+    TRADER_STATUSES(
+            "every block, kill and release",
+            Columns.of("trader_statuses").trader().column("status", "status from now on; ACTIVE after a release")),
     PARTICIPANTS(
             "every participant",
             Columns.of("participants")
@@ -213,7 +290,7 @@ public enum ExportTable {
                             "window_count", "windows that begin anew with a new leader", "CancelWindowsRestarted.count")
                     .searchedByTimeAnd("session_id")),
     CONTROLS(
-            "the genesis, upgrades, self-trade defaults, keys, and hashes of the state that were asked for",
+            "the genesis, upgrades, self-trade defaults, keys, shares, and hashes of the state that were asked for",
             Columns.of("controls")
                     .kind("what happened")
                     .optional("cluster_id", "id of the cluster, hexadecimal")
@@ -282,7 +359,7 @@ public enum ExportTable {
      * Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. Each
      * tagged term raises it by one, so that stores are migrated for it.
      */
-    public static final int VERSION = 4
+    public static final int VERSION = 5
             + (int) DataDictionary.taggedFields().stream()
                     .filter(field -> field.export() != null)
                     .count();
@@ -325,7 +402,11 @@ public enum ExportTable {
 
     /** The version that brought the table. */
     public int since() {
-        return this == ALERTS ? 3 : 1;
+        return switch (this) {
+            case ALERTS -> 3;
+            case TRADE_BUSTS, MASS_CANCEL_JOBS, PROTECTIONS, SCHEDULES, LIMITS, TRADER_STATUSES -> 7;
+            default -> 1;
+        };
     }
 
     public String tableName() {

@@ -59,7 +59,7 @@ public final class RowEvent {
         return value;
     }
 
-    /** A text, a hash in hexadecimal digits, or the numbers of a group's entries; null if it is absent. */
+    /** A text, a hash in hexadecimal digits, or a group's entries; null if it is absent. */
     String text(WireField field) {
         if (field.kind() == FieldKind.GROUP) {
             return entries(field);
@@ -72,18 +72,31 @@ public final class RowEvent {
         }
         byte[] text = new byte[field.textLength(buffer, body)];
         buffer.getBytes(body + field.offset(), text);
-        return text.length == 0 && field.isTextId() ? null : new String(text, StandardCharsets.US_ASCII);
+        return text.length == 0 && (field.isTextId() || "OptionalName".equals(field.typeName()))
+                ? null
+                : new String(text, StandardCharsets.US_ASCII);
     }
 
+    /** Entries of one field are numbers with blanks between; those of several are objects of a JSON array. */
     private String entries(WireField group) {
         int begin = body + blockLength;
         int length = WireMessage.groupEntryLength(buffer, begin);
-        StringJoiner entries = new StringJoiner(" ");
+        boolean isPlain = group.parts().size() == 1;
+        StringJoiner entries = isPlain ? new StringJoiner(" ") : new StringJoiner(",", "[", "]");
         for (int i = 0; i < WireMessage.groupCount(buffer, begin); i++) {
             int entry = begin + WireMessage.GROUP_HEADER_LENGTH + i * length;
-            entries.add(Long.toString(group.parts().get(0).number(buffer, entry)));
+            entries.add(isPlain ? Long.toString(group.parts().get(0).number(buffer, entry)) : object(group, entry));
         }
         return entries.length() == 0 ? null : entries.toString();
+    }
+
+    private String object(WireField group, int entry) {
+        StringJoiner members = new StringJoiner(",", "{", "}");
+        for (WireField part : group.parts()) {
+            long value = part.number(buffer, entry);
+            members.add(DetailsCell.member(part, part.isAbsent(value) ? ABSENT : known(part, value)));
+        }
+        return members.toString();
     }
 
     /** Participant that owns the account or the session in a field. */

@@ -1,7 +1,9 @@
 package org.tallystick.archive.table;
 
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import org.tallystick.codecs.schema.FieldKind;
 
 /** Rows of one table, kept and filled by column: texts as such, all else as numbers. The arrays are reused. */
 public final class TableRows {
@@ -61,9 +63,22 @@ public final class TableRows {
                 ? null
                 : switch (of.kind()) {
                     case WORD -> of.words().get((int) value);
+                    case DECIMAL -> decimal(value).toPlainString();
                     case FLAG -> Boolean.toString(value != 0);
                     default -> Long.toString(value);
                 };
+    }
+
+    /** The number that a value of {@link ColumnKind#DECIMAL} stands for. */
+    public static BigDecimal decimal(long value) {
+        return BigDecimal.valueOf(value, FieldKind.DECIMALS);
+    }
+
+    /** The reverse of {@link #decimal}; {@link #ABSENT} for null. */
+    public static long units(BigDecimal decimal) {
+        return decimal == null
+                ? ABSENT
+                : decimal.movePointRight(FieldKind.DECIMALS).longValue();
     }
 
     void truncate(int rows) {

@@ -29,6 +29,11 @@ FROM (
     FROM instruments
 ) i
 
+-- The trades that were not busted.
+CREATE OR REPLACE VIEW standing_trades AS
+SELECT * FROM trades t
+WHERE NOT EXISTS (SELECT 1 FROM trade_busts b WHERE b.trade_id = t.trade_id)
+
 -- Every trade with names and decimals.
 CREATE OR REPLACE VIEW trade_tape AS
 SELECT t.seq, t.engine_time, t.engine_time_ns, t.log_position, t.trade_id, t.instrument_id, i.symbol,
@@ -38,8 +43,9 @@ SELECT t.seq, t.engine_time, t.engine_time_ns, t.log_position, t.trade_id, t.ins
     t.aggressor,
     t.buy_order_id, t.buy_cl_ord_id, ba.name AS buy_account, bp.name AS buy_participant, t.buy_session_id,
     t.sell_order_id, t.sell_cl_ord_id, sa.name AS sell_account, sp.name AS sell_participant, t.sell_session_id,
-    t.buy_cl_ord_text, t.sell_cl_ord_text, coalesce(t.self_trade, false) AS self_trade
+    t.buy_cl_ord_text, t.sell_cl_ord_text, coalesce(t.self_trade, false) AS self_trade, b.seq IS NOT NULL AS busted
 FROM trades t
+LEFT JOIN trade_busts b ON b.trade_id = t.trade_id
 JOIN instrument_factors i ON i.instrument_id = t.instrument_id
 LEFT JOIN accounts ba ON ba.account_id = t.buy_account_id
 LEFT JOIN accounts sa ON sa.account_id = t.sell_account_id
@@ -75,8 +81,10 @@ SELECT s.order_id, s.seq, s.engine_time, s.engine_time_ns, s.log_position, s.wha
     CAST(s.cum_units AS DECIMAL(38, 0)) * i.qty_factor AS cum_qty,
     s.trade_id,
     CAST(s.trade_price_units AS DECIMAL(38, 0)) * i.price_factor AS trade_price,
-    s.cl_ord_text, CASE WHEN s.leaves_units > 0 THEN coalesce(s.standing, 'ACTIVE') END AS standing
+    s.cl_ord_text, CASE WHEN s.leaves_units > 0 THEN coalesce(s.standing, 'ACTIVE') END AS standing,
+    b.seq IS NOT NULL AS busted
 FROM order_steps s
+LEFT JOIN trade_busts b ON b.trade_id = s.trade_id
 JOIN instrument_factors i ON i.instrument_id = s.instrument_id
 
 -- The last state of every order, in units.
@@ -121,6 +129,7 @@ FROM (
         sum(CAST(qty AS DECIMAL(38, ${volume_scale}))) AS volume, sum(CAST(notional AS ${turnover})) AS notional, count(*) AS trades,
         min(trade_id) AS first_trade_id, max(trade_id) AS last_trade_id
     FROM trade_tape
+    WHERE NOT busted
     GROUP BY 1, 2
 ) c
 
@@ -156,11 +165,11 @@ FROM (
         UNION ALL
         SELECT engine_time_ns, buy_participant_id, buy_account_id, buy_session_id, instrument_id,
             CASE WHEN aggressor = 'BUY' THEN 'TAKE' ELSE 'TRADE' END, qty_units
-        FROM trades
+        FROM standing_trades
         UNION ALL
         SELECT engine_time_ns, sell_participant_id, sell_account_id, sell_session_id, instrument_id,
             CASE WHEN aggressor = 'SELL' THEN 'TAKE' ELSE 'TRADE' END, qty_units
-        FROM trades
+        FROM standing_trades
         UNION ALL
         SELECT engine_time_ns, participant_id, account_id, session_id, instrument_id, 'REJECT', 0
         FROM rejections
@@ -200,7 +209,7 @@ LEFT JOIN (
     SELECT engine_time_ns - engine_time_ns % 86400000000000 AS start_ns, instrument_id, count(*) AS trades,
         arg_min(price_units, seq) AS open_units, max(price_units) AS high_units, min(price_units) AS low_units,
         arg_max(price_units, seq) AS close_units, sum(qty_units) AS traded_units
-    FROM trades
+    FROM standing_trades
     GROUP BY 1, 2
 ) t ON t.start_ns = c.start_ns AND t.instrument_id = c.instrument_id
 JOIN instrument_factors i ON i.instrument_id = c.instrument_id
@@ -213,3 +222,47 @@ SELECT b.sample_time, b.sample_time_ns, i.symbol, b.side, b.level,
     b.orders
 FROM book_levels b
 JOIN instrument_factors i ON i.instrument_id = b.instrument_id
+
+-- The limits that hold now, with names.
+CREATE OR REPLACE VIEW current_limits AS
+SELECT l.participant_id, p.name AS participant, l.account_id, a.name AS account, l.session_id, s.name AS session,
+    l.instrument_id, i.symbol, l.limit_kind, l.limit_value, l.permission, l.day_start_hour, l.engine_time AS changed_at, l.seq AS changed_seq
+FROM limits l
+LEFT JOIN participants p ON p.participant_id = l.participant_id
+LEFT JOIN accounts a ON a.account_id = l.account_id
+LEFT JOIN sessions s ON s.session_id = l.session_id
+LEFT JOIN instruments i ON i.instrument_id = l.instrument_id
+WHERE l.seq IN (SELECT max(seq) FROM limits GROUP BY participant_id, account_id, session_id, instrument_id, limit_kind)
+    AND (l.limit_value IS NOT NULL OR l.permission IS NOT NULL)
+
+-- Who is blocked or killed now.
+CREATE OR REPLACE VIEW blocked_traders AS
+SELECT l.participant_id, p.name AS participant, l.account_id, a.name AS account, l.session_id, s.name AS session,
+    l.status, l.engine_time AS changed_at, l.seq AS changed_seq
+FROM trader_statuses l
+LEFT JOIN participants p ON p.participant_id = l.participant_id
+LEFT JOIN accounts a ON a.account_id = l.account_id
+LEFT JOIN sessions s ON s.session_id = l.session_id
+WHERE l.seq IN (SELECT max(seq) FROM trader_statuses GROUP BY participant_id, account_id, session_id) AND l.status <> 'ACTIVE'
+
+-- Collar and bands of the instruments that have any now.
+CREATE OR REPLACE VIEW current_protections AS
+SELECT l.instrument_id, i.symbol, l.collar, l.dynamic_band, l.static_band, l.min_ticks, l.auction_seconds, l.random_end_seconds,
+    l.engine_time AS changed_at, l.seq AS changed_seq
+FROM protections l
+JOIN instruments i ON i.instrument_id = l.instrument_id
+WHERE l.seq IN (SELECT max(seq) FROM protections WHERE kind = 'PROTECTION_SET' GROUP BY instrument_id)
+    AND coalesce(l.collar, l.dynamic_band, l.static_band) IS NOT NULL
+
+-- The steps of every calendar that were not replaced later, past ones included.
+CREATE OR REPLACE VIEW calendar_steps AS
+SELECT c.calendar, make_timestamptz(c.step_time_ns // 1000) AS step_time, c.step_time_ns, c.phase, c.random_end_seconds, c.seq AS set_seq
+FROM (
+    SELECT seq, calendar,
+        unnest(from_json(steps, '[{"step_time_ns": "BIGINT", "random_end_seconds": "INTEGER", "phase": "TEXT"}]'), recursive := true)
+    FROM schedules
+    WHERE steps IS NOT NULL
+) c
+WHERE NOT EXISTS (
+    SELECT 1 FROM schedules later
+    WHERE later.kind = 'CALENDAR_SET' AND later.calendar = c.calendar AND later.seq > c.seq AND coalesce(later.from_time_ns, 0) <= c.step_time_ns)

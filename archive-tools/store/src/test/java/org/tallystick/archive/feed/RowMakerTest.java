@@ -86,6 +86,8 @@ final class RowMakerTest {
             27,
             ExportTable.TRADES,
             26,
+            ExportTable.PHASES,
+            8,
             ExportTable.CONTROLS,
             15);
 
