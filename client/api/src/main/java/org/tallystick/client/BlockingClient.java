@@ -8,6 +8,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
@@ -100,6 +104,33 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
             requests.abandon();
         }
         return RequestClient.outcomeOf(outcome);
+    }
+
+    /**
+     * {@return all entries of a list} For example: {@code list(session().listing().begin(ListKind.LIMITS),
+     * ListedLimitDecoder::new).stream().map(Limit::of)}.
+     *
+     * @param listing of the newest session, at its first page
+     * @param entry   makes a decoder of the list's entries
+     * @param <D>     the decoder
+     * @throws E where the exchange refuses the list, or a page does not come in time
+     */
+    public final <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry) throws E {
+        List<D> entries = new ArrayList<>();
+        while (!listing.isComplete()) {
+            RequestOutcome page = request(listing::requestPage);
+            if (page.status() == RequestOutcome.Status.REFUSED) {
+                boolean isUnknown =
+                        page.reason() == RejectReason.UNSUPPORTED_RULES || page.reason() == RejectReason.BAD_ENUM;
+                throw failure.apply("the exchange refused the list (" + page.reason() + ")"
+                        + (isUnknown ? ": its rules are too old for it; run 'tally cluster upgrade'" : ""));
+            }
+            ListEndDecoder end = page.first(ListEndDecoder::new);
+            if (end != null && !page.hasLostReports() && listing.advance(end)) {
+                entries.addAll(page.all(entry));
+            }
+        }
+        return entries;
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.tallystick.client;
 
 import java.nio.ByteOrder;
+import java.util.List;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -9,10 +10,14 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.client.order.AlertBuilder;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.Listing;
+import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.order.MessageSender;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.order.QuoteBuilder;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
+import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.HashRequestEncoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionEncoder;
@@ -87,6 +92,8 @@ public abstract class ExchangeCommands {
     private OrderBuilder orderBuilder;
     private ChangeBuilder changeBuilder;
     private AlertBuilder alertBuilder;
+    private QuoteBuilder quoteBuilder;
+    private MassCancelBuilder massCancelBuilder;
 
     /** Makes a writer whose messages carry no time. */
     protected ExchangeCommands() {}
@@ -205,6 +212,41 @@ public abstract class ExchangeCommands {
         return changeBuilder.begin(defaultAccountId, instrumentId);
     }
 
+    /**
+     * Begins a mass quote: {@code quote(ABC).bid(100, 9_98).ask(100, 10_02).send()}.
+     *
+     * @param instrumentId its first instrument
+     * @return the same builder each time
+     */
+    public QuoteBuilder quote(int instrumentId) {
+        if (quoteBuilder == null) {
+            quoteBuilder = new QuoteBuilder(new Sender());
+        }
+        return quoteBuilder.begin(defaultAccountId, instrumentId);
+    }
+
+    /** {@return the session's builder of mass cancels by conditions, begun anew} */
+    public MassCancelBuilder cancelWhere() {
+        if (massCancelBuilder == null) {
+            massCancelBuilder = new MassCancelBuilder(new Sender());
+        }
+        return massCancelBuilder.begin(defaultAccountId);
+    }
+
+    /**
+     * Replaces the steps of a calendar from an instant on; role operator. An {@code AdminReport} answers it.
+     *
+     * @param name       of the calendar, which its first message creates
+     * @param fromTimeNs steps at or after it are removed; {@link #ABSENT}: all
+     * @param steps      up to 64, in the order of their times
+     * @return clientSeq or a negative result
+     */
+    public long calendar(String name, long fromTimeNs, List<ScheduledStep> steps) {
+        CalendarRequestEncoder message = new CalendarRequestEncoder();
+        return send(
+                message, () -> ScheduledStep.write(steps, message.calendar(name).fromTime(fromTimeNs)));
+    }
+
     /** {@return the session's builder of alerts, begun anew} */
     public AlertBuilder alert() {
         if (alertBuilder == null) {
@@ -213,7 +255,7 @@ public abstract class ExchangeCommands {
         return alertBuilder.begin(defaultAccountId);
     }
 
-    /** {@return a new walk through instruments, participants, accounts, live orders or alerts} */
+    /** {@return a new walk through one of the exchange's lists} */
     public Listing listing() {
         return new Listing(new Sender());
     }

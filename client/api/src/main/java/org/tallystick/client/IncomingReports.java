@@ -10,13 +10,20 @@ import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedBlockDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.entry.ListedSessionDecoder;
+import org.tallystick.codecs.entry.ListedStepDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
 
 /** The reports of a session: handed on in order, each once; what is missing is asked for again. */
 final class IncomingReports {
@@ -36,6 +43,8 @@ final class IncomingReports {
     private final ListEndDecoder listEnd = new ListEndDecoder();
     private final AlertReportDecoder alertReport = new AlertReportDecoder();
     private final RequestRepeatedDecoder requestRepeated = new RequestRepeatedDecoder();
+    private final MassQuoteReportDecoder massQuoteReport = new MassQuoteReportDecoder();
+    private final MassCancelReportDecoder cancelReport = new MassCancelReportDecoder();
     private long nextSeq;
     private int losses;
     private boolean isMissing;
@@ -144,6 +153,26 @@ final class IncomingReports {
                 listener.onAlertReport(alertReport.wrapAndApplyHeader(buffer, offset, header));
             case RequestRepeatedDecoder.TEMPLATE_ID ->
                 listener.onRequestRepeated(requestRepeated.wrapAndApplyHeader(buffer, offset, header));
+            default -> deliverOfVersion2(buffer, offset, templateId);
+        }
+    }
+
+    private void deliverOfVersion2(DirectBuffer buffer, int offset, int templateId) {
+        switch (templateId) {
+            case MassQuoteReportDecoder.TEMPLATE_ID ->
+                listener.onMassQuoteReport(massQuoteReport.wrapAndApplyHeader(buffer, offset, header));
+            case MassCancelReportDecoder.TEMPLATE_ID ->
+                listener.onMassCancelReport(cancelReport.wrapAndApplyHeader(buffer, offset, header));
+            case TradeBustReportDecoder.TEMPLATE_ID ->
+                listener.onTradeBustReport(new TradeBustReportDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedLimitDecoder.TEMPLATE_ID ->
+                listener.onListedLimit(new ListedLimitDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedBlockDecoder.TEMPLATE_ID ->
+                listener.onListedBlock(new ListedBlockDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedProtectionDecoder.TEMPLATE_ID ->
+                listener.onListedProtection(new ListedProtectionDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedStepDecoder.TEMPLATE_ID ->
+                listener.onListedStep(new ListedStepDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {
                 // A report of a later version: its number counts, its content is not for this release.
             }

@@ -14,6 +14,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.tallystick.client.RequestOutcome.Status;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassCancelRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
@@ -40,6 +42,9 @@ public final class RequestClient {
     private final Deque<Request> waiting = new ArrayDeque<>();
     private final NavigableMap<Long, Request> sent = new TreeMap<>();
 
+    /** How the final report of a mass cancel is known. */
+    private record MassCancel(int reportTemplateId, long id) {}
+
     private static final class Request {
         private final CompletableFuture<RequestOutcome> future = new CompletableFuture<>();
         private final RequestOutcome outcome = new RequestOutcome();
@@ -50,7 +55,7 @@ public final class RequestClient {
         private int lossesBefore;
 
         /** Null unless it is a mass cancel. */
-        private Long massCancelId;
+        private MassCancel massCancel;
     }
 
     /**
@@ -130,7 +135,7 @@ public final class RequestClient {
         }
         if (session.unacknowledged() == 0
                 && !sent.isEmpty()
-                && sent.values().stream().anyMatch(request -> request.massCancelId == null)) {
+                && sent.values().stream().anyMatch(request -> request.massCancel == null)) {
             session.dialog().askWhetherAllIsReported();
         }
         return count;
@@ -170,7 +175,7 @@ public final class RequestClient {
                 queue.remove();
                 request.sinceNs = nowNs;
                 request.lossesBefore = session.dialog().losses();
-                request.massCancelId = massCancelId(request.clientSeq);
+                request.massCancel = massCancel(request.clientSeq);
                 sent.put(request.clientSeq, request);
             }
             if (request.clientSeq != HELD) {
@@ -180,13 +185,24 @@ public final class RequestClient {
         return false;
     }
 
-    private Long massCancelId(long clientSeq) {
+    private MassCancel massCancel(long clientSeq) {
         UnacknowledgedMessages messages = session.dialog().unacknowledged();
-        return messages.orders(clientSeq).templateId() == OrderMassCancelRequestDecoder.TEMPLATE_ID
-                ? new OrderMassCancelRequestDecoder()
-                        .wrapAndApplyHeader(messages.buffer(), messages.offset(clientSeq), new MessageHeaderDecoder())
-                        .massCancelId()
-                : null;
+        int offset = messages.offset(clientSeq);
+        return switch (messages.orders(clientSeq).templateId()) {
+            case OrderMassCancelRequestDecoder.TEMPLATE_ID ->
+                new MassCancel(
+                        OrderMassCancelReportDecoder.TEMPLATE_ID,
+                        new OrderMassCancelRequestDecoder()
+                                .wrapAndApplyHeader(messages.buffer(), offset, new MessageHeaderDecoder())
+                                .massCancelId());
+            case MassCancelRequestDecoder.TEMPLATE_ID ->
+                new MassCancel(
+                        MassCancelReportDecoder.TEMPLATE_ID,
+                        new MassCancelRequestDecoder()
+                                .wrapAndApplyHeader(messages.buffer(), offset, new MessageHeaderDecoder())
+                                .massCancelId());
+            default -> null;
+        };
     }
 
     private void end(Request request, Status status, RejectReason reason) {
@@ -206,28 +222,40 @@ public final class RequestClient {
         public void onReport(DirectBuffer report, int templateId, long clientSeq) {
             onReportedBelow(clientSeq);
             Request request = sent.isEmpty() ? null : requestOf(report, templateId, clientSeq);
-            if (request != null && (request.outcome.add(report, templateId) || request.endsAtFirstReport)) {
+            if (request != null
+                    && (request.outcome.add(report, templateId)
+                            || request.endsAtFirstReport && request.outcome.isAnswered())) {
                 end(request);
             }
         }
 
         private Request requestOf(DirectBuffer report, int templateId, long clientSeq) {
             Request cause = sent.get(clientSeq);
-            if (templateId != OrderMassCancelReportDecoder.TEMPLATE_ID) {
-                // A mass cancel may end millions of orders.
-                boolean isSkipped =
-                        cause != null && cause.massCancelId != null && templateId == ExecutionReportDecoder.TEMPLATE_ID;
-                return isSkipped ? null : cause;
+            if (templateId == MassCancelReportDecoder.TEMPLATE_ID) {
+                long id = RequestOutcome.decode(report, new MassCancelReportDecoder())
+                        .massCancelId();
+                MassCancel done = new MassCancel(templateId, id);
+                // Unlike the older mass cancels, these do not end in the order in which they came.
+                return cause != null && done.equals(cause.massCancel) ? cause : oldest(done);
             }
-            // The timer or a later request may complete a mass cancel. Only a refusal always comes at once.
-            OrderMassCancelReportDecoder done = RequestOutcome.decode(report, new OrderMassCancelReportDecoder());
-            Long id = done.massCancelId();
-            return done.reason() != RejectReason.NONE
-                    ? cause
-                    : sent.values().stream()
-                            .filter(request -> id.equals(request.massCancelId))
-                            .findFirst()
-                            .orElse(null);
+            if (templateId == OrderMassCancelReportDecoder.TEMPLATE_ID) {
+                // The timer or a later request may complete a mass cancel. Only a refusal always comes at once.
+                OrderMassCancelReportDecoder done = RequestOutcome.decode(report, new OrderMassCancelReportDecoder());
+                return done.reason() == RejectReason.NONE
+                        ? oldest(new MassCancel(templateId, done.massCancelId()))
+                        : cause;
+            }
+            // A mass cancel may end millions of orders.
+            boolean isSkipped =
+                    cause != null && cause.massCancel != null && templateId == ExecutionReportDecoder.TEMPLATE_ID;
+            return isSkipped ? null : cause;
+        }
+
+        private Request oldest(MassCancel done) {
+            return sent.values().stream()
+                    .filter(request -> done.equals(request.massCancel))
+                    .findFirst()
+                    .orElse(null);
         }
 
         @Override
@@ -244,7 +272,7 @@ public final class RequestClient {
         public void onReportedBelow(long clientSeq) {
             if (!sent.isEmpty() && sent.firstKey() < clientSeq) {
                 List.copyOf(sent.headMap(clientSeq).values()).stream()
-                        .filter(request -> request.massCancelId == null)
+                        .filter(request -> request.massCancel == null)
                         .forEach(RequestClient.this::end);
             }
         }

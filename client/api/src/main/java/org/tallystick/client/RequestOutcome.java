@@ -6,20 +6,29 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.entry.AdminReportDecoder;
+import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.RefusalDecoder;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
 
 /** What became of a request of a {@link RequestClient}, with copies of the reports that it caused. */
 public final class RequestOutcome {
@@ -47,6 +56,9 @@ public final class RequestOutcome {
     private Status status = Status.UNKNOWN;
     private RejectReason reason = RejectReason.NONE;
     private OrderField rejectField;
+    private String badField;
+    private Refusal refusal;
+    private boolean isAnswered;
     private long logPosition;
     private boolean hasLostReports;
 
@@ -70,6 +82,52 @@ public final class RequestOutcome {
     /** {@return the field of an order that the refusal names, or null} */
     public OrderField rejectField() {
         return rejectField;
+    }
+
+    /** {@return the field of an operator command that the refusal names, by its name in the schema; or null} */
+    public String badField() {
+        return badField;
+    }
+
+    /**
+     * {@return what the limit, block or collar says that refused the request, or null} Of a mass quote, it is about the first
+     * side that one of them refused. A mass quote counts as {@code REFUSED} only if all its sides are.
+     */
+    public Refusal refusal() {
+        return refusal;
+    }
+
+    /**
+     * {@return whether a report is of a kind that answers a request} All others tell what the exchange did by itself. Those may
+     * come before the answer, and with its {@code clientSeq}: a scheduled uncross or an expiry happens in the transaction of
+     * whichever command comes next.
+     *
+     * @param report of an order
+     */
+    public static boolean isAnswer(ExecutionReportDecoder report) {
+        return switch (report.execType()) {
+            case NEW, REJECTED, REPLACED, ORDER_STATUS -> true;
+            case RESTATED -> report.restateReason() == RestateReason.NULL_VAL;
+            case CANCELED ->
+                report.cancelReason() == CancelReason.REQUESTED
+                        || report.cancelReason() == CancelReason.REDUCED_TO_ZERO
+                        || report.cancelReason() == CancelReason.REPLACED_BELOW_FILLED;
+            default -> false;
+        };
+    }
+
+    private static boolean isAnswer(DirectBuffer report, int templateId) {
+        return switch (templateId) {
+            case ExecutionReportDecoder.TEMPLATE_ID -> isAnswer(decode(report, new ExecutionReportDecoder()));
+            case AlertReportDecoder.TEMPLATE_ID ->
+                decode(report, new AlertReportDecoder()).status() != AlertStatus.TRIGGERED;
+            default -> templateId != TradeBustReportDecoder.TEMPLATE_ID;
+        };
+    }
+
+    /** Whether the first report has come that answers the request. */
+    boolean isAnswered() {
+        return isAnswered;
     }
 
     /** {@return the log position in the last report, 0 without any} */
@@ -117,6 +175,13 @@ public final class RequestOutcome {
     boolean add(DirectBuffer original, int templateId) {
         DirectBuffer report = new UnsafeBuffer(new byte[original.capacity()]);
         original.getBytes(0, report.byteArray());
+        if (!isAnswered && isAnswer(report, templateId)) {
+            isAnswered = true;
+            // Only an operator's command has effects before its answer.
+            if (templateId != AdminReportDecoder.TEMPLATE_ID) {
+                reports.clear();
+            }
+        }
         reports.add(report);
         logPosition = new ReportHeaderDecoder().wrap(report, BODY).logPosition();
         status = status == Status.UNKNOWN ? Status.APPLIED : status;
@@ -124,20 +189,27 @@ public final class RequestOutcome {
             case ExecutionReportDecoder.TEMPLATE_ID -> {
                 ExecutionReportDecoder execution = decode(report, new ExecutionReportDecoder());
                 if (execution.execType() == ExecType.REJECTED) {
-                    refuse(execution.rejectReason(), execution.rejectField());
+                    refuse(execution.rejectReason(), execution.rejectField(), execution.refusal());
                 }
                 return false;
             }
             case OrderCancelRejectDecoder.TEMPLATE_ID -> {
                 OrderCancelRejectDecoder reject = decode(report, new OrderCancelRejectDecoder());
-                refuse(reject.reason(), reject.rejectField());
+                refuse(reject.reason(), reject.rejectField(), reject.refusal());
             }
             case OrderMassCancelReportDecoder.TEMPLATE_ID ->
-                refuse(decode(report, new OrderMassCancelReportDecoder()).reason(), null);
+                refuse(decode(report, new OrderMassCancelReportDecoder()).reason(), null, null);
             case BusinessMessageRejectDecoder.TEMPLATE_ID ->
-                refuse(decode(report, new BusinessMessageRejectDecoder()).reason(), null);
-            case AdminReportDecoder.TEMPLATE_ID ->
-                refuse(decode(report, new AdminReportDecoder()).reason(), null);
+                refuse(decode(report, new BusinessMessageRejectDecoder()).reason(), null, null);
+            case AdminReportDecoder.TEMPLATE_ID -> {
+                AdminReportDecoder admin = decode(report, new AdminReportDecoder());
+                refuse(admin.reason(), null, null);
+                badField = admin.badField().isEmpty() ? null : admin.badField();
+            }
+            case MassQuoteReportDecoder.TEMPLATE_ID -> {
+                onQuotes(decode(report, new MassQuoteReportDecoder()));
+                return false;
+            }
             case RequestRepeatedDecoder.TEMPLATE_ID -> {
                 RequestRepeatedDecoder repeated = decode(report, new RequestRepeatedDecoder());
                 boolean isSame = repeated.reason() == RejectReason.DUPLICATE_REQUEST;
@@ -145,6 +217,7 @@ public final class RequestOutcome {
             }
             default -> {
                 return templateId == ListEndDecoder.TEMPLATE_ID
+                        || templateId == MassCancelReportDecoder.TEMPLATE_ID
                         || templateId == HashReportDecoder.TEMPLATE_ID
                         || templateId == AuctionIndicativeDecoder.TEMPLATE_ID;
             }
@@ -152,11 +225,21 @@ public final class RequestOutcome {
         return true;
     }
 
+    private void onQuotes(MassQuoteReportDecoder report) {
+        List<RejectReason> reasons = new ArrayList<>();
+        report.sides().forEach(side -> reasons.add(side.reason()));
+        refusal = Refusal.of(report.refusal());
+        if (!reasons.isEmpty() && !reasons.contains(RejectReason.NONE)) {
+            set(Status.REFUSED, refusal == null ? reasons.get(0) : refusal.reason());
+        }
+    }
+
     /** Of the orders of a pair or a bracket, the one that caused the refusal counts. */
-    private void refuse(RejectReason why, OrderField field) {
+    private void refuse(RejectReason why, OrderField field, RefusalDecoder details) {
         if (why != RejectReason.NONE && (status != Status.REFUSED || reason == RejectReason.LINKED_ORDER_REJECTED)) {
             set(Status.REFUSED, why);
             rejectField = field == OrderField.NULL_VAL ? null : field;
+            refusal = Refusal.comesWith(why) ? Refusal.of(details) : null;
         }
     }
 

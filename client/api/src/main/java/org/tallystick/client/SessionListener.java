@@ -1,5 +1,9 @@
 package org.tallystick.client;
 
+import org.tallystick.client.protection.Block;
+import org.tallystick.client.protection.Limit;
+import org.tallystick.client.protection.Protection;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
@@ -9,14 +13,21 @@ import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedBlockDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.entry.ListedSessionDecoder;
+import org.tallystick.codecs.entry.ListedStepDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 
@@ -46,7 +57,7 @@ public interface SessionListener {
 
     /**
      * A new order did not reach the exchange in time, see {@link SessionConfig#maxAge}: it was not applied and never will
-     * be. Its number is used up. Called for each order of a pair or a bracket, and also for the orders of a message that
+     * be. Its number is used up. Called for each order of a pair, a bracket or a mass quote, and also for the orders of a message that
      * {@link #onMessageReject} has named with {@code UNSUPPORTED_RULES}.
      *
      * @param clientSeq number of the message
@@ -180,6 +191,55 @@ public interface SessionListener {
      * @param report whether the body was the same, and what became of the first request
      */
     default void onRequestRepeated(RequestRepeatedDecoder report) {}
+
+    /**
+     * A mass quote was applied. No execution report tells of the orders that it placed, kept or replaced.
+     *
+     * @param report what became of each side
+     */
+    default void onMassQuoteReport(MassQuoteReportDecoder report) {}
+
+    /**
+     * A mass cancel by conditions is complete.
+     *
+     * @param report how many orders it found and cancelled
+     */
+    default void onMassCancelReport(MassCancelReportDecoder report) {}
+
+    /**
+     * An operator has busted a trade of an order of this session. The order is unchanged, and may have ended.
+     *
+     * @param report the trade and the order
+     */
+    default void onTradeBustReport(TradeBustReportDecoder report) {}
+
+    /**
+     * An entry of the list of limits.
+     *
+     * @param report see {@link Limit#of}
+     */
+    default void onListedLimit(ListedLimitDecoder report) {}
+
+    /**
+     * An entry of the list of blocks.
+     *
+     * @param report see {@link Block#of}
+     */
+    default void onListedBlock(ListedBlockDecoder report) {}
+
+    /**
+     * An entry of the list of protections.
+     *
+     * @param report see {@link Protection#of}
+     */
+    default void onListedProtection(ListedProtectionDecoder report) {}
+
+    /**
+     * An entry of an instrument's schedule.
+     *
+     * @param report see {@link ScheduledStep#of}
+     */
+    default void onListedStep(ListedStepDecoder report) {}
 
     /**
      * A message was refused before it reached the session's sequence. After {@code UNSUPPORTED_RULES}, for a message that

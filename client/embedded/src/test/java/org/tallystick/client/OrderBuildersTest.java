@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.client.order.ContingencyType;
 import org.tallystick.client.order.Listing;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.entry.AlertReportDecoder;
@@ -285,7 +286,11 @@ class OrderBuildersTest implements SessionListener {
         assertThrows(IllegalStateException.class, () -> order(1).buy(1).send());
         assertThrows(
                 IllegalStateException.class,
-                () -> order(1).buy(1).limit(99).takeProfit(110).send());
+                () -> order(1).buy(1)
+                        .limit(99)
+                        .takeProfit(110)
+                        .link(ContingencyType.ONE_CANCELS_OTHER)
+                        .send());
         assertThrows(IllegalArgumentException.class, () -> order(1).text("x".repeat(37)));
         assertEquals(0, session.unacknowledged());
     }

@@ -56,7 +56,7 @@ public final class Listing {
         return this;
     }
 
-    /** Lists only the orders or alerts of this instrument. */
+    /** Lists only the orders or alerts of this instrument. The list {@code SCHEDULE} needs one. */
     public Listing instrument(int instrumentId) {
         this.instrumentId = instrumentId;
         return this;

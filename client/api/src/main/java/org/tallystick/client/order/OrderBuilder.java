@@ -35,6 +35,8 @@ import org.tallystick.codecs.types.TrailUnit;
  * session.order(ABC).sell(100).limit(10_05).postOnly().send();
  * session.order(ABC).sell(100).limit(11_00).or().stop(9_50).send();
  * session.order(ABC).buy(100).limit(10_00).takeProfit(11_00).stopLoss(9_50).send();
+ * session.order(ABC).buy(100).limit(10_00).takeProfit(11_00).stopLoss(9_50).oneReducesOther().send();
+ * session.order(ABC).buy(100).market().trailingStopLoss(25, TrailUnit.TICKS).send();
  * }</pre>
  *
  * <p>A session has one builder and allocates nothing for an order. Its next {@code order} begins anew.
@@ -66,6 +68,7 @@ public final class OrderBuilder {
     private int accountId;
     private int count;
     private boolean isBracket;
+    private boolean hasStopLoss;
 
     // What the present leg has from the first order, and loses with a side or a time in force of its own.
     private boolean inheritsShortSale;
@@ -97,6 +100,7 @@ public final class OrderBuilder {
     public OrderBuilder begin(int accountId, int instrumentId) {
         count = 0;
         isBracket = false;
+        hasStopLoss = false;
         return account(accountId).linkedOrder(instrumentId);
     }
 
@@ -322,17 +326,46 @@ public final class OrderBuilder {
         return leg(false);
     }
 
-    /** Makes the order the entry of a bracket. Further calls are for the take-profit, until {@link #stopLoss}. */
+    /**
+     * Makes the order the entry of a bracket. Further calls are for the take-profit, until {@link #stopLoss}. A bracket with
+     * only one of the two needs version 3 of the rules.
+     */
     public OrderBuilder takeProfit(long limit) {
         require(count == 1, "takeProfit comes right after the entry");
         isBracket = true;
         return leg(true).limit(limit);
     }
 
-    /** Completes a bracket. Further calls are for its stop. */
+    /** Completes a bracket, with or without a take-profit. Further calls are for its stop. */
     public OrderBuilder stopLoss(long stopPrice) {
-        require(isBracket && count == PAIR, "stopLoss comes after takeProfit");
-        return leg(true).stop(stopPrice);
+        return stopLeg().stop(stopPrice);
+    }
+
+    /** As {@link #stopLoss}, with a stop that trails from the entry's first fill on. It implies {@link #oneReducesOther}. */
+    public OrderBuilder trailingStopLoss(long offset, TrailUnit unit) {
+        stopLeg().trailingStop(offset, unit);
+        return tagged[0].get(OrderField.CONTINGENCY_TYPE) == ABSENT ? oneReducesOther() : this;
+    }
+
+    private OrderBuilder stopLeg() {
+        require(count == (isBracket ? PAIR : 1), "stopLoss comes after the entry or after takeProfit");
+        require(!hasStopLoss, "a bracket has one stopLoss");
+        isBracket = true;
+        hasStopLoss = true;
+        return leg(true);
+    }
+
+    /** A fill of one order of the pair, or of one leg of the bracket, takes as much off the other, and does not cancel it. */
+    public OrderBuilder oneReducesOther() {
+        return link(ContingencyType.ONE_REDUCES_OTHER);
+    }
+
+    /** States how the orders of the pair or bracket are linked, before or after they are said. It needs version 3 of the rules. */
+    public OrderBuilder link(ContingencyType type) {
+        for (int leg = 0; leg < count; leg++) {
+            tagged[leg].set(OrderField.CONTINGENCY_TYPE, type.value());
+        }
+        return this;
     }
 
     /** Begins a further day order that takes nothing from the first: two are a pair, three a bracket. */
@@ -379,10 +412,15 @@ public final class OrderBuilder {
      * Sends the order. After a negative result nothing was sent, and the call can be repeated.
      *
      * @return clientSeq, with a {@code Trader} the id of the dialog; or a negative result
-     * @throws IllegalStateException where an order has no side or no type, or a bracket no stop
+     * @throws IllegalStateException where an order has no side or no type
      */
     public long send() {
-        require(!isBracket || count == BRACKET, "a bracket needs stopLoss");
+        if (isBracket && count == PAIR) {
+            require(
+                    tagged[0].get(OrderField.CONTINGENCY_TYPE) != ContingencyType.ONE_CANCELS_OTHER.value(),
+                    "a bracket in which one cancels the other needs takeProfit and stopLoss");
+            link(ContingencyType.ONE_TRIGGERS_OTHER);
+        }
         for (int i = count - 1; i >= 0; i--) {
             require(view.wrap(orders, i * LENGTH).side() != Side.NULL_VAL, "an order needs buy or sell");
             require(view.ordType() != OrdType.NULL_VAL, "an order needs a type: limit, market, stop, ...");

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -11,12 +12,10 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
 import org.tallystick.codecs.types.AlertStatus;
-import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.RestateReason;
 
 /** Requests in the order of their calls: held until the session takes them, then kept until they are answered. */
 final class RequestQueue {
@@ -149,8 +148,10 @@ final class RequestQueue {
             order = dialogs.recover(report);
         }
         if (order != null) {
-            boolean isAnswer =
-                    request != null && request.change != null && request.id == order.id && isAskedFor(report);
+            boolean isAnswer = request != null
+                    && request.change != null
+                    && request.id == order.id
+                    && RequestOutcome.isAnswer(report);
             dialogs.apply(order, report);
             if (isAnswer) {
                 answerChange(request, null);
@@ -176,19 +177,6 @@ final class RequestQueue {
             release(request);
         }
         return found;
-    }
-
-    /** The exchange may also change an order by itself in the transaction of a request. */
-    private static boolean isAskedFor(ExecutionReportDecoder report) {
-        return switch (report.execType()) {
-            case REPLACED, ORDER_STATUS -> true;
-            case RESTATED -> report.restateReason() == RestateReason.NULL_VAL;
-            case CANCELED ->
-                report.cancelReason() == CancelReason.REQUESTED
-                        || report.cancelReason() == CancelReason.REDUCED_TO_ZERO
-                        || report.cancelReason() == CancelReason.REPLACED_BELOW_FILLED;
-            default -> false;
-        };
     }
 
     void onAlertReport(AlertReportDecoder report) {

@@ -1,0 +1,79 @@
+package org.tallystick.client.protection;
+
+import java.util.Locale;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.LimitKind;
+import org.tallystick.codecs.types.RefusalDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Scope;
+
+/**
+ * What a limit, a block or a collar says of an order that it refuses.
+ *
+ * @param limitKind   the limit; null for a block or a collar
+ * @param scope       whose limit or block it is; null for a collar
+ * @param limitValue  what the limit allows, with four decimals; else {@link #ABSENT}
+ * @param asked       what the order would have made of it, with four decimals; else {@link #ABSENT}
+ * @param collarPrice the furthest price that the collar allows; else {@link #ABSENT}
+ */
+public record Refusal(LimitKind limitKind, Scope scope, long limitValue, long asked, long collarPrice) {
+    /** Value of a number that is not there. */
+    public static final long ABSENT = Long.MIN_VALUE;
+
+    /**
+     * {@return the refusal that a report or an event states, or null where it states none}
+     *
+     * @param wire the message's {@code refusal()}, which is null in a message of an older version
+     */
+    public static Refusal of(RefusalDecoder wire) {
+        if (wire == null || wire.limitScope() == Scope.NULL_VAL && wire.collarPrice() == ABSENT) {
+            return null;
+        }
+        return new Refusal(
+                wire.limitKind() == LimitKind.NULL_VAL ? null : wire.limitKind(),
+                wire.limitScope() == Scope.NULL_VAL ? null : wire.limitScope(),
+                wire.limitValue(),
+                wire.limitAsked(),
+                wire.collarPrice());
+    }
+
+    /**
+     * {@return whether a message with this reason states a refusal}
+     *
+     * @param reason of a reject
+     */
+    public static boolean comesWith(RejectReason reason) {
+        return reason == RejectReason.LIMIT_EXCEEDED
+                || reason == RejectReason.BLOCKED
+                || reason == RejectReason.PRICE_COLLAR;
+    }
+
+    /** {@return {@code LIMIT_EXCEEDED}, {@code BLOCKED} or {@code PRICE_COLLAR}} */
+    public RejectReason reason() {
+        if (limitKind != null) {
+            return RejectReason.LIMIT_EXCEEDED;
+        }
+        return scope == null ? RejectReason.PRICE_COLLAR : RejectReason.BLOCKED;
+    }
+
+    /**
+     * {@return a sentence without capital and full stop} For example: "the account's limit ORDER_QUANTITY (quantity of one
+     * order) is 1000, and 1500 was asked".
+     *
+     * @param priceDecimals of the order's instrument, for the edge of the collar
+     */
+    public String text(int priceDecimals) {
+        if (scope == null) {
+            return "the price is beyond the collar, which ends at " + DecimalText.toString(collarPrice, priceDecimals);
+        }
+        String owner = "the " + scope.name().toLowerCase(Locale.ROOT);
+        if (limitKind == null) {
+            return owner + " is blocked until an operator releases it";
+        }
+        return owner + "'s limit " + limitKind + " (" + Limit.meaning(limitKind) + ") is "
+                + Limit.decimalText(limitValue)
+                + ", and " + (asked > MessageLimits.MAX_DECIMAL ? "more than " : "")
+                + Limit.decimalText(Math.min(asked, MessageLimits.MAX_DECIMAL)) + " was asked";
+    }
+}
