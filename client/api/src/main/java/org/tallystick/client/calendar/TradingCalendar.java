@@ -1,0 +1,253 @@
+package org.tallystick.client.calendar;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.TradingPhase;
+
+/**
+ * A calendar file, whose format is in {@code docs/protection.md}. It turns local times into the instants that an exchange
+ * follows. Immutable.
+ *
+ * <pre>{@code
+ * TradingCalendar calendar = TradingCalendar.read(file);
+ * for (CalendarMessage message : calendar.messages(Instant.now())) {
+ *     client.request(() -> message.send(session));
+ * }
+ * }</pre>
+ */
+public final class TradingCalendar {
+    /** Most steps of one range of time: a quarter of what an exchange holds. */
+    public static final int MAX_STEPS = MessageLimits.MAX_CALENDAR_STEPS / 4;
+
+    private static final int DEFAULT_DAYS_AHEAD = 366;
+    private static final Instant LATEST = Instant.parse("2250-01-01T00:00:00Z");
+
+    /** A step, and the line that states its time. */
+    private record Stated(Instant time, TradingPhase phase, int randomEndSeconds, int line) {
+        /** The exchange takes only positive times, and a flow may begin at 0. */
+        ScheduledStep step() {
+            long timeNs = ChronoUnit.NANOS.between(Instant.EPOCH, time);
+            return timeNs > 0 ? new ScheduledStep(timeNs, phase, randomEndSeconds) : new ScheduledStep(1, phase, 0);
+        }
+    }
+
+    private final String name;
+    private final CalendarFile file;
+
+    private TradingCalendar(String defaultName, CalendarFile file) {
+        this.name = file.name == null ? defaultName : file.name;
+        this.file = file;
+    }
+
+    /**
+     * {@return the calendar in a file} It may be in UTF-8, UTF-16 or Windows-1252, with any line ends.
+     *
+     * @param path its name up to the first dot names the calendar, unless the file states a name
+     * @throws IOException       if it cannot be read
+     * @throws CalendarException if it is no good calendar, or larger than 256 KiB
+     */
+    public static TradingCalendar read(Path path) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            byte[] bytes = in.readNBytes(CalendarLine.MAX_FILE_BYTES + 1);
+            checkSize(bytes.length);
+            return parse(String.valueOf(path.getFileName()).replaceFirst("\\..*", ""), CalendarLine.decode(bytes));
+        }
+    }
+
+    /**
+     * {@return the calendar in a text}
+     *
+     * @param defaultName names the calendar, unless the text states a name
+     * @param text        as in a calendar file
+     * @throws CalendarException if it is no good calendar
+     */
+    public static TradingCalendar parse(String defaultName, String text) {
+        checkSize(text.length());
+        return new TradingCalendar(defaultName, new CalendarFile(text));
+    }
+
+    private static void checkSize(int length) {
+        if (length > CalendarLine.MAX_FILE_BYTES) {
+            throw new CalendarException(
+                    0,
+                    "file",
+                    "it is larger than " + CalendarLine.MAX_FILE_BYTES / 1024 + " KiB, so it is no calendar");
+        }
+    }
+
+    /** {@return the name under which instruments follow it} */
+    public String name() {
+        return name;
+    }
+
+    /** {@return the zone of its local times} */
+    public ZoneId zone() {
+        return file.zone;
+    }
+
+    /**
+     * {@return the messages that load {@link #steps(Instant)} under the calendar's name}
+     *
+     * @param now the exchange's time
+     * @throws CalendarException as {@link #steps(Instant)}, and for a name that cannot be
+     */
+    public List<CalendarMessage> messages(Instant now) {
+        return CalendarMessage.of(name, now, steps(now));
+    }
+
+    /**
+     * {@return the steps as far ahead as the file says} See {@link #steps(Instant, Instant)}.
+     *
+     * @param now the exchange's time
+     * @throws CalendarException also if no step lies ahead
+     */
+    public List<ScheduledStep> steps(Instant now) {
+        int byDefault = file.until == null ? DEFAULT_DAYS_AHEAD : CalendarFile.MAX_DAYS_AHEAD;
+        int days = file.daysAhead > 0 ? file.daysAhead : byDefault;
+        List<ScheduledStep> steps = steps(now, now.plus(Duration.ofDays(days)));
+        if (steps.isEmpty() || steps.get(steps.size() - 1).timeNs() <= ChronoUnit.NANOS.between(Instant.EPOCH, now)) {
+            throw file.until != null
+                            && file.until.isBefore(
+                                    LocalDate.ofInstant(now, file.zone).plusDays(days))
+                    ? new CalendarException(
+                            file.untilLine,
+                            "until",
+                            "no trading is left up to " + file.until + ". Add the next holidays, and move this date")
+                    : new CalendarException(0, "ahead", "there is no trading day in the next " + days + " days");
+        }
+        return steps;
+    }
+
+    /**
+     * {@return the steps of a range of time, in order} The first is the last one at or before {@code from}, which gives the phase
+     * of that hour. Days are whole, so the last step closes the last day that begins at or before {@code to}. A local time that
+     * exists twice means the first of the two instants. The setting {@code ahead} does not count here, but {@code until} does.
+     *
+     * @param from between 1970 and 2250
+     * @param to   the same
+     * @throws CalendarException for a local time that does not exist, days that overlap, or more than {@link #MAX_STEPS} steps
+     */
+    public List<ScheduledStep> steps(Instant from, Instant to) {
+        if (from.isBefore(Instant.EPOCH) || to.isBefore(from) || to.isAfter(LATEST)) {
+            throw new CalendarException(
+                    0, "range", "expected two times in order between 1970 and 2250, not " + from + " and " + to);
+        }
+        List<Stated> steps = new ArrayList<>();
+        LocalDate last = LocalDate.ofInstant(to, file.zone);
+        for (LocalDate date = lastBegun(from); !date.isAfter(last); date = date.plusDays(1)) {
+            if (hasBegun(date, to)) {
+                addDay(steps, date, from);
+            }
+            if (steps.size() > MAX_STEPS) {
+                throw new CalendarException(
+                        0,
+                        "ahead",
+                        "up to " + date + " there are more than " + MAX_STEPS + " steps. Look less far ahead");
+            }
+        }
+        return steps.stream().map(Stated::step).toList();
+    }
+
+    private LocalDate lastBegun(Instant time) {
+        LocalDate today = LocalDate.ofInstant(time, file.zone);
+        return Stream.iterate(today, date -> date.minusDays(1))
+                .limit(CalendarFile.MAX_DAYS_AHEAD)
+                .filter(date -> hasBegun(date, time))
+                .findFirst()
+                .orElse(today);
+    }
+
+    private boolean hasBegun(LocalDate date, Instant time) {
+        TradingDay day = file.day(date);
+        return day != null
+                && !local(date, day.periods().get(0).start())
+                        .atZone(file.zone)
+                        .toInstant()
+                        .isAfter(time);
+    }
+
+    private void addDay(List<Stated> steps, LocalDate date, Instant from) {
+        TradingDay day = file.day(date);
+        TradingDay.Period first = day.periods().get(0);
+        int random = 0;
+        // A day that begins as the one before it ends leaves no time to close.
+        if (!steps.isEmpty() && last(steps).time().equals(instant(date, first.start(), first.line(), from))) {
+            random = steps.remove(steps.size() - 1).randomEndSeconds();
+        }
+        for (TradingDay.Period period : day.periods()) {
+            add(
+                    steps,
+                    new Stated(
+                            instant(date, period.start(), period.line(), from), period.phase(), random, period.line()),
+                    from);
+            random = period.randomEndSeconds();
+        }
+        TradingDay.Period end = day.last();
+        add(
+                steps,
+                new Stated(instant(date, end.end(), end.line(), from), TradingPhase.CLOSED, random, end.line()),
+                from);
+    }
+
+    private void add(List<Stated> steps, Stated next, Instant from) {
+        Instant time = next.time();
+        if (!time.isAfter(from)) {
+            steps.clear();
+        } else if (!steps.isEmpty()) {
+            Stated before = last(steps);
+            Instant latest = before.time().plusSeconds(before.randomEndSeconds());
+            if (!time.isAfter(latest)) {
+                throw new CalendarException(
+                        next.line(),
+                        "time",
+                        text(time) + " overlaps the phase of line " + before.line() + ", which can last until "
+                                + text(latest));
+            }
+        }
+        steps.add(next);
+    }
+
+    /** A time that did not exist does no harm once it is past. */
+    private Instant instant(LocalDate date, int seconds, int line, Instant from) {
+        LocalDateTime local = local(date, seconds);
+        Instant time = local.atZone(file.zone).toInstant();
+        ZoneOffsetTransition change = file.zone.getRules().getTransition(local);
+        if (change != null && change.isGap() && time.isAfter(from)) {
+            throw new CalendarException(
+                    line,
+                    "time",
+                    local.toLocalTime() + " does not exist on " + local.toLocalDate() + " in " + file.zone
+                            + ": the clocks go from "
+                            + change.getDateTimeBefore().toLocalTime() + " to "
+                            + change.getDateTimeAfter().toLocalTime()
+                            + ". Give that day its own phases with 'day " + date + ":', or make it a holiday");
+        }
+        return time;
+    }
+
+    private String text(Instant time) {
+        return LocalDateTime.ofInstant(time, file.zone).toString().replace('T', ' ');
+    }
+
+    private static LocalDateTime local(LocalDate date, int seconds) {
+        return date.atStartOfDay().plusSeconds(seconds);
+    }
+
+    private static Stated last(List<Stated> steps) {
+        return steps.get(steps.size() - 1);
+    }
+}
