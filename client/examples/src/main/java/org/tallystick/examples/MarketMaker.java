@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.trading.Bust;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Ending;
 import org.tallystick.client.trading.MarketSetup;
@@ -14,6 +15,7 @@ import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.client.trading.TraderListener;
 import org.tallystick.client.trading.TradingException;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.embedded.RemoteExchange;
 
@@ -73,8 +75,7 @@ public final class MarketMaker implements TraderListener, AutoCloseable {
         System.out.println("quoting ABC around " + abc.priceText(middle));
         while (!isDone.getAsBoolean()) {
             if (trader.isReady() && System.nanoTime() - pauseEndNs >= 0) {
-                bid = quote(bid, Side.BUY, middle - HALF_SPREAD_TICKS * tick);
-                ask = quote(ask, Side.SELL, middle + HALF_SPREAD_TICKS * tick);
+                quote(middle - HALF_SPREAD_TICKS * tick, middle + HALF_SPREAD_TICKS * tick);
             }
             trader.idle(trader.poll());
         }
@@ -82,8 +83,23 @@ public final class MarketMaker implements TraderListener, AutoCloseable {
         return new OwnCount(orders, fills, ends, position);
     }
 
+    /** One mass quote moves both sides. An exchange with older rules gets an order for each. */
+    private void quote(long bidPrice, long askPrice) {
+        if (!trader.rules("ABC").has(Rules.Feature.CONTROLS)) {
+            bid = order(bid, Side.BUY, bidPrice);
+            ask = order(ask, Side.SELL, askPrice);
+        } else if (trader.pendingRequests() == 0 && !(stands(Side.BUY, bidPrice) && stands(Side.SELL, askPrice))) {
+            trader.quote("ABC").bid(SIZE, bidPrice).ask(SIZE, askPrice).send();
+        }
+    }
+
+    private boolean stands(Side side, long price) {
+        Dialog order = trader.quoted("ABC", side);
+        return order != null && order.price() == price;
+    }
+
     /** Returns the id of this side's order. A new one goes only after the end of the old one. */
-    private long quote(long id, Side side, long price) {
+    private long order(long id, Side side, long price) {
         Dialog order = trader.dialog(id);
         if (order == null || order.isEnded()) {
             OrderBuilder next = trader.order("ABC").limit(price);
@@ -105,6 +121,11 @@ public final class MarketMaker implements TraderListener, AutoCloseable {
         fills++;
         position += order.side() == Side.BUY ? quantity : -quantity;
         middle = order.price();
+    }
+
+    @Override
+    public void onBust(Bust bust) {
+        position -= bust.side() == Side.BUY ? bust.quantity() : -bust.quantity();
     }
 
     @Override

@@ -51,11 +51,36 @@ public final class AccountPosition {
             return;
         }
         quantity.add(signedQty);
-        if (quantity.signum() != before) {
-            basisCost.clear();
-            basisCost.addProduct(price, quantity.capped(), EXTRA_SCALE);
-            basisQty.set(quantity);
+        // A flat position keeps its average, because a bust may open it again.
+        if (quantity.signum() != before && quantity.signum() != 0) {
+            openAt(price);
         }
+    }
+
+    /**
+     * Takes a busted fill out. Quantity, cash and total profit are then as if it had never been. So is the average price,
+     * unless the position has shrunk and grown again since, or has changed its side. Not for the positions of a feed.
+     *
+     * @param price     of the fill
+     * @param signedQty of the fill, negative for a sale
+     */
+    public void bust(long price, long signedQty) {
+        cash.addProduct(price, signedQty);
+        quantity.add(-signedQty);
+        int side = basisQty.signum();
+        if (side == Long.signum(signedQty)) {
+            basisCost.addProduct(price, -signedQty, EXTRA_SCALE);
+            basisQty.add(-signedQty);
+        }
+        if (side == 0 || basisQty.signum() != side || quantity.signum() == -side) {
+            openAt(price);
+        }
+    }
+
+    private void openAt(long price) {
+        basisCost.clear();
+        basisCost.addProduct(price, quantity.capped(), EXTRA_SCALE);
+        basisQty.set(quantity);
     }
 
     /** {@return the number of the account} */

@@ -8,26 +8,34 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AlertReportEncoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassCancelReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectEncoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportEncoder;
 import org.tallystick.codecs.entry.ReportHeaderEncoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.entry.TradeBustReportEncoder;
 import org.tallystick.codecs.events.AlertCancelledDecoder;
 import org.tallystick.codecs.events.AlertSetDecoder;
 import org.tallystick.codecs.events.AlertTriggeredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MassCancelCompletedDecoder;
+import org.tallystick.codecs.events.MassCancelEndedDecoder;
 import org.tallystick.codecs.events.MassCancelRejectedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.types.AlertStateDecoder;
 import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.RefusalDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
@@ -63,6 +71,12 @@ public final class DropCopy {
     private final AlertStateDecoder alertState = new AlertStateDecoder();
     private final AlertReportEncoder alert = new AlertReportEncoder();
     private final AlertReportDecoder alertCopy = new AlertReportDecoder();
+
+    private final MassCancelEndedDecoder ended = new MassCancelEndedDecoder();
+    private final MassCancelReportEncoder cancelReport = new MassCancelReportEncoder();
+    private final MassCancelReportDecoder cancelReportCopy = new MassCancelReportDecoder();
+    private final TradeBustReportEncoder bust = new TradeBustReportEncoder();
+    private final TradeBustReportDecoder bustCopy = new TradeBustReportDecoder();
 
     private final List<Subscriber> subscribers = new ArrayList<>();
 
@@ -163,6 +177,13 @@ public final class DropCopy {
                     tellMassCancel(0, refused.reason());
                 }
             }
+            case MassCancelEndedDecoder.TEMPLATE_ID -> {
+                // A kill has no such report.
+                if (ended.wrapAndApplyHeader(event, offset, eventHeader).reason() == CancelReason.MASS_CANCEL
+                        && begin(ended.sessionId())) {
+                    tellMassCancelEnded();
+                }
+            }
             case AlertSetDecoder.TEMPLATE_ID -> onAlert(AlertStatus.SET, event, offset);
             case AlertCancelledDecoder.TEMPLATE_ID -> onAlert(AlertStatus.CANCELLED, event, offset);
             case AlertTriggeredDecoder.TEMPLATE_ID -> onAlert(AlertStatus.TRIGGERED, event, offset);
@@ -187,6 +208,38 @@ public final class DropCopy {
         }
     }
 
+    /** The event does not name the sessions of the orders, which may have ended long ago. */
+    void onBust(TradeBustedDecoder event, Side side) {
+        boolean isBuy = side == Side.BUY;
+        int accountId = isBuy ? event.buyAccountId() : event.sellAccountId();
+        if (begin(0, names.account(accountId).participantId())) {
+            stamp(bust.wrapAndApplyHeader(buffer, 0, header).header());
+            bust.tradeId(event.tradeId()).price(event.price()).quantity(event.quantity());
+            bust.orderId(isBuy ? event.buyOrderId() : event.sellOrderId());
+            bust.clOrdId(isBuy ? event.buyClOrdId() : event.sellClOrdId());
+            bust.accountId(accountId).instrumentId(event.instrumentId()).side(side);
+            bustCopy.wrap(buffer, BLOCK, bust.sbeBlockLength(), bust.sbeSchemaVersion());
+            for (int i = 0; i < receivers.size(); i++) {
+                receivers.get(i).onTradeBustReport(participantId, bustCopy);
+            }
+        }
+    }
+
+    private void tellMassCancelEnded() {
+        stamp(cancelReport.wrapAndApplyHeader(buffer, 0, header).header());
+        cancelReport.massCancelId(ended.massCancelId());
+        cancelReport.found(ended.found()).cancelled(ended.cancelled()).tooLate(ended.tooLate());
+        cancelReport.participantId(ended.participantId()).accountId(ended.accountId());
+        cancelReport
+                .targetSessionId(ended.targetSessionId())
+                .instrumentId(ended.instrumentId())
+                .side(ended.side());
+        cancelReportCopy.wrap(buffer, BLOCK, cancelReport.sbeBlockLength(), cancelReport.sbeSchemaVersion());
+        for (int i = 0; i < receivers.size(); i++) {
+            receivers.get(i).onMassCancelReport(participantId, cancelReportCopy);
+        }
+    }
+
     void onFill(TradeDecoder trade, ReplicaOrder order) {
         if (begin(order.sessionId)) {
             execution.ofFill(trade, order);
@@ -199,8 +252,12 @@ public final class DropCopy {
      * may name the account of another participant.
      */
     private boolean begin(int session) {
+        return begin(session, names.session(session).participantId());
+    }
+
+    private boolean begin(int session, int participant) {
         sessionId = session;
-        participantId = names.session(session).participantId();
+        participantId = participant;
         long reportSeq = lastReportSeq(participantId) + 1;
         lastReportSeqs.put(participantId, reportSeq);
         receivers.clear();
@@ -215,7 +272,7 @@ public final class DropCopy {
     }
 
     private void stamp(ReportHeaderEncoder report) {
-        boolean isCause = sessionId == transaction.causeSessionId();
+        boolean isCause = sessionId != 0 && sessionId == transaction.causeSessionId();
         report.reportSeq(lastReportSeq(participantId))
                 .clientSeq(isCause ? transaction.causeClientSeq() : ReportHeaderEncoder.clientSeqNullValue())
                 .logPosition(transaction.logPosition())
@@ -239,7 +296,12 @@ public final class DropCopy {
         event.getOrigClOrdText(buffer.byteArray(), BLOCK + texts);
         event.getClOrdText(buffer.byteArray(), BLOCK + OrderCancelRejectEncoder.clOrdTextEncodingOffset());
         int version = eventHeader.version();
-        int length = version == 0 ? texts : OrderCancelRejectEncoder.BLOCK_LENGTH;
+        int length = version == 0 ? texts : OrderCancelRejectEncoder.refusalEncodingOffset();
+        RefusalDecoder refusal = event.refusal();
+        if (refusal != null) {
+            buffer.putBytes(BLOCK + length, refusal.buffer(), refusal.offset(), RefusalDecoder.ENCODED_LENGTH);
+            length = OrderCancelRejectEncoder.BLOCK_LENGTH;
+        }
         header.version(version).blockLength(length);
         for (int i = 0; i < receivers.size(); i++) {
             receivers.get(i).onOrderCancelReject(participantId, cancelRejectCopy.wrap(buffer, BLOCK, length, version));

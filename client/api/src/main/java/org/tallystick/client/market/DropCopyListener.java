@@ -2,14 +2,16 @@ package org.tallystick.client.market;
 
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
 
 /**
  * Hears the reports on a participant's orders from all its sessions. They are the messages that the sessions got, and are
- * valid during the call only.
+ * valid during the call only. Each side of a mass quote has execution reports here, like any order.
  *
- * <p>Their {@code header().reportSeq()} is the <em>drop copy number</em>. It counts all four kinds of report below for one
+ * <p>Their {@code header().reportSeq()} is the <em>drop copy number</em>. It counts all kinds of report below for one
  * participant: from 1, without gaps, and alike in every feed of the exchange. It is neither the session's report number nor
  * the channel number of the gateway's WebSocket, which have the same field name.
  */
@@ -45,4 +47,20 @@ public interface DropCopyListener {
      * @param report        as the session that set it got it
      */
     default void onAlertReport(int participantId, AlertReportDecoder report) {}
+
+    /**
+     * A mass cancel by conditions was completed.
+     *
+     * @param participantId number of the participant that asked
+     * @param report        as the session that asked got it
+     */
+    default void onMassCancelReport(int participantId, MassCancelReportDecoder report) {}
+
+    /**
+     * An operator has busted a trade of an order.
+     *
+     * @param participantId number of the participant
+     * @param report        as the session that entered the order got it, but with the session number 0
+     */
+    default void onTradeBustReport(int participantId, TradeBustReportDecoder report) {}
 }

@@ -21,13 +21,16 @@ import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrdStatus;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.RefusalDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TrailUnit;
@@ -36,6 +39,7 @@ import org.tallystick.codecs.types.TrailUnit;
 final class ExecutionCopy {
     private static final int BLOCK = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int TERMS = ExecutionReportEncoder.termsEncodingOffset();
+    private static final int REFUSAL = ExecutionReportEncoder.refusalEncodingOffset();
     private static final long ABSENT = Long.MIN_VALUE;
 
     private final MessageHeaderDecoder eventHeader = new MessageHeaderDecoder();
@@ -60,6 +64,8 @@ final class ExecutionCopy {
     /** The version of the schema that the report states. */
     private int version;
 
+    private int blockLength;
+
     ExecutionCopy() {
         header.version(0).blockLength(TERMS);
         report.orderId(ABSENT)
@@ -75,6 +81,8 @@ final class ExecutionCopy {
         terms.ocoOrderId(ABSENT).bracketOrderId(ABSENT).selfTradeGroup(OrderTermsEncoder.selfTradeGroupNullValue());
         terms.trailUnit(TrailUnit.NULL_VAL).pegType(PegType.NULL_VAL);
         terms.selfTradePrevention(SelfTradePrevention.NULL_VAL).standing(Standing.NULL_VAL);
+        report.refusal().limitValue(ABSENT).limitAsked(ABSENT).collarPrice(ABSENT);
+        report.refusal().limitKind(LimitKind.NULL_VAL).limitScope(Scope.NULL_VAL);
         blank = Arrays.copyOf(bytes, BLOCK + ExecutionReportEncoder.BLOCK_LENGTH);
     }
 
@@ -83,7 +91,7 @@ final class ExecutionCopy {
     }
 
     ExecutionReportDecoder decoder() {
-        return decoder.wrap(buffer, BLOCK, version == 0 ? TERMS : ExecutionReportEncoder.BLOCK_LENGTH, version);
+        return decoder.wrap(buffer, BLOCK, blockLength, version);
     }
 
     /** Of an event that begins with the state of an order. */
@@ -94,7 +102,9 @@ final class ExecutionCopy {
                 order.leavesQty(),
                 order.cumQty(),
                 order.flags().getRaw());
-        append(tagged.read(event, offset, 0));
+        if (!tagged.read(event, offset, 0).isEmpty()) {
+            append(tagged);
+        }
         report.orderId(order.orderId()).clOrdId(order.clOrdId()).price(order.price());
         report.accountId(order.accountId()).instrumentId(order.instrumentId());
         report.side(order.side()).ordType(order.ordType()).timeInForce(order.timeInForce());
@@ -156,12 +166,16 @@ final class ExecutionCopy {
         report.execType(ExecType.REJECTED).ordStatus(OrdStatus.REJECTED);
         report.rejectReason(event.reason()).rejectField(event.rejectField());
         report.terms().stopPx(event.stopPx()).displayQty(event.displayQty());
-        append(tagged.read(event.buffer(), event.offset() - BLOCK, 0));
+        RefusalDecoder refusal = event.refusal();
+        if (refusal != null) {
+            buffer.putBytes(BLOCK + REFUSAL, refusal.buffer(), refusal.offset(), RefusalDecoder.ENCODED_LENGTH);
+            append(tagged.read(event.buffer(), event.offset() - BLOCK, 0));
+        }
     }
 
     private void begin(OrderTermsDecoder terms, long leavesQty, long cumQty, int flags) {
         buffer.putBytes(0, blank);
-        version = 0;
+        state(0, TERMS);
         if (terms != null) {
             extend();
             buffer.putBytes(BLOCK + TERMS, terms.buffer(), terms.offset(), OrderTermsDecoder.ENCODED_LENGTH);
@@ -172,15 +186,19 @@ final class ExecutionCopy {
     }
 
     private void extend() {
-        version = ExecutionReportEncoder.SCHEMA_VERSION;
-        header.version(version).blockLength(ExecutionReportEncoder.BLOCK_LENGTH);
+        state(ExecutionReportEncoder.SCHEMA_VERSION, REFUSAL);
     }
 
+    private void state(int newVersion, int length) {
+        version = newVersion;
+        blockLength = length;
+        header.version(version).blockLength(length);
+    }
+
+    /** A report of version 2 has the group, also without any term. */
     private void append(TaggedTerms terms) {
-        if (!terms.isEmpty()) {
-            terms.write(buffer, BLOCK + ExecutionReportEncoder.BLOCK_LENGTH);
-            version = TaggedTerms.VERSION;
-            header.version(version);
-        }
+        state(TaggedTerms.VERSION, ExecutionReportEncoder.BLOCK_LENGTH);
+        TaggedTerms.beginGroup(buffer, BLOCK + blockLength);
+        terms.appendTo(buffer, BLOCK + blockLength, 0);
     }
 }

@@ -15,9 +15,14 @@ import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.NextPhaseSetDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.ProtectionSetDecoder;
+import org.tallystick.codecs.events.ReferencePriceSetDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.Side;
 
 /** What a feed knows, and how a transaction changes it. Events wait for their commit, so nobody sees half of one. */
 final class FeedState implements EventHandler {
@@ -34,6 +39,10 @@ final class FeedState implements EventHandler {
     private final AuctionIndicativeChangedDecoder indicative = new AuctionIndicativeChangedDecoder();
     private final AuctionUncrossedDecoder uncross = new AuctionUncrossedDecoder();
     private final TradeDecoder trade = new TradeDecoder();
+    private final TradeBustedDecoder bust = new TradeBustedDecoder();
+    private final ProtectionSetDecoder protection = new ProtectionSetDecoder();
+    private final ReferencePriceSetDecoder reference = new ReferencePriceSetDecoder();
+    private final NextPhaseSetDecoder nextPhase = new NextPhaseSetDecoder();
     private int waitingBytes;
     private int waitingEvents;
 
@@ -185,6 +194,16 @@ final class FeedState implements EventHandler {
                 uncross.wrapAndApplyHeader(buffer, offset, header);
                 subscribers.onUncross(market.book(uncross.instrumentId()), uncross.price(), uncross.volume());
             }
+            case ProtectionSetDecoder.TEMPLATE_ID ->
+                subscribers.onProtection(market.book(
+                        protection.wrapAndApplyHeader(buffer, offset, header).instrumentId()));
+            case ReferencePriceSetDecoder.TEMPLATE_ID ->
+                subscribers.onProtection(market.book(
+                        reference.wrapAndApplyHeader(buffer, offset, header).instrumentId()));
+            case NextPhaseSetDecoder.TEMPLATE_ID ->
+                subscribers.onNextPhase(market.book(
+                        nextPhase.wrapAndApplyHeader(buffer, offset, header).instrumentId()));
+            case TradeBustedDecoder.TEMPLATE_ID -> applyBust(buffer, offset);
             default -> dropCopy.onEvent(templateId, buffer, offset);
         }
         return templateId;
@@ -201,5 +220,15 @@ final class FeedState implements EventHandler {
         positions.open(sell.accountId, sell.book).fill(trade.price(), -trade.quantity());
         dropCopy.onFill(trade, sell);
         subscribers.onTrade(buy.book, trade.tradeId(), trade.price(), trade.quantity(), trade.aggressor());
+    }
+
+    private void applyBust(DirectBuffer buffer, int offset) {
+        ReplicaBook book =
+                market.book(bust.wrapAndApplyHeader(buffer, offset, header).instrumentId());
+        positions.open(bust.buyAccountId(), book).bust(bust.price(), bust.quantity());
+        dropCopy.onBust(bust, Side.BUY);
+        positions.open(bust.sellAccountId(), book).bust(bust.price(), -bust.quantity());
+        dropCopy.onBust(bust, Side.SELL);
+        subscribers.onBust(book, bust.tradeId(), bust.price(), bust.quantity());
     }
 }

@@ -56,6 +56,30 @@ public interface MarketListener {
     default void onUncross(ReplicaBook book, long price, long volume) {}
 
     /**
+     * An operator has busted a trade. The book's sums and the positions no longer have it; its last price stays.
+     *
+     * @param book     of the instrument
+     * @param tradeId  number of the trade
+     * @param price    of the trade
+     * @param quantity of the trade
+     */
+    default void onBust(ReplicaBook book, long tradeId, long price, long quantity) {}
+
+    /**
+     * An operator has set collar and bands, or their reference price. They also move with each trade, without this call.
+     *
+     * @param book of the instrument, with its new {@link ReplicaBook#lowerBand} and so on
+     */
+    default void onProtection(ReplicaBook book) {}
+
+    /**
+     * What the exchange will do next by itself has changed.
+     *
+     * @param book of the instrument, with its new {@link ReplicaBook#nextPhase}
+     */
+    default void onNextPhase(ReplicaBook book) {}
+
+    /**
      * An order of a book changed.
      *
      * @param book         of the instrument

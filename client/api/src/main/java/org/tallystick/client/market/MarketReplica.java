@@ -9,12 +9,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.EventStreamException;
+import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.NextPhaseSetDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.events.OrderCancelledDecoder;
 import org.tallystick.codecs.events.OrderExpiredDecoder;
@@ -23,6 +25,9 @@ import org.tallystick.codecs.events.OrderReplacedDecoder;
 import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.ProtectionSetDecoder;
+import org.tallystick.codecs.events.ReferencePriceSetDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
 import org.tallystick.codecs.schema.OrderView;
@@ -50,6 +55,11 @@ public final class MarketReplica {
     private final PhaseChangedDecoder phaseChanged = new PhaseChangedDecoder();
     private final AuctionIndicativeChangedDecoder indicative = new AuctionIndicativeChangedDecoder();
     private final AccountDefinedDecoder accountDefined = new AccountDefinedDecoder();
+
+    private final ProtectionSetDecoder protectionSet = new ProtectionSetDecoder();
+    private final ReferencePriceSetDecoder referencePrice = new ReferencePriceSetDecoder();
+    private final NextPhaseSetDecoder nextPhase = new NextPhaseSetDecoder();
+    private final TradeBustedDecoder busted = new TradeBustedDecoder();
 
     private final Long2ObjectHashMap<ReplicaOrder> orders = new Long2ObjectHashMap<>();
     private final ArrayDeque<ReplicaOrder> unused = new ArrayDeque<>();
@@ -108,6 +118,27 @@ public final class MarketReplica {
                 accountDefined.wrapAndApplyHeader(buffer, offset, header);
                 accountNames.put(accountDefined.accountId(), accountDefined.name());
             }
+            default -> onControl(templateId, buffer, offset);
+        }
+    }
+
+    private void onControl(int templateId, DirectBuffer buffer, int offset) {
+        switch (templateId) {
+            case ProtectionSetDecoder.TEMPLATE_ID ->
+                book(protectionSet.wrapAndApplyHeader(buffer, offset, header).instrumentId())
+                        .protect(protectionSet);
+            case ReferencePriceSetDecoder.TEMPLATE_ID -> {
+                long price = referencePrice
+                        .wrapAndApplyHeader(buffer, offset, header)
+                        .price();
+                book(referencePrice.instrumentId()).protection.references(price, price);
+            }
+            case NextPhaseSetDecoder.TEMPLATE_ID ->
+                book(nextPhase.wrapAndApplyHeader(buffer, offset, header).instrumentId()).nextPhase =
+                        NextPhase.of(nextPhase);
+            case TradeBustedDecoder.TEMPLATE_ID ->
+                book(busted.wrapAndApplyHeader(buffer, offset, header).instrumentId())
+                        .busted(busted.price(), busted.quantity());
             default -> {
                 // Not about the market.
             }
@@ -170,7 +201,7 @@ public final class MarketReplica {
     private void onRestated(OrderRestatedDecoder event) {
         OrderStateDecoder state = event.order();
         ReplicaOrder order = live(state.orderId());
-        if (event.reason() == RestateReason.DECREMENTED) {
+        if (event.reason() == RestateReason.DECREMENTED || event.reason() == RestateReason.OTHER_FILLED) {
             order.terms(event.terms());
             lowerTo(state);
             return;
@@ -189,7 +220,7 @@ public final class MarketReplica {
         long quantity = event.quantity();
         ReplicaOrder buy = fill(event.buy(), quantity, event.aggressor() != AggressorSide.BUY);
         fill(event.sell(), quantity, event.aggressor() != AggressorSide.SELL);
-        buy.book.traded(event.price(), quantity);
+        buy.book.traded(event.price(), quantity, event.aggressor() == AggressorSide.NONE);
     }
 
     private ReplicaOrder fill(TradeSideDecoder side, long quantity, boolean isAtRest) {

@@ -64,6 +64,27 @@ final class MarketSubscribers implements MarketListener {
     }
 
     @Override
+    public void onBust(ReplicaBook book, long tradeId, long price, long quantity) {
+        for (Subscriber each : all) {
+            each.of(book).onBust(book, tradeId, price, quantity);
+        }
+    }
+
+    @Override
+    public void onProtection(ReplicaBook book) {
+        for (Subscriber each : all) {
+            each.of(book).onProtection(book);
+        }
+    }
+
+    @Override
+    public void onNextPhase(ReplicaBook book) {
+        for (Subscriber each : all) {
+            each.of(book).onNextPhase(book);
+        }
+    }
+
+    @Override
     public void onOrder(ReplicaBook book, BookChange change, long orderId, Side side, long price, long displayedQty) {
         for (Subscriber each : all) {
             each.of(book).onOrder(book, change, orderId, side, price, displayedQty);

@@ -5,7 +5,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.client.protection.NextPhase;
+import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -32,7 +36,10 @@ public final class ReplicaBook {
     final Long2ObjectHashMap<ReplicaOrder> waiting = new Long2ObjectHashMap<>();
     final WideNumber tradedQty = new WideNumber();
     final WideNumber tradedNotional = new WideNumber();
+    final PriceProtection protection;
+
     TradingPhase phase = TradingPhase.CLOSED;
+    NextPhase nextPhase;
     long lastPrice = Long.MIN_VALUE;
     long indicativePrice = Long.MIN_VALUE;
     long indicativeVolume;
@@ -40,6 +47,7 @@ public final class ReplicaBook {
     long trades;
     long changes;
     boolean isInJournal;
+    private boolean hasSettings;
 
     /** @param ordered whether levels are kept in order all the time, as depth needs */
     ReplicaBook(InstrumentDefinedDecoder event, boolean ordered, BookChanges journal) {
@@ -58,6 +66,7 @@ public final class ReplicaBook {
         this.bids = new ReplicaSide(this, Side.BUY, ordered);
         this.asks = new ReplicaSide(this, Side.SELL, ordered);
         this.journal = journal;
+        this.protection = new PriceProtection(Math.max(1, tickSize));
     }
 
     void rest(ReplicaOrder order) {
@@ -98,17 +107,50 @@ public final class ReplicaBook {
         order.displayedQty -= gone;
     }
 
-    void traded(long price, long quantity) {
+    void traded(long price, long quantity, boolean isAuction) {
         trades++;
         lastPrice = price;
         tradedNotional.addProduct(price, quantity);
         tradedQty.add(quantity);
+        if (isProtected() && isAuction) {
+            protection.auctioned(price);
+        } else if (isProtected()) {
+            protection.traded(price);
+        }
+    }
+
+    /** The last price and the reference prices stay, as they do at the exchange. */
+    void busted(long price, long quantity) {
+        trades--;
+        tradedNotional.addProduct(price, -quantity);
+        tradedQty.add(-quantity);
+    }
+
+    void protect(ProtectionSetDecoder event) {
+        protect(new PriceProtection.Settings(
+                event.collar(),
+                event.dynamicBand(),
+                event.staticBand(),
+                event.minTicks(),
+                event.auctionSeconds(),
+                event.randomEndSeconds()));
+        protection.references(event.referencePrice(), event.staticReferencePrice());
+    }
+
+    void protect(PriceProtection.Settings settings) {
+        protection.set(settings);
+        hasSettings = !settings.equals(PriceProtection.Settings.NONE);
+    }
+
+    /** Whether trades move its reference prices. */
+    boolean isProtected() {
+        return hasSettings || protection.reference() != PriceProtection.ABSENT;
     }
 
     /** An indicative result holds only during a call. */
     void enter(TradingPhase next) {
         phase = next;
-        if (next == TradingPhase.CONTINUOUS || next == TradingPhase.HALTED || next == TradingPhase.CLOSED) {
+        if (!CallPhases.include(next)) {
             indicate(Long.MIN_VALUE, 0, 0);
         }
     }
@@ -215,7 +257,47 @@ public final class ReplicaBook {
         return lastPrice;
     }
 
-    /** {@return the number of its trades} */
+    /** {@return what the exchange will do next by itself, and when; null where it will do nothing} */
+    public NextPhase nextPhase() {
+        return nextPhase;
+    }
+
+    /** {@return the widths of its collar and bands, {@link PriceProtection.Settings#NONE} where nothing is set} */
+    public PriceProtection.Settings protection() {
+        return protection.settings();
+    }
+
+    /** {@return the price around which collar and dynamic band lie, or {@link Long#MIN_VALUE}} */
+    public long referencePrice() {
+        return protection.reference();
+    }
+
+    /** {@return the price around which the static band lies, or {@link Long#MIN_VALUE}} */
+    public long staticReferencePrice() {
+        return protection.staticReference();
+    }
+
+    /** {@return the lowest price that may trade now; {@link Long#MIN_VALUE} without a band or a reference price} */
+    public long lowerBand() {
+        return protection.band(false);
+    }
+
+    /** {@return the highest price that may trade now; {@link Long#MIN_VALUE} without a band or a reference price} */
+    public long upperBand() {
+        return protection.band(true);
+    }
+
+    /** {@return the lowest limit of a sell; {@link Long#MIN_VALUE} without a collar or a reference price} */
+    public long lowerCollar() {
+        return protection.collar(false);
+    }
+
+    /** {@return the highest limit of a buy; {@link Long#MIN_VALUE} without a collar or a reference price} */
+    public long upperCollar() {
+        return protection.collar(true);
+    }
+
+    /** {@return the number of its trades} Here and in the two sums, a busted trade does not count. */
     public long trades() {
         return trades;
     }

@@ -4,6 +4,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderFlagsDecoder;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.codecs.types.Side;
@@ -168,6 +169,11 @@ public final class ReplicaOrder {
     /** {@return the bits of its {@code OrderFlags}} */
     public int flags() {
         return flags;
+    }
+
+    /** {@return whether it is a side of a mass quote} */
+    public boolean isQuote() {
+        return OrderFlagsDecoder.quote((byte) flags);
     }
 
     /** {@return the book of its instrument} */

@@ -13,14 +13,17 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.protection.NextPhase;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** The bytes of a feed's state: a mark with the format, its place, definitions, books, positions, counts and a CRC-32. */
+/** The bytes of a feed's state: a mark with the format, its place, definitions, books, positions, counts, protections and a CRC-32. */
 final class SavedFeed {
     /** {@code TSFEED01} in ASCII. */
     private static final long MARK = 0x5453_4645_4544_3031L;
@@ -54,6 +57,11 @@ final class SavedFeed {
             out.writeInt(state.dropCopy.lastReportSeqs.size());
             for (long participantId : new TreeSet<>(state.dropCopy.lastReportSeqs.keySet())) {
                 put(out, participantId, state.dropCopy.lastReportSeqs.get(participantId));
+            }
+            for (ReplicaBook book : state.market.books()) {
+                if (book.isProtected() || book.nextPhase != null) {
+                    writeProtection(out, book);
+                }
             }
             out.writeInt((int) crc.getValue());
         } catch (IOException e) {
@@ -92,7 +100,39 @@ final class SavedFeed {
         for (int left = in.getInt(); left > 0; left--) {
             state.dropCopy.lastReportSeqs.put(in.getLong(), in.getLong());
         }
+        // They have no count before them, so a state without any is as older releases wrote it.
+        while (in.remaining() > Integer.BYTES) {
+            readProtection(in, state.market.book((int) in.getLong()));
+        }
         return state;
+    }
+
+    private static void writeProtection(DataOutput out, ReplicaBook book) throws IOException {
+        PriceProtection.Settings settings = book.protection();
+        put(out, book.instrumentId, settings.collar(), settings.dynamicBand(), settings.staticBand());
+        put(out, settings.minTicks(), settings.auctionSeconds(), settings.randomEndSeconds());
+        put(out, book.referencePrice(), book.staticReferencePrice());
+        NextPhase next = book.nextPhase;
+        out.writeBoolean(next != null);
+        if (next != null) {
+            put(
+                    out,
+                    next.phase().value(),
+                    next.timeNs(),
+                    next.latestTimeNs(),
+                    next.reason().value());
+        }
+    }
+
+    private static void readProtection(ByteBuffer in, ReplicaBook book) {
+        book.protect(new PriceProtection.Settings(
+                in.getLong(), in.getLong(), in.getLong(), (int) in.getLong(), (int) in.getLong(), (int) in.getLong()));
+        book.protection.references(in.getLong(), in.getLong());
+        if (in.get() != 0) {
+            book.nextPhase = new NextPhase(
+                    TradingPhase.get((short) in.getLong()), in.getLong(), in.getLong(), PhaseReason.get((short)
+                            in.getLong()));
+        }
     }
 
     private static void write(DataOutput out, ReplicaBook book) throws IOException {

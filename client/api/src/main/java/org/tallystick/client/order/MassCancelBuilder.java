@@ -58,7 +58,7 @@ public final class MassCancelBuilder {
         return this;
     }
 
-    /** What the report repeats, from 1. Without it, the builder gives an id that no other request has. */
+    /** What the report repeats, from 1. Without it, and always with a {@code Trader}, the library gives a unique id. */
     public MassCancelBuilder id(long massCancelId) {
         this.massCancelId = massCancelId;
         return this;

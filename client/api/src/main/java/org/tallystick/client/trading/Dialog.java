@@ -1,5 +1,6 @@
 package org.tallystick.client.trading;
 
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
@@ -73,10 +74,25 @@ public interface Dialog {
     /** Why it was {@link Ending#REJECTED}; otherwise null. */
     RejectReason rejectReason();
 
+    /** What the limit, block or collar says that refused the order, or its newest change; otherwise null. Allocates. */
+    default Refusal refusal() {
+        return null;
+    }
+
+    /** Whether it is a side of a mass quote. */
+    default boolean isQuote() {
+        return false;
+    }
+
+    /** After {@link Ending#KEPT}, the id of the dialog that stands for this side; otherwise 0. */
+    default long keptId() {
+        return 0;
+    }
+
     /** Why it was {@link Ending#CANCELLED}; otherwise null. */
     CancelReason cancelReason();
 
-    /** The last execution report: type, time in force, terms, trade id, time. Null where there is none. */
+    /** The last execution report: type, time in force, terms, trade id, time. Null where there is none, as for a new side of a quote. */
     default ExecutionReportDecoder report() {
         return null;
     }

@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.RejectReason;
@@ -23,6 +24,7 @@ final class Dialogs {
     private final int maxEnded;
     private final Long2ObjectHashMap<OrderDialog> byId = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<OrderDialog> byOrderId = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<OrderDialog> quoteSides = new Long2ObjectHashMap<>();
     private final ArrayDeque<OrderDialog> ended = new ArrayDeque<>();
     private final ArrayDeque<OrderDialog> pool = new ArrayDeque<>();
 
@@ -30,6 +32,9 @@ final class Dialogs {
     private long nextId = 1L << 62 | ThreadLocalRandom.current().nextLong(1L << 61);
 
     private int round;
+
+    /** The round that began with the last loss of reports: an order that is older may have had fills that nobody told. */
+    private int lossRound;
 
     /** Sent and unanswered when this round began: their first reports may be lost. */
     private List<OrderDialog> unanswered = List.of();
@@ -61,6 +66,30 @@ final class Dialogs {
         return byId.get(id);
     }
 
+    /** The same, but for a side that was kept the order that stands for it, unless that is forgotten. */
+    OrderDialog standingFor(long id) {
+        OrderDialog order = byId.get(id);
+        return order == null || order.keptId == 0 ? order : byId.get(order.keptId);
+    }
+
+    /** The id of an order's dialog, also of an ended one; 0 where there is none. */
+    long idOf(long orderId) {
+        return byId.values().stream()
+                .filter(order -> order.orderId == orderId)
+                .mapToLong(Dialog::id)
+                .findAny()
+                .orElse(0);
+    }
+
+    /** The live side of an account's quote, or null. */
+    OrderDialog quoted(int accountId, int instrumentId, Side side) {
+        return quoteSides.get(quoteKey(accountId, instrumentId, side));
+    }
+
+    private static long quoteKey(int accountId, int instrumentId, Side side) {
+        return (long) accountId << Integer.SIZE | (long) instrumentId << 1 | (side == Side.BUY ? 0 : 1);
+    }
+
     OrderDialog placedAs(long orderId) {
         return byOrderId.get(orderId);
     }
@@ -82,6 +111,11 @@ final class Dialogs {
     void beginRound() {
         round++;
         unanswered = live(order -> order.isSent && !order.isPlaced());
+    }
+
+    /** Reports are lost, and the round for that has begun. */
+    void onLoss() {
+        lossRound = round;
     }
 
     /** The exchange has listed all live orders, so those without a report in this round are gone. */
@@ -159,7 +193,10 @@ final class Dialogs {
                 end(order, Ending.CANCELLED);
             }
             case EXPIRED -> end(order, Ending.EXPIRED);
-            case REJECTED -> reject(order, report.rejectReason());
+            case REJECTED -> {
+                order.takeRefusal(report.refusal());
+                reject(order, report.rejectReason());
+            }
             default -> {
                 // A status has no news beyond what was caught up with.
             }
@@ -209,18 +246,50 @@ final class Dialogs {
     }
 
     private static boolean isSleeping(ExecutionReportDecoder report) {
-        return report.terms() != null && report.terms().standing() == Standing.SLEEPING;
+        return report != null && report.terms() != null && report.terms().standing() == Standing.SLEEPING;
     }
 
     private static long stopPrice(ExecutionReportDecoder report) {
-        return report.terms() == null ? Dialog.ABSENT : report.terms().stopPx();
+        return report == null || report.terms() == null
+                ? Dialog.ABSENT
+                : report.terms().stopPx();
     }
 
     private void place(OrderDialog order, long orderId) {
         order.orderId = orderId;
         byOrderId.put(orderId, order);
+        if (order.isQuote) {
+            quoteSides.put(quoteKey(order.accountId, order.instrumentId, order.side), order);
+        }
         callbacks.tell(Callbacks.PLACED, order);
         order.settle();
+    }
+
+    /** With another id than its own, it is a kept order whose reports are lost; the comparison brings its fills. */
+    void placeQuote(OrderDialog side, long orderId, long clOrdId) {
+        side.round = side.clOrdId == clOrdId ? round : side.round;
+        side.clOrdId = clOrdId;
+        place(side, orderId);
+    }
+
+    /** The old side of a quote stays in the place of a new one, with the new one's quantity open. */
+    void keep(OrderDialog old, OrderDialog side) {
+        if (old.open() != side.quantity) {
+            old.quantity = old.filled + side.quantity;
+            callbacks.tell(Callbacks.CHANGED, old);
+        }
+        side.keptId = old.id;
+        side.settleAs(old);
+        end(side, Ending.KEPT);
+    }
+
+    void replaceQuote(OrderDialog old) {
+        if (old.round < lossRound) {
+            gone(old);
+        } else {
+            old.cancelReason = CancelReason.QUOTE_REPLACED;
+            end(old, Ending.CANCELLED);
+        }
     }
 
     private void fill(OrderDialog order, long price, long quantity) {
@@ -263,6 +332,9 @@ final class Dialogs {
         order.isOver = true;
         order.isCancelPending = false;
         byOrderId.remove(order.orderId);
+        if (order.isQuote && quoted(order.accountId, order.instrumentId, order.side) == order) {
+            quoteSides.remove(quoteKey(order.accountId, order.instrumentId, order.side));
+        }
         callbacks.tell(Callbacks.ENDED, order);
         order.listener = null;
         order.settle();

@@ -19,5 +19,7 @@ public enum Ending {
     GONE,
 
     /** The session has ended, so this client hears no more. <b>The order may be live</b>; the next client finds it. */
-    SESSION_ENDED
+    SESSION_ENDED,
+    /** A side of a quote that was never placed, because the side before it stays in its place: see {@link Dialog#keptId}. */
+    KEPT
 }

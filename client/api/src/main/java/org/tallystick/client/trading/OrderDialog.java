@@ -3,8 +3,10 @@ package org.tallystick.client.trading;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.RefusalDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
@@ -16,6 +18,11 @@ final class OrderDialog implements Dialog {
     private double pricedValue;
     private long pricedQuantity;
     private boolean hasReport;
+
+    /** Null until an order that this object stood for was refused by a limit, a block or a collar. */
+    private UnsafeBuffer refusalBytes;
+
+    private boolean hasRefusal;
 
     long id;
     long clOrdId;
@@ -33,6 +40,8 @@ final class OrderDialog implements Dialog {
     boolean isCancelPending;
     boolean isKept;
     boolean isSent;
+    boolean isQuote;
+    long keptId;
 
     /** The library gave the client order id, so no other order can have it. */
     boolean hasUniqueName;
@@ -69,6 +78,9 @@ final class OrderDialog implements Dialog {
         pricedValue = 0;
         pricedQuantity = 0;
         hasReport = false;
+        hasRefusal = false;
+        isQuote = false;
+        keptId = 0;
         ending = null;
         rejectReason = null;
         cancelReason = null;
@@ -90,6 +102,7 @@ final class OrderDialog implements Dialog {
         price = news.price();
         quantity = news.orderQty();
         isOver = news.leavesQty() == 0;
+        isQuote = news.flags().quote();
         int blockLength = news.sbeRewind().encodedLength();
         int length = news.sbeDecodedLength();
         if (length > reportBytes.capacity()) {
@@ -98,6 +111,35 @@ final class OrderDialog implements Dialog {
         reportBytes.putBytes(0, news.buffer(), news.offset(), length);
         report.wrap(reportBytes, 0, blockLength, news.actingVersion());
         hasReport = true;
+    }
+
+    /** Takes null where the newest answer has none. */
+    void takeRefusal(RefusalDecoder refusal) {
+        hasRefusal = refusal != null;
+        if (hasRefusal) {
+            if (refusalBytes == null) {
+                refusalBytes = new UnsafeBuffer(new byte[RefusalDecoder.ENCODED_LENGTH]);
+            }
+            refusalBytes.putBytes(0, refusal.buffer(), refusal.offset(), RefusalDecoder.ENCODED_LENGTH);
+        }
+    }
+
+    /** Says what the limit, block or collar says, where one of them is the reason. */
+    TradingException refused(String what, RejectReason reason) {
+        Refusal refusal = refusal();
+        return new TradingException(refusal == null ? what : what + "; " + text(refusal), reason, refusal);
+    }
+
+    private String text(Refusal refusal) {
+        Tradable instrument = catalogue.instrument(instrumentId);
+        return refusal.text(instrument == null ? 0 : instrument.priceDecimals());
+    }
+
+    /** The future of a side that was kept completes with the order that stands for it. */
+    void settleAs(Dialog kept) {
+        if (whenPlaced != null) {
+            whenPlaced.complete(kept.keep());
+        }
     }
 
     void fill(long fillPrice, long fillQuantity) {
@@ -118,7 +160,7 @@ final class OrderDialog implements Dialog {
             return lastChange.whenAnswered.copy();
         }
         if (lastRefusal != null) {
-            fresh.completeExceptionally(new TradingException("a change was refused for " + this, lastRefusal));
+            fresh.completeExceptionally(refused("a change was refused for " + this, lastRefusal));
             return fresh;
         }
         whenPlaced = Objects.requireNonNullElse(whenPlaced, fresh);
@@ -138,7 +180,7 @@ final class OrderDialog implements Dialog {
         if (whenPlaced != null && isPlaced()) {
             whenPlaced.complete(this);
         } else if (whenPlaced != null && isEnded()) {
-            whenPlaced.completeExceptionally(new TradingException(describe(), rejectReason));
+            whenPlaced.completeExceptionally(refused(describe(), rejectReason));
         }
         if (whenEnded != null && ending == Ending.SESSION_ENDED) {
             whenEnded.completeExceptionally(new TradingException(describe()));
@@ -223,6 +265,21 @@ final class OrderDialog implements Dialog {
     }
 
     @Override
+    public Refusal refusal() {
+        return hasRefusal ? Refusal.of(new RefusalDecoder().wrap(refusalBytes, 0)) : null;
+    }
+
+    @Override
+    public boolean isQuote() {
+        return isQuote;
+    }
+
+    @Override
+    public long keptId() {
+        return keptId;
+    }
+
+    @Override
     public CancelReason cancelReason() {
         return cancelReason;
     }
@@ -253,6 +310,7 @@ final class OrderDialog implements Dialog {
     @Override
     public String toString() {
         Object reason = rejectReason == null ? cancelReason : rejectReason;
-        return describe() + (reason == null ? "" : " (" + reason + ")");
+        Refusal refusal = rejectReason == null ? null : refusal();
+        return describe() + (reason == null ? "" : " (" + reason + (refusal == null ? "" : ": " + text(refusal)) + ")");
     }
 }

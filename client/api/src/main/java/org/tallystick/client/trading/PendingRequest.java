@@ -2,16 +2,20 @@ package org.tallystick.client.trading;
 
 import java.util.concurrent.CompletableFuture;
 import org.agrona.ExpandableArrayBuffer;
+import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
+import org.tallystick.codecs.entry.MassQuoteDecoder;
+import org.tallystick.codecs.entry.NewAlertDecoder;
 import org.tallystick.codecs.types.ChangeKind;
 
-/** A pooled message, from the call that makes it to its answer: new orders, a change of one, or an alert. */
+/** A pooled message, from the call that makes it to its answer: new orders, a change of one, a mass cancel or an alert. */
 final class PendingRequest {
-    /** Grows only for a pair or a bracket. */
+    /** Grows only for a message with several orders or ids. */
     final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(256);
 
     int length;
+    int templateId;
 
-    /** Of the first new order, whose legs have the next ids; of the order to change; or of the request for an alert. */
+    /** Of the first new order, whose legs have the next ids; of the order to change; or of a request without an order. */
     long id;
 
     /** How many new orders it has. */
@@ -30,4 +34,16 @@ final class PendingRequest {
     CompletableFuture<Dialog> whenAnswered;
 
     Dialog awaitedOrder;
+
+    boolean isForAlert() {
+        return templateId == NewAlertDecoder.TEMPLATE_ID || templateId == AlertCancelRequestDecoder.TEMPLATE_ID;
+    }
+
+    /** What a request without an order is called. */
+    String name() {
+        if (isForAlert()) {
+            return "the request for an alert";
+        }
+        return templateId == MassQuoteDecoder.TEMPLATE_ID ? "the quote" : "the mass cancel";
+    }
 }

@@ -2,6 +2,7 @@ package org.tallystick.client.trading;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
@@ -9,12 +10,15 @@ import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassCancelRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RefusalDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
 /** Requests in the order of their calls: held until the session takes them, then kept until they are answered. */
@@ -24,6 +28,7 @@ final class RequestQueue {
     private final ExchangeSession session;
     private final Dialogs dialogs;
     private final WaitingAlerts alerts;
+    private final Trader trader;
     private final int maxHeld;
     private final long maxAgeNs;
     private final Listing filler;
@@ -37,7 +42,8 @@ final class RequestQueue {
     private long barrierSeq;
     private long barrierEventSeq;
 
-    RequestQueue(ExchangeSession session, Dialogs dialogs, WaitingAlerts alerts, int maxHeld) {
+    RequestQueue(Trader trader, ExchangeSession session, Dialogs dialogs, WaitingAlerts alerts, int maxHeld) {
+        this.trader = trader;
         this.session = session;
         this.dialogs = dialogs;
         this.alerts = alerts;
@@ -94,7 +100,7 @@ final class RequestQueue {
             if (request.orders > 0 && System.nanoTime() - request.heldSinceNs > maxAgeNs) {
                 endOrders(held.removeFirst(), null);
             } else if (request.change != null && isOver(dialogs.get(request.id))) {
-                answerChange(held.removeFirst(), RejectReason.UNKNOWN_ORDER);
+                answerChange(held.removeFirst(), RejectReason.UNKNOWN_ORDER, null);
             } else if (maySend && offer(request)) {
                 held.removeFirst();
             } else {
@@ -154,7 +160,7 @@ final class RequestQueue {
                     && RequestOutcome.isAnswer(report);
             dialogs.apply(order, report);
             if (isAnswer) {
-                answerChange(request, null);
+                answerChange(request, null, null);
             }
         }
     }
@@ -188,13 +194,61 @@ final class RequestQueue {
         }
     }
 
+    PendingRequest sentAs(long clientSeq) {
+        return sent.get(clientSeq);
+    }
+
+    /** What was asked of a side of a quote goes to the order that was kept in its place, unless that is being cancelled. */
+    void redirectChanges(OrderDialog side, OrderDialog kept) {
+        if (side.lastChange == null || kept.isCancelPending) {
+            return;
+        }
+        for (PendingRequest request : held) {
+            if (request.change != null && request.id == side.id) {
+                request.id = kept.id;
+                request.awaitedOrder = request.awaitedOrder == null ? null : kept.keep();
+            }
+        }
+        kept.lastChange = side.lastChange;
+        kept.isCancelPending = side.isCancelPending;
+        side.lastChange = null;
+    }
+
+    /** The timer may complete a mass cancel, so its report is known by its id. */
+    void onMassCancelReport(MassCancelReportDecoder report) {
+        for (PendingRequest request : sent.values()) {
+            if (request.id == report.massCancelId() && request.templateId == MassCancelRequestDecoder.TEMPLATE_ID) {
+                CompletableFuture<CancelCounts> future = trader.cancelFutures.remove(request.id);
+                release(request);
+                if (future != null) {
+                    future.complete(new CancelCounts(report.cancelled(), report.tooLate()));
+                }
+                return;
+            }
+        }
+    }
+
+    /** Ends a request without an order: for an alert, a mass cancel, or a quote without any side. */
+    private void fail(PendingRequest request, String what, RejectReason reason) {
+        long id = request.id;
+        TradingException cause = new TradingException(what, reason);
+        if (trader.cancelFutures.containsKey(id)) {
+            trader.cancelFutures.remove(id).completeExceptionally(cause);
+        } else if (request.isForAlert()) {
+            alerts.fail(id, cause);
+        } else {
+            trader.callbacks.tell(listener -> listener.onRequestFailed(id, cause));
+        }
+    }
+
     void onGivenUp(long clientSeq) {
         if (sent.containsKey(clientSeq)) {
             endOrders(sent.get(clientSeq), null);
         }
     }
 
-    void onRefused(long clientSeq, RejectReason reason) {
+    /** The details are null unless it is a change that a limit, a block or a collar may have refused. */
+    void onRefused(long clientSeq, RejectReason reason, RefusalDecoder details) {
         PendingRequest request = sent.get(clientSeq);
         if (request == null) {
             return;
@@ -202,9 +256,9 @@ final class RequestQueue {
         if (request.orders > 0) {
             endOrders(request, reason);
         } else if (request.change != null) {
-            answerChange(request, reason);
+            answerChange(request, reason, details);
         } else {
-            alerts.fail(request.id, new TradingException("the request for an alert was refused", reason));
+            fail(request, request.name() + " was refused", reason);
             release(request);
         }
     }
@@ -225,18 +279,22 @@ final class RequestQueue {
         release(request);
     }
 
-    private void answerChange(PendingRequest request, RejectReason refusal) {
+    private void answerChange(PendingRequest request, RejectReason refusal, RefusalDecoder details) {
         boolean isDone =
                 refusal == null || request.change == ChangeKind.CANCEL && refusal == RejectReason.UNKNOWN_ORDER;
         OrderDialog order = detach(request, isDone ? null : refusal);
+        if (order != null && order.rejectReason == null) {
+            order.takeRefusal(details);
+        }
         if (order != null && refusal != null) {
             dialogs.refuseChange(order, request.change, refusal);
         }
         if (request.whenAnswered != null && isDone) {
             request.whenAnswered.complete(request.awaitedOrder);
         } else if (request.whenAnswered != null) {
+            String what = request.change + " was refused for " + request.awaitedOrder;
             request.whenAnswered.completeExceptionally(
-                    new TradingException(request.change + " was refused for " + request.awaitedOrder, refusal));
+                    order == null ? new TradingException(what, refusal) : order.refused(what, refusal));
         }
         release(request);
     }
@@ -251,15 +309,17 @@ final class RequestQueue {
         return order;
     }
 
-    /** No answer will come to what was sent. The dialogs have been put right before. */
-    void abandonSent(String why) {
+    /** No answer will come to what was sent, unless it is a mass cancel that runs on. The dialogs have been put right before. */
+    void abandonSent(String why, boolean withMassCancels) {
         for (PendingRequest request : new ArrayList<>(sent.values())) {
-            abandon(request, why);
+            if (withMassCancels || request.templateId != MassCancelRequestDecoder.TEMPLATE_ID) {
+                abandon(request, why);
+            }
         }
     }
 
     void abandonAll(String why) {
-        abandonSent(why);
+        abandonSent(why, true);
         while (!held.isEmpty()) {
             abandon(held.removeFirst(), why);
         }
@@ -269,7 +329,7 @@ final class RequestQueue {
         if (request.change != null) {
             detach(request, null);
         } else if (request.orders == 0) {
-            alerts.fail(request.id, new TradingException("no answer to the request for an alert: " + why));
+            fail(request, "no answer to " + request.name() + ": " + why, null);
         }
         Dialog order = request.awaitedOrder;
         if (order != null
@@ -284,7 +344,7 @@ final class RequestQueue {
         release(request);
     }
 
-    private void release(PendingRequest request) {
+    void release(PendingRequest request) {
         sent.remove(request.clientSeq);
         request.whenAnswered = null;
         request.awaitedOrder = null;

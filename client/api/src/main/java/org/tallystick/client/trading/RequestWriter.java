@@ -5,7 +5,11 @@ import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.order.QuoteBuilder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
+import org.tallystick.codecs.entry.MassCancelRequestDecoder;
+import org.tallystick.codecs.entry.MassCancelRequestEncoder;
+import org.tallystick.codecs.entry.MassQuoteDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewOrderBracketDecoder;
 import org.tallystick.codecs.entry.NewOrderExtendedDecoder;
@@ -31,6 +35,8 @@ final class RequestWriter extends ExchangeCommands {
     private final NewOrderExtendedDecoder extended = new NewOrderExtendedDecoder();
     private final OrderEntryDecoder entry = new OrderEntryDecoder();
     private final OrderChangeRequestDecoder change = new OrderChangeRequestDecoder();
+    private final MassQuoteDecoder quotes = new MassQuoteDecoder();
+    private final MassCancelRequestEncoder massCancel = new MassCancelRequestEncoder();
     private PendingRequest next = new PendingRequest();
     private long lastNamingSeq;
     private long cancelledId;
@@ -45,18 +51,18 @@ final class RequestWriter extends ExchangeCommands {
     }
 
     boolean cancelDialog(long id) {
-        OrderDialog order = dialogs.get(id);
+        OrderDialog order = dialogs.standingFor(id);
         if (order == null) {
             callbacks.listener.onIgnored(id, null);
             return false;
         }
-        cancelledId = id;
+        cancelledId = order.id;
         return cancel(order.accountId, ABSENT, ABSENT, order.instrumentId) > 0;
     }
 
     ChangeBuilder changeDialog(long id) {
-        OrderDialog order = dialogs.get(id);
-        changedId = id;
+        OrderDialog order = dialogs.standingFor(id);
+        changedId = order == null ? id : order.id;
         return order == null ? change(0) : change(order.instrumentId).account(order.accountId);
     }
 
@@ -99,6 +105,7 @@ final class RequestWriter extends ExchangeCommands {
         next.orders = 0;
         next.change = null;
         int templateId = header.wrap(next.bytes, 0).templateId();
+        next.templateId = templateId;
         if (templateId == OrderCancelRequestDecoder.TEMPLATE_ID) {
             return sendChange(cancelledId, ChangeKind.CANCEL);
         }
@@ -106,7 +113,12 @@ final class RequestWriter extends ExchangeCommands {
             return sendChange(
                     changedId, change.wrapAndApplyHeader(next.bytes, 0, header).kind());
         }
-        if (refusal() < 0) {
+        // Like a cancel, a mass cancel waits for a lost connection.
+        boolean isHeld = templateId == MassCancelRequestDecoder.TEMPLATE_ID
+                && refusal() == ExchangeSession.NOT_CONNECTED
+                && venue.hasBeenReady()
+                && !queue.isFull();
+        if (refusal() < 0 && !isHeld) {
             return refusal();
         }
         switch (templateId) {
@@ -123,6 +135,11 @@ final class RequestWriter extends ExchangeCommands {
             case NewOrderExtendedDecoder.TEMPLATE_ID -> openEntries(1);
             case NewOrderPairDecoder.TEMPLATE_ID -> openEntries(2);
             case NewOrderBracketDecoder.TEMPLATE_ID -> openEntries(3);
+            case MassQuoteDecoder.TEMPLATE_ID -> openSides();
+            case MassCancelRequestDecoder.TEMPLATE_ID -> {
+                next.id = dialogs.newId();
+                massCancel.wrap(next.bytes, BODY).massCancelId(next.id);
+            }
             default -> next.id = dialogs.newId();
         }
         return submit();
@@ -144,7 +161,27 @@ final class RequestWriter extends ExchangeCommands {
         }
     }
 
-    private void open(int accountId, long clOrdId, int instrumentId, Side side, long price, long quantity) {
+    private void openSides() {
+        long clOrdId = quotes.wrapAndApplyHeader(next.bytes, 0, header).quoteId();
+        for (MassQuoteDecoder.QuotesDecoder quote : quotes.quotes()) {
+            openSide(clOrdId++, quote.instrumentId(), Side.BUY, quote.bidPx(), quote.bidQty());
+            openSide(clOrdId++, quote.instrumentId(), Side.SELL, quote.askPx(), quote.askQty());
+        }
+        if (next.orders == 0) {
+            next.id = dialogs.newId();
+        }
+    }
+
+    private void openSide(long clOrdId, int instrumentId, Side side, long price, long quantity) {
+        if (QuoteBuilder.isSide(quantity)) {
+            OrderDialog order = open(quotes.accountId(), clOrdId, instrumentId, side, price, quantity);
+            order.isQuote = true;
+            // An older order with another name may be kept in its place, so a change waits for the answer.
+            order.hasUniqueName = false;
+        }
+    }
+
+    private OrderDialog open(int accountId, long clOrdId, int instrumentId, Side side, long price, long quantity) {
         OrderDialog order = dialogs.open(accountId, clOrdId, instrumentId, side, price, quantity);
         if (next.orders == 0) {
             lastNamingSeq = nextClientSeq();
@@ -154,6 +191,7 @@ final class RequestWriter extends ExchangeCommands {
         order.hasUniqueName = clOrdId == OrderBuilder.givenId(session.sessionId(), lastNamingSeq) + next.orders;
         order.listener = venue.trader.orderListener;
         next.orders++;
+        return order;
     }
 
     private long sendChange(long id, ChangeKind kind) {

@@ -3,6 +3,7 @@ package org.tallystick.client.trading;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.order.MassCancelBuilder;
 
 /**
  * A {@link Trader} over several exchanges. Symbols have their venue behind a dot, in calls and in events.
@@ -38,9 +39,18 @@ public final class Router extends Trader {
 
     /** Whether this venue is connected and agrees with this client. */
     public boolean isReady(String venue) {
+        return named(venue).isReady();
+    }
+
+    /** Begins a {@linkplain #cancelWhere() mass cancel by conditions} at this venue. */
+    public MassCancelBuilder cancelAt(String venue) {
+        return named(venue).writer.cancelWhere();
+    }
+
+    private VenueSession named(String venue) {
         for (VenueSession each : venues) {
             if (each.catalogue.venue.equals(venue)) {
-                return each.isReady();
+                return each;
             }
         }
         throw new IllegalArgumentException("unknown venue '" + venue + "'; known are " + venues());

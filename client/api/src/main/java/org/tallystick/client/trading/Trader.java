@@ -11,12 +11,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.order.AlertBuilder;
 import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.order.QuoteBuilder;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.Side;
 
 /**
  * The client for strategies and tests: instruments by symbol, and each order a {@link Dialog}.
@@ -38,6 +43,7 @@ public sealed class Trader implements AutoCloseable permits Router {
     final Callbacks callbacks;
     final PollLoop loop;
     final Map<Long, CompletableFuture<PriceAlert>> alertFutures = new HashMap<>();
+    final Map<Long, CompletableFuture<CancelCounts>> cancelFutures = new HashMap<>();
     VenueSession[] venues = {};
 
     /** For the orders that are being sent. */
@@ -146,6 +152,27 @@ public sealed class Trader implements AutoCloseable permits Router {
         }
     }
 
+    /**
+     * Begins a mass quote, which needs {@linkplain #rules version 3 of the rules}. Each side is a dialog: {@code send()} returns
+     * the id of the first, and the further sides that are there have the next ids. The sides that it replaces end as cancelled.
+     * Where the exchange keeps an old side, that dialog goes on and the new one ends as {@link Ending#KEPT}; {@link #cancel},
+     * {@link #change} and {@link #answered} then take either id.
+     */
+    public final QuoteBuilder quote(String symbol) {
+        VenueSession venue = venueOf(symbol);
+        return venue.writer.quote(venue.instrumentId(symbol));
+    }
+
+    /** The side of the default account's quote that the exchange has placed; null without a live one. */
+    public final Dialog quoted(String symbol, Side side) {
+        return venueOf(symbol).quoted(symbol, side);
+    }
+
+    /** The rules of this instrument's exchange, as of the last connect or {@link #refresh}. */
+    public final Rules rules(String symbol) {
+        return venueOf(symbol).rules;
+    }
+
     /** Sends an order. Completes when it is placed, and fails with a {@link TradingException} if it is not. */
     public final CompletableFuture<Dialog> place(OrderBuilder order) {
         return answered(order.send());
@@ -180,6 +207,31 @@ public sealed class Trader implements AutoCloseable permits Router {
                 liveOrders().stream().filter(selection).mapToLong(Dialog::id).toArray());
     }
 
+    /**
+     * Begins a mass cancel by conditions, which needs version 3 of the rules. Unlike {@link #cancelAll} it is one message, and
+     * also reaches orders that this client does not know. A router with several venues has {@link Router#cancelAt} for it.
+     */
+    public final MassCancelBuilder cancelWhere() {
+        if (venues.length != 1) {
+            throw new IllegalStateException("say at which venue: cancelAt(venue) or cancelWhere(symbol)");
+        }
+        return venues[0].writer.cancelWhere();
+    }
+
+    /** The same for the orders in one instrument. */
+    public final MassCancelBuilder cancelWhere(String symbol) {
+        VenueSession venue = venueOf(symbol);
+        return venue.writer.cancelWhere().instrument(venue.instrumentId(symbol));
+    }
+
+    /** Sends a mass cancel by conditions. Completes after the ends of its orders, and fails if it is refused. */
+    public final CompletableFuture<CancelCounts> cancel(MassCancelBuilder conditions) {
+        long requestId = conditions.send();
+        return requestId < 0
+                ? PolledFuture.ofResult(this, requestId)
+                : cancelFutures.computeIfAbsent(requestId, id -> newFuture());
+    }
+
     /** Cancels the orders with these ids. */
     public final CancelGroup cancelEach(long... ids) {
         return new CancelGroup(this, LongStream.of(ids).distinct().toArray());
@@ -190,7 +242,7 @@ public sealed class Trader implements AutoCloseable permits Router {
      * has not: {@code answered(change(id).limit(10_06).replace())}. A cancel succeeds however its order ends.
      */
     public final CompletableFuture<Dialog> answered(long id) {
-        OrderDialog order = venueOf(id).dialogs.get(id);
+        OrderDialog order = venueOf(id).dialogs.standingFor(id);
         return order == null ? PolledFuture.ofResult(this, id) : order.answered(this);
     }
 

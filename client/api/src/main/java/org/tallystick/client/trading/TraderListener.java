@@ -39,6 +39,16 @@ public interface TraderListener extends DialogListener {
         Callbacks.warn(cause.getMessage());
     }
 
+    /** A mass cancel without a future, or a quote without any side, has failed. By default, this is logged. */
+    default void onRequestFailed(long requestId, TradingException cause) {
+        Callbacks.warn(cause.getMessage());
+    }
+
+    /** An operator has busted a trade of one of the session's orders, which may have ended. By default, this is logged. */
+    default void onBust(Bust bust) {
+        Callbacks.warn("a trade was busted: " + bust);
+    }
+
     /**
      * A cancel or change did nothing: its order has ended, is being cancelled, or is unknown (null). The only call that
      * comes from the request itself, not from a poll. By default it is logged, which allocates.

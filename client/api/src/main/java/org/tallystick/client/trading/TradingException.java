@@ -1,6 +1,7 @@
 package org.tallystick.client.trading;
 
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.types.RejectReason;
 
 /** A request was refused, was not sent, or got no answer. The message says which. */
@@ -8,14 +9,20 @@ public final class TradingException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final RejectReason reason;
+    private final transient Refusal refusal;
 
     TradingException(String message) {
         this(message, null);
     }
 
     TradingException(String message, RejectReason reason) {
+        this(message, reason, null);
+    }
+
+    TradingException(String message, RejectReason reason, Refusal refusal) {
         super(reason == null || message.contains(reason.name()) ? message : message + " (" + reason + ")");
         this.reason = reason;
+        this.refusal = refusal;
     }
 
     /** For what a builder returned, where that names no dialog. */
@@ -39,5 +46,10 @@ public final class TradingException extends RuntimeException {
     /** Why the exchange refused; null if it did not. */
     public RejectReason reason() {
         return reason;
+    }
+
+    /** What the limit, block or collar says that refused; null for other reasons. */
+    public Refusal refusal() {
+        return refusal;
     }
 }

@@ -13,6 +13,7 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -20,12 +21,16 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
 
 /**
@@ -43,11 +48,15 @@ final class VenueSession implements SessionListener, ConnectionListener {
     final RequestWriter writer;
     final VenueBooks books;
 
+    /** As of the last comparison. */
+    Rules rules = new Rules(0);
+
     private IdleStrategy idle;
     private final Callbacks callbacks;
     private final ExchangeConnection connection;
     private final ExchangeSession session;
     private final Listing listing;
+    private final Quotes quotes;
     private final List<ListKind> lists;
 
     /** The list that is being read; null outside a comparison. */
@@ -60,6 +69,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     private boolean isReady;
     private boolean hasBeenReady;
     private boolean isLeaving;
+    private boolean hasLostReports;
     private TradingException failure;
     private CompletableFuture<Void> wantedRefresh;
     private CompletableFuture<Void> runningRefresh;
@@ -86,7 +96,8 @@ final class VenueSession implements SessionListener, ConnectionListener {
             throw e;
         }
         listing = session.listing();
-        queue = new RequestQueue(session, dialogs, alerts, config.maxHeld);
+        queue = new RequestQueue(trader, session, dialogs, alerts, config.maxHeld);
+        quotes = new Quotes(dialogs, queue);
         writer = new RequestWriter(this, session, callbacks);
     }
 
@@ -120,6 +131,18 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     boolean isReady() {
         return isReady;
+    }
+
+    boolean hasBeenReady() {
+        return hasBeenReady;
+    }
+
+    /** The live side of the default account's quote, or null. */
+    OrderDialog quoted(String symbol, Side side) {
+        OrderDialog order = hasBeenReady
+                ? dialogs.quoted(accountId, catalogue.instrument(symbol).id(), side)
+                : null;
+        return order == null || order.isHidden ? null : order;
     }
 
     boolean takesRequests() {
@@ -202,6 +225,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
             return;
         }
         participantId = end.participantId();
+        rules = new Rules(end.rulesVersion());
         if (end.clockMode() == ClockMode.FLOW) {
             // Such an exchange wants a time, and this one leaves its clock where the flow has put it.
             writer.transactTimeNs(0);
@@ -233,7 +257,8 @@ final class VenueSession implements SessionListener, ConnectionListener {
         List<Belief> beliefs = hasBeenReady ? List.of() : config.beliefs;
         hasBeenReady = true;
         dialogs.endRound();
-        queue.abandonSent("its report is lost");
+        queue.abandonSent("its report is lost", hasLostReports);
+        hasLostReports = false;
         alerts.endRound();
         dialogs.reveal(beliefs);
         list = null;
@@ -261,7 +286,9 @@ final class VenueSession implements SessionListener, ConnectionListener {
     @Override
     public void onReportsLost(long fromReportSeq, long nextReportSeq) {
         isReady = false;
+        hasLostReports = true;
         compare();
+        dialogs.onLoss();
     }
 
     @Override
@@ -281,8 +308,32 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     @Override
+    public void onMassQuoteReport(MassQuoteReportDecoder report) {
+        quotes.onReport(report);
+    }
+
+    @Override
+    public void onMassCancelReport(MassCancelReportDecoder report) {
+        queue.onMassCancelReport(report);
+    }
+
+    @Override
+    public void onTradeBustReport(TradeBustReportDecoder report) {
+        Bust bust = new Bust(
+                catalogue.symbol(report.instrumentId()),
+                report.tradeId(),
+                report.side(),
+                report.price(),
+                report.quantity(),
+                report.accountId(),
+                report.orderId(),
+                dialogs.idOf(report.orderId()));
+        callbacks.tell(listener -> listener.onBust(bust));
+    }
+
+    @Override
     public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
-        queue.onRefused(reject.header().clientSeq(), reject.reason());
+        queue.onRefused(reject.header().clientSeq(), reject.reason(), reject.refusal());
     }
 
     @Override
@@ -290,7 +341,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
         if (reject.refTemplateId() == ListRequestDecoder.TEMPLATE_ID) {
             stop("may not list " + list, reject.reason());
         } else {
-            queue.onRefused(reject.header().clientSeq(), reject.reason());
+            queue.onRefused(reject.header().clientSeq(), reject.reason(), null);
         }
     }
 
@@ -301,7 +352,10 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onMessageReject(MessageRejectDecoder reject) {
-        if (reject.reason() == RejectReason.UNSUPPORTED_RULES) {
+        if (reject.reason() == RejectReason.UNSUPPORTED_RULES && rules.has(Rules.Feature.ORDER_TERMS)) {
+            // Only this request needs newer rules.
+            queue.onRefused(reject.clientSeq(), reject.reason(), null);
+        } else if (reject.reason() == RejectReason.UNSUPPORTED_RULES) {
             stop(
                     "needs version 2 of the rules, and the exchange has version 1: run 'tally cluster upgrade', or use ExchangeSession",
                     reject.reason());

@@ -24,7 +24,7 @@ final class AccountPositionTest {
     }
 
     private static String fill(AccountPosition position, long signedQty, long price) {
-        position.book().traded(price, Math.abs(signedQty));
+        position.book().traded(price, Math.abs(signedQty), false);
         position.fill(price, signedQty);
         return position.toString();
     }
