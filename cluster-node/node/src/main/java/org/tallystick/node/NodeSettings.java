@@ -19,6 +19,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.driver.PinnedThreads;
 import org.tallystick.node.storage.StorageConfig;
+import org.tallystick.node.throttle.MessageRates;
 
 /**
  * Reads a node's configuration: from a file of properties, over it from the environment ({@code TALLYSTICK_MEMBER_ID}),
@@ -86,6 +87,18 @@ public final class NodeSettings {
                 "heartbeatTimeout to 1h, above 1s",
                 "time after which a stalled part of the node, or client of its media driver, counts as dead"),
         MAX_CONNECTIONS("maxConnections", "number", "1024", "1 to 10000", "most connections at once"),
+        SHARED_MESSAGE_RATE(
+                "sharedMessageRate",
+                "number",
+                "5000",
+                "0 for no bound",
+                "messages a second that the leader takes from a participant while another one trades"),
+        MAX_MESSAGE_RATE(
+                "maxMessageRate",
+                "number",
+                "0",
+                "0 for no bound",
+                "orders a second above which the leader slows any participant, also one that is alone"),
         MTU("mtu", "bytes", "8k", "1408 to 65504, by 32", "greatest length of a frame on the network"),
         LOG_TERM_LENGTH(
                 "logTermLength",
@@ -286,7 +299,10 @@ public final class NodeSettings {
                         value -> Stream.of(value.split(","))
                                 .map(VerifyingKey::parse)
                                 .toList()),
-                of(Key.NODE_KEY, null, value -> SigningKey.read(Path.of(value))));
+                of(Key.NODE_KEY, null, value -> SigningKey.read(Path.of(value))),
+                new MessageRates(
+                        intOf(Key.SHARED_MESSAGE_RATE, MessageRates.DEFAULT.shared(), 0, Integer.MAX_VALUE),
+                        intOf(Key.MAX_MESSAGE_RATE, MessageRates.DEFAULT.max(), 0, Integer.MAX_VALUE)));
     }
 
     private <T> T of(Key key, T defaultValue, Function<String, T> parser) {

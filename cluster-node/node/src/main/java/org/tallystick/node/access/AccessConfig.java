@@ -6,16 +6,24 @@ import java.util.List;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.Member;
+import org.tallystick.node.throttle.MessageRates;
 
 /**
- * A node's settings about keys.
+ * A node's settings about who may send to it, and how much.
  *
  * @param requireKeys   whether names alone are refused; null to do so beyond loopback
  * @param bootstrapKeys administer the exchange without being registered
  * @param nodeKey       with which the nodes prove themselves to each other; may be null
+ * @param rates         of messages that a leader lets through
  */
-public record AccessConfig(Boolean requireKeys, List<VerifyingKey> bootstrapKeys, SigningKey nodeKey) {
+public record AccessConfig(
+        Boolean requireKeys, List<VerifyingKey> bootstrapKeys, SigningKey nodeKey, MessageRates rates) {
     public static final AccessConfig DEFAULT = new AccessConfig(null, List.of(), null);
+
+    /** With the default rates. */
+    public AccessConfig(Boolean requireKeys, List<VerifyingKey> bootstrapKeys, SigningKey nodeKey) {
+        this(requireKeys, bootstrapKeys, nodeKey, MessageRates.DEFAULT);
+    }
 
     /** Whether names alone are refused at an address; null stands for shared memory. */
     public boolean areKeysRequired(Member self) {

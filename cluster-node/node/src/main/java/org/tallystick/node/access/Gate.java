@@ -24,6 +24,9 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.node.Member;
+import org.tallystick.node.throttle.MessageRates;
+import org.tallystick.node.throttle.Throttle;
+import org.tallystick.node.throttle.ThrottleLink;
 
 /**
  * What a node knows about who may enter: its settings, and the engine's keys as immutable records. The service writes it;
@@ -39,6 +42,8 @@ public final class Gate {
     private final AtomicLongArray refusals = new AtomicLongArray(RejectReason.values().length);
     private final AtomicLong foreignMessages = new AtomicLong();
     private final Consumer<String> warnings;
+    private final MessageRates rates;
+    private final ThrottleLink throttle = new ThrottleLink();
     private volatile Genesis genesis = Genesis.NOT_YET;
     private volatile Map<Long, byte[]> nodePrincipals = Map.of();
     private volatile long quietUntilMs;
@@ -49,6 +54,7 @@ public final class Gate {
         this.nodeKey = config.nodeKey();
         this.areKeysRequired = config.areKeysRequired(self);
         this.warnings = warnings;
+        this.rates = config.rates();
         config.bootstrapKeys().forEach(this::trust);
         if (!bootstrapKeys.isEmpty()) {
             // The first signature loads and compiles the curve, which must not hold up a leader's heartbeats.
@@ -66,6 +72,15 @@ public final class Gate {
         return areKeysRequired;
     }
 
+    /** Where the service tells the throttle who sends. */
+    public ThrottleLink throttle() {
+        return throttle;
+    }
+
+    Throttle newThrottle(Throttle.Log log) {
+        return new Throttle(rates, throttle, log, warnings);
+    }
+
     public void onKey(RegisteredKey key) {
         if (key.owner() != null) {
             owners.add(key.ownerName());
@@ -76,6 +91,7 @@ public final class Gate {
 
     public void onRules(Genesis inForce) {
         genesis = inForce;
+        throttle.onRules(inForce);
         sweepSoon();
     }
 

@@ -33,7 +33,8 @@ import org.tallystick.node.driver.AeronFields;
  * which it proves with a {@link LeaderTickets ticket}.
  *
  * <p>The image of a connection is kept where Aeron notes it for its own use, so it goes with the connection and at each
- * election. The guard runs on the consensus module's thread and changes nothing that enters the log.
+ * election. The guard runs on the consensus module's thread and changes nothing that enters the log. What it lets pass
+ * goes through the {@link ThrottledIngress throttle}.
  */
 public final class IngressGuard implements ControlledFragmentHandler {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -54,6 +55,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private final ControlledFragmentHandler next;
     private final List<ClusterClientSession> connecting;
     private final LeaderTickets tickets;
+    private final ThrottledIngress throttled;
 
     private IngressGuard(Agent agent, ConsensusModule.Context context, Gate gate) {
         this.gate = gate;
@@ -67,6 +69,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
         Field first = AeronFields.of("cluster.IngressAdapter", "udpFragmentAssembler");
         Field second = AeronFields.of("cluster.IngressAdapter", "ipcFragmentAssembler");
         next = AeronFields.<ControlledFragmentAssembler>get(first, adapter).delegate();
+        throttled = ThrottledIngress.install(agent, context, gate, tickets, next);
         AeronFields.set(first, adapter, new ControlledFragmentAssembler(this));
         AeronFields.set(second, adapter, new ControlledFragmentAssembler(this));
     }
@@ -92,9 +95,21 @@ public final class IngressGuard implements ControlledFragmentHandler {
         // Aeron gets the copy that was checked: a sender can still write to the original.
         copy.putBytes(0, buffer, offset, length);
         message.wrap(copy, 0, length);
-        return length >= BODY && mayPass((Image) frame.context())
-                ? next.onFragment(message, 0, length, frame)
-                : Action.CONTINUE;
+        if (length < BODY || !mayPass((Image) frame.context())) {
+            return Action.CONTINUE;
+        }
+        if (is(SessionMessageHeaderDecoder.TEMPLATE_ID)) {
+            return throttled.onMessage(message.getLong(CONNECTION, LITTLE_ENDIAN), message);
+        }
+        if (is(SessionCloseRequestDecoder.TEMPLATE_ID)
+                && !throttled.mayClose(message.getLong(CONNECTION, LITTLE_ENDIAN))) {
+            return Action.ABORT;
+        }
+        return next.onFragment(message, 0, length, frame);
+    }
+
+    private boolean is(int templateId) {
+        return header.templateId() == templateId && header.schemaId() == MessageHeaderDecoder.SCHEMA_ID;
     }
 
     private boolean mayPass(Image image) {

@@ -25,6 +25,15 @@ public enum NodeCounter {
     CONNECTIONS(11, "connections", "Connections that are open, those of the nodes themselves included."),
     ACCESS_REFUSED(50, "access_refused_total", "Connections and requests to the archive that this node refused."),
     FOREIGN_MESSAGES(55, "foreign_messages_total", "Messages in another's name that this node dropped."),
+    MESSAGES_DELAYED(
+            56,
+            "messages_delayed_total",
+            "Messages that this node held back before the log, because their participant sent too many."),
+    MESSAGES_SHED(
+            57,
+            "messages_shed_total",
+            "Messages that this node dropped before the log, because too many of their participant waited."),
+    MESSAGES_WAITING(58, "messages_waiting", "Messages that this node holds back now."),
     SESSIONS(12, "sessions", "Sessions that exist."),
     SESSIONS_ATTACHED(13, "sessions_attached", "Sessions that a connection has."),
     SESSIONS_BLOCKED(14, "sessions_blocked", "Sessions that cannot take their reports now."),

@@ -98,6 +98,7 @@ final class Egress implements EgressSink {
             cursor = new Cursor(sessionId);
             cursors.put(sessionId, cursor);
         }
+        gate.throttle().onAttached(engine, sessionId, connectionId);
         cursor.connectionId = connectionId;
         cursor.nextReportSeq = fromReportSeq;
         onReportsReady(sessionId);
@@ -105,6 +106,7 @@ final class Egress implements EgressSink {
 
     @Override
     public void onDetached(int sessionId) {
+        gate.throttle().onDetached(sessionId);
         Cursor cursor = cursors.remove(sessionId);
         if (cursor != null) {
             cursor.isDetached = true;

@@ -116,6 +116,7 @@ public final class ExchangeService implements ClusteredService {
             byte[] name = session.encodedPrincipal();
             principal.wrap(name);
             engine.onConnectionOpen(session.id(), timestamp, cluster.logPosition(), principal, 0, name.length);
+            gate.throttle().onConnection(engine, session.id());
             gate.sweepSoon();
             egress.drain();
             watch.onConnection();
@@ -126,6 +127,7 @@ public final class ExchangeService implements ClusteredService {
     public void onSessionClose(ClientSession session, long timestamp, CloseReason closeReason) {
         guarded(() -> {
             engine.onConnectionClose(session.id(), timestamp, cluster.logPosition());
+            gate.throttle().onClosed(session.id());
             egress.drain();
             watch.onConnection();
         });
@@ -141,6 +143,7 @@ public final class ExchangeService implements ClusteredService {
             message.wrap(buffer, offset, length);
             engine.onCommand(session.id(), timestamp, cluster.logPosition(), message, 0, length);
             egress.drain();
+            gate.throttle().onApplied(cluster.logPosition());
             watch.endMessage(began);
         } catch (Throwable e) {
             throw failStop.fail(PART, e);
@@ -158,6 +161,7 @@ public final class ExchangeService implements ClusteredService {
             long beganNs = System.nanoTime();
             long logPosition = cluster.logPosition();
             engine.onTimer(timestamp, logPosition);
+            gate.throttle().onApplied(logPosition);
             egress.drainAll();
             gate.sweep(cluster);
 
@@ -169,6 +173,7 @@ public final class ExchangeService implements ClusteredService {
             afterTimer.accept(engine);
             int connections = cluster.clientSessions().size();
             watch.onForeignMessages(gate.foreignMessages());
+            watch.onThrottle(gate.throttle());
             watch.onTimer(beganNs, logPosition, connections, engine, egress, recordingLag);
             timer.schedule(timestamp);
         } catch (Throwable e) {
@@ -296,6 +301,7 @@ public final class ExchangeService implements ClusteredService {
                 Math.min(storage.snapshotCopyLength, memory.limits().direct() / 2),
                 this::onSnapshotWhole);
         if (snapshotImage != null) {
+            cluster.forEachClientSession(session -> gate.throttle().onConnection(engine, session.id()));
             engine.resumeEgress();
         }
     }

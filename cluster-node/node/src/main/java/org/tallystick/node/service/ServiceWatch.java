@@ -12,6 +12,7 @@ import org.tallystick.node.counters.ApplyTimes;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.counters.NodeCounters;
 import org.tallystick.node.memory.MemoryWatch;
+import org.tallystick.node.throttle.ThrottleLink;
 
 /** What the service notes about itself: plain numbers with every message, written to counters when the timer fires. */
 final class ServiceWatch {
@@ -69,6 +70,12 @@ final class ServiceWatch {
 
     void onForeignMessages(long total) {
         counters.set(NodeCounter.FOREIGN_MESSAGES, total);
+    }
+
+    void onThrottle(ThrottleLink throttle) {
+        counters.set(NodeCounter.MESSAGES_DELAYED, throttle.delayed());
+        counters.set(NodeCounter.MESSAGES_SHED, throttle.shed());
+        counters.set(NodeCounter.MESSAGES_WAITING, throttle.waiting());
     }
 
     void onMemory(MemoryWatch memory) {

@@ -1,0 +1,112 @@
+package org.tallystick.node.access;
+
+import io.aeron.Aeron;
+import io.aeron.Publication;
+import io.aeron.cluster.ClusterClientSession;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ConsensusModuleControl;
+import io.aeron.cluster.client.ClusterException;
+import io.aeron.driver.DutyCycleTracker;
+import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
+import java.lang.reflect.Field;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.throttle.Throttle;
+
+/** Puts the {@link Throttle} between checked messages and Aeron's consensus module, and runs it before each round. */
+final class ThrottledIngress extends DutyCycleTracker {
+    private final Field publicationOfLog = AeronFields.of("cluster.LogPublisher", "publication");
+    private final ConsensusModuleControl consensusModule;
+    private final ConsensusModule.Context context;
+    private final ControlledFragmentHandler aeron;
+    private final LeaderTickets tickets;
+    private final Object logPublisher;
+    private final Throttle throttle;
+    private long term = Aeron.NULL_VALUE;
+    private boolean isAppendingHeld;
+
+    private ThrottledIngress(
+            Agent agent,
+            ConsensusModule.Context context,
+            Gate gate,
+            LeaderTickets tickets,
+            ControlledFragmentHandler aeron) {
+        this.consensusModule = (ConsensusModuleControl) agent;
+        this.context = context;
+        this.aeron = aeron;
+        this.tickets = tickets;
+        this.logPublisher = AeronFields.get(AeronFields.of("cluster.ConsensusModuleAgent", "logPublisher"), agent);
+        this.throttle = gate.newThrottle(this::append);
+    }
+
+    /** Takes the place of the tickets as the consensus module's tracker of duty cycles, and runs them first. */
+    static ThrottledIngress install(
+            Agent agent,
+            ConsensusModule.Context context,
+            Gate gate,
+            LeaderTickets tickets,
+            ControlledFragmentHandler aeron) {
+        ThrottledIngress ingress = new ThrottledIngress(agent, context, gate, tickets, aeron);
+        ingress.update(context.clusterClock().timeNanos());
+        AeronFields.set(AeronFields.of("cluster.ConsensusModuleAgent", "dutyCycleTracker"), agent, ingress);
+        return ingress;
+    }
+
+    Action onMessage(long connectionId, DirectBuffer message) {
+        ClusterClientSession connection = consensusModule.getClientSession(connectionId);
+        long heardNs = connection.timeOfLastActivityNs();
+        boolean isTaken = throttle.offer(connectionId, message, message.capacity());
+        // Aeron notes only messages that it appends, and the client's keep-alives may wait behind this one.
+        if (connection.timeOfLastActivityNs() == heardNs) {
+            connection.timeOfLastActivityNs(context.clusterClock().timeNanos());
+        }
+        return isTaken ? Action.CONTINUE : Action.ABORT;
+    }
+
+    boolean mayClose(long connectionId) {
+        return throttle.mayClose(connectionId);
+    }
+
+    @Override
+    public void reportMeasurement(long durationNs) {
+        tickets.reportMeasurement(durationNs);
+        throttle.onRound(Math.max(0, durationNs));
+        if (tickets.term() != term) {
+            term = tickets.term();
+            throttle.onNewTerm();
+        }
+        // Aeron reads no ingress in other states, such as between a snapshot's place in the log and its end.
+        if (throttle.holdsMessages()
+                && context.moduleStateCounter().getPlain() == ConsensusModule.State.ACTIVE.code()) {
+            appendHeld();
+        }
+    }
+
+    /** An error is handled as when Aeron reads a message: the round must go on, to start an election if need be. */
+    private void appendHeld() {
+        isAppendingHeld = true;
+        try {
+            throttle.appendHeld();
+        } catch (ClusterException e) {
+            context.countedErrorHandler().onError(e);
+        } finally {
+            isAppendingHeld = false;
+        }
+    }
+
+    private long append(long connectionId, DirectBuffer buffer, int offset, int length) {
+        ClusterClientSession sender = isAppendingHeld ? consensusModule.getClientSession(connectionId) : null;
+        long heardNs = sender == null ? 0 : sender.timeOfLastActivityNs();
+        // Aeron does not read the frame's header for a client's message.
+        Action action = aeron.onFragment(buffer, offset, length, null);
+        if (sender != null) {
+            // A message that has waited is no sign of life, and must not put off cancel-on-disconnect.
+            sender.timeOfLastActivityNs(heardNs);
+        }
+        return action == Action.ABORT
+                ? Aeron.NULL_VALUE
+                : AeronFields.<Publication>get(publicationOfLog, logPublisher).position();
+    }
+}

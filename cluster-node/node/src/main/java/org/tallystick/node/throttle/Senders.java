@@ -1,0 +1,198 @@
+package org.tallystick.node.throttle;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.types.ClockMode;
+
+/**
+ * Who sends: the participant of each connection and session, as far as the service has told, and which of them trade. On
+ * the consensus module's thread.
+ */
+final class Senders {
+    /** All connections whose name is no participant's share one allowance, so more names gain nothing. */
+    static final int STRANGERS = 0;
+
+    /** The connections of the cluster's own nodes. */
+    static final int NODES = -1;
+
+    /** How long a participant counts as trading after an order or a cancel. */
+    static final long TRADING_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Clients ask after half a second without an answer. */
+    private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(400);
+
+    private final MessageRates rates;
+    private final LongSupplier clock;
+    private final Int2ObjectHashMap<Allowance> allowances = new Int2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Connection> connections = new Long2ObjectHashMap<>();
+    private final Int2ObjectHashMap<Attachment> attachments = new Int2ObjectHashMap<>();
+    private final HeldQueues queues;
+    private Map<Integer, Long> limits = Map.of();
+    private boolean isLive;
+    private int attachedParticipants;
+    private Allowance lastTrader;
+    private long lastTradeNs;
+    private long otherTradeNs;
+
+    /** An open connection, with a queue for its own participant and for each other that has sessions on it. */
+    static final class Connection {
+        final HeldMessages own;
+        final Int2ObjectHashMap<HeldMessages> represented = new Int2ObjectHashMap<>();
+        boolean isClosing;
+        long closingSinceNs;
+
+        private Connection(HeldMessages own) {
+            this.own = own;
+        }
+
+        boolean holdsMessages() {
+            boolean holds = own.count() > 0;
+            for (HeldMessages queue : represented.values()) {
+                holds |= queue.count() > 0;
+            }
+            return holds;
+        }
+    }
+
+    /** A session on its connection. */
+    static final class Attachment {
+        final long connectionId;
+        final Allowance allowance;
+        private long heartbeatNs;
+
+        private Attachment(long connectionId, Allowance allowance, long nowNs) {
+            this.connectionId = connectionId;
+            this.allowance = allowance;
+            this.heartbeatNs = nowNs - HEARTBEAT_NS;
+        }
+
+        /** Heartbeats at their usual pace cost nothing, or many idle sessions would use up an allowance. */
+        boolean takeFreeHeartbeat(long nowNs) {
+            boolean isFree = nowNs - heartbeatNs >= HEARTBEAT_NS;
+            heartbeatNs = isFree ? nowNs : heartbeatNs;
+            return isFree;
+        }
+    }
+
+    Senders(MessageRates rates, HeldQueues queues, LongSupplier clock) {
+        this.rates = rates;
+        this.queues = queues;
+        this.clock = clock;
+        lastTradeNs = clock.getAsLong() - TRADING_NS;
+        otherTradeNs = lastTradeNs;
+    }
+
+    /**
+     * A flow's results depend on the order of all its messages, and its limits count the flow's own time. So only a live
+     * exchange tells participants apart within a connection, and follows their limits.
+     */
+    void onClockMode(ClockMode mode) {
+        isLive = mode == ClockMode.LOG;
+        onLimits(limits);
+    }
+
+    void onLimits(Map<Integer, Long> messageRates) {
+        limits = messageRates;
+        allowances.values().forEach(this::applyLimit);
+    }
+
+    private void applyLimit(Allowance allowance) {
+        long own = isLive ? limits.getOrDefault(allowance.participantId, 0L) : 0;
+        long limit = own == 0 || rates.max() == 0 ? own + rates.max() : Math.min(own, rates.max());
+        allowance.limit(limit, clock.getAsLong());
+    }
+
+    void onConnection(long connectionId, int participantId) {
+        queues.transfer(connection(connectionId).own, allowance(participantId));
+    }
+
+    void onClosed(long connectionId) {
+        Connection connection = connections.remove(connectionId);
+        if (connection != null) {
+            queues.release(connection.own);
+            connection.represented.values().forEach(queues::release);
+        }
+    }
+
+    void onAttached(int sessionId, long connectionId, int participantId) {
+        Attachment known = attachments.get(sessionId);
+        if (known != null && known.connectionId == connectionId) {
+            return;
+        }
+        onDetached(sessionId);
+        Allowance allowance = allowance(participantId);
+        attachments.put(sessionId, new Attachment(connectionId, allowance, clock.getAsLong()));
+        allowance.attachedSessions++;
+        attachedParticipants += allowance.attachedSessions == 1 ? 1 : 0;
+        Connection connection = connection(connectionId);
+        if (isLive && allowance != connection.own.allowance) {
+            connection.represented.computeIfAbsent(
+                    participantId, (int id) -> new HeldMessages(connectionId, allowance));
+        }
+    }
+
+    void onDetached(int sessionId) {
+        Attachment attachment = attachments.remove(sessionId);
+        if (attachment != null) {
+            attachment.allowance.attachedSessions--;
+            attachedParticipants -= attachment.allowance.attachedSessions == 0 ? 1 : 0;
+        }
+    }
+
+    /** A connection can send before the service has heard of it. It is a stranger until then. */
+    Connection connection(long connectionId) {
+        Connection connection = connections.get(connectionId);
+        if (connection == null) {
+            connection = new Connection(new HeldMessages(connectionId, allowance(STRANGERS)));
+            connections.put(connectionId, connection);
+        }
+        return connection;
+    }
+
+    /** Null unless the session is attached to this connection: nobody spends another's allowance by naming its session. */
+    Attachment attachment(long connectionId, int sessionId) {
+        Attachment attachment = attachments.get(sessionId);
+        return attachment != null && attachment.connectionId == connectionId ? attachment : null;
+    }
+
+    private Allowance allowance(int participantId) {
+        Allowance allowance = allowances.get(participantId);
+        if (allowance == null) {
+            allowance = new Allowance(participantId, rates.shared(), clock.getAsLong());
+            applyLimit(allowance);
+            allowances.put(participantId, allowance);
+        }
+        return allowance;
+    }
+
+    void onTrading(Allowance trader, long nowNs) {
+        if (trader != lastTrader) {
+            otherTradeNs = lastTradeNs;
+            lastTrader = trader;
+        }
+        lastTradeNs = nowNs;
+    }
+
+    boolean isAnotherTrading(Allowance than, long nowNs) {
+        return isLive && nowNs - (than == lastTrader ? otherTradeNs : lastTradeNs) < TRADING_NS;
+    }
+
+    boolean isAnotherAttached(Allowance than) {
+        return isLive && attachedParticipants > (than.attachedSessions > 0 ? 1 : 0);
+    }
+
+    /** A connection whose opening was never committed is not closed by the log, so it is forgotten here. */
+    void onNewTerm() {
+        allowances.values().forEach(Allowance::forgetBacklog);
+        for (long id : List.copyOf(connections.keySet())) {
+            if (connections.get(id).own.allowance.participantId == STRANGERS
+                    && connections.get(id).represented.isEmpty()) {
+                onClosed(id);
+            }
+        }
+    }
+}

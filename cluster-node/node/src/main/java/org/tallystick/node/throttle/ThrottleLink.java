@@ -1,0 +1,95 @@
+package org.tallystick.node.throttle;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.Genesis;
+import org.tallystick.engine.session.Participant;
+
+/**
+ * Joins the service and the {@link Throttle}, which may run on different threads. The service tells who sends, their
+ * limits, and how far it has applied the log. The throttle leaves its counts here.
+ */
+public final class ThrottleLink {
+    final AtomicLong delayed = new AtomicLong();
+    final AtomicLong shed = new AtomicLong();
+    final AtomicLong waiting = new AtomicLong();
+
+    private final Queue<Consumer<Senders>> changes = new ConcurrentLinkedQueue<>();
+    private final AtomicLong appliedPosition = new AtomicLong();
+
+    public void onRules(Genesis genesis) {
+        tell(senders -> senders.onClockMode(genesis.clockMode()));
+    }
+
+    /** A connection was opened, or restored from a snapshot. */
+    public void onConnection(ExchangeEngine engine, long connectionId) {
+        int participantId = participantOf(engine, connectionId);
+        tell(senders -> senders.onConnection(connectionId, participantId));
+    }
+
+    private static int participantOf(ExchangeEngine engine, long connectionId) {
+        if (!engine.connections().isKnown(connectionId)) {
+            return Senders.STRANGERS;
+        }
+        String name = engine.connections().principal(connectionId);
+        if (NodePrincipal.isReserved(name)) {
+            return Senders.NODES;
+        }
+        Participant participant = engine.venue().participants().byName(name);
+        return participant == null ? Senders.STRANGERS : participant.id();
+    }
+
+    public void onClosed(long connectionId) {
+        tell(senders -> senders.onClosed(connectionId));
+    }
+
+    public void onAttached(ExchangeEngine engine, int sessionId, long connectionId) {
+        // The connection's participant may have been defined after it opened.
+        onConnection(engine, connectionId);
+        int participantId = engine.venue().sessions().get(sessionId).participantId();
+        tell(senders -> senders.onAttached(sessionId, connectionId, participantId));
+    }
+
+    public void onDetached(int sessionId) {
+        tell(senders -> senders.onDetached(sessionId));
+    }
+
+    /** The service has applied the log up to this position. */
+    public void onApplied(long logPosition) {
+        appliedPosition.setRelease(logPosition);
+    }
+
+    /** Messages that had to wait before the log, since the start. */
+    public long delayed() {
+        return delayed.get();
+    }
+
+    /** Messages that were dropped before the log, since the start. */
+    public long shed() {
+        return shed.get();
+    }
+
+    /** Messages that wait before the log now. */
+    public long waiting() {
+        return waiting.get();
+    }
+
+    void tell(Consumer<Senders> change) {
+        changes.add(change);
+    }
+
+    long appliedPosition() {
+        return appliedPosition.getAcquire();
+    }
+
+    /** On the throttle's thread. */
+    void update(Senders senders) {
+        for (Consumer<Senders> change = changes.poll(); change != null; change = changes.poll()) {
+            change.accept(senders);
+        }
+    }
+}

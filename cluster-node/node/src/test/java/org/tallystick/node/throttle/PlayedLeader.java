@@ -1,0 +1,142 @@
+package org.tallystick.node.throttle;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.aeron.cluster.client.AeronCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.entry.CommandHeaderDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.NewOrderSingleDecoder;
+import org.tallystick.codecs.entry.SequenceDecoder;
+import org.tallystick.codecs.types.ClockMode;
+
+/** A throttle with a clock, a log and a service that the test moves. Participant n has connection n and session n. */
+final class PlayedLeader {
+    static final int FLOODER = 2;
+    static final int OTHER = 3;
+    static final long MILLISECOND_NS = 1_000_000;
+
+    private static final int HEADER = AeronCluster.SESSION_HEADER_LENGTH;
+    private static final int BODY = HEADER + MessageHeaderDecoder.ENCODED_LENGTH;
+
+    final ThrottleLink link = new ThrottleLink();
+    final List<String> warnings = new ArrayList<>();
+    final List<Entry> log = new ArrayList<>();
+    final Throttle throttle;
+    boolean isApplying = true;
+    boolean isLogFull;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
+    private long lastNumber;
+
+    /** A message in the log; {@code number} rises with each that was offered. */
+    record Entry(long connectionId, int templateId, long number) {}
+
+    PlayedLeader(MessageRates rates, ClockMode mode) {
+        throttle = new Throttle(rates, link, this::append, warnings::add);
+        link.tell(senders -> senders.onClockMode(mode));
+        join(FLOODER, FLOODER);
+    }
+
+    private long append(long connectionId, DirectBuffer bytes, int offset, int length) {
+        if (isLogFull) {
+            return -1;
+        }
+        int templateId = length < BODY ? 0 : bytes.getShort(offset + HEADER + 2, LITTLE_ENDIAN);
+        log.add(new Entry(connectionId, templateId, bytes.getLong(offset)));
+        return log.size();
+    }
+
+    /** Opens a connection of a participant, with a session of the same number. */
+    void join(int id, int participantId) {
+        link.tell(senders -> senders.onConnection(id, participantId));
+        attach(id, id, participantId);
+    }
+
+    void attach(int sessionId, long connectionId, int participantId) {
+        link.tell(senders -> senders.onAttached(sessionId, connectionId, participantId));
+        throttle.onRound(0);
+    }
+
+    void limit(int participantId, long perSecond) {
+        link.tell(senders -> senders.onLimits(Map.of(participantId, perSecond)));
+        throttle.onRound(0);
+    }
+
+    boolean order(int id) {
+        return send(id, id, NewOrderSingleDecoder.TEMPLATE_ID);
+    }
+
+    boolean send(long connectionId, int sessionId, int templateId) {
+        boolean isHeartbeat = templateId == SequenceDecoder.TEMPLATE_ID;
+        int field = isHeartbeat
+                ? SequenceDecoder.sessionIdEncodingOffset()
+                : CommandHeaderDecoder.sessionIdEncodingOffset();
+        buffer.setMemory(0, 128, (byte) 0);
+        buffer.putShort(HEADER + 2, (short) templateId, LITTLE_ENDIAN);
+        buffer.putInt(BODY + field, sessionId, LITTLE_ENDIAN);
+        return offer(connectionId, BODY + (isHeartbeat ? SequenceDecoder.BLOCK_LENGTH : 64));
+    }
+
+    boolean sendNonsense(long connectionId, int length) {
+        buffer.setMemory(0, buffer.capacity(), (byte) -1);
+        return offer(connectionId, HEADER + length);
+    }
+
+    private boolean offer(long connectionId, int length) {
+        buffer.putLong(0, ++lastNumber);
+        return throttle.offer(connectionId, new UnsafeBuffer(buffer, 0, length), length);
+    }
+
+    /** Sends a message so many times, or until it gets back pressure; returns how many were taken. */
+    static int repeat(int times, BooleanSupplier send) {
+        int taken = 0;
+        while (taken < times && send.getAsBoolean()) {
+            taken++;
+        }
+        return taken;
+    }
+
+    /** Runs a round each millisecond; the service applies what the round before has appended. */
+    void run(int milliseconds, Runnable clients) {
+        for (int i = 0; i < milliseconds; i++) {
+            if (isApplying) {
+                link.onApplied(log.size());
+            }
+            throttle.onRound(MILLISECOND_NS);
+            throttle.appendHeld();
+            clients.run();
+        }
+        throttle.onRound(0);
+    }
+
+    void run(int milliseconds) {
+        run(milliseconds, () -> {});
+    }
+
+    long countOf(long connectionId) {
+        return log.stream().filter(entry -> entry.connectionId == connectionId).count();
+    }
+
+    boolean hasLogged(int templateId) {
+        return log.stream().anyMatch(entry -> entry.templateId == templateId);
+    }
+
+    /** Whether the message that was offered last is the last in the log. */
+    boolean hasJustLogged() {
+        return !log.isEmpty() && log.get(log.size() - 1).number == lastNumber;
+    }
+
+    boolean isInOrder(long connectionId) {
+        List<Long> numbers = log.stream()
+                .filter(entry -> entry.connectionId == connectionId)
+                .map(Entry::number)
+                .toList();
+        return numbers.equals(numbers.stream().sorted().distinct().toList());
+    }
+}
