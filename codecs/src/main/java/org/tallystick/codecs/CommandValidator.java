@@ -210,7 +210,12 @@ public final class CommandValidator {
             groupOffset = group + GROUP_HEADER_LENGTH;
             groupCount = count;
         }
-        if (bodyLength - end == KEY_LENGTH && layout.isSequenced() && isRequestKey(base + end)) {
+        boolean hasKey = bodyLength - end == KEY_LENGTH && layout.isSequenced() && isRequestKey(base + end);
+        // Only the entries of a group can make a message too long.
+        if (HEADER_LENGTH + (hasKey ? bodyLength : end) > MessageLimits.MAX_CLIENT_MESSAGE_LENGTH) {
+            return RejectReason.BAD_GROUP;
+        }
+        if (hasKey) {
             requestKeyOffset = base + end;
             return RejectReason.NONE;
         }

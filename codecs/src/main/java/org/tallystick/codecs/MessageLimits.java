@@ -10,7 +10,7 @@ public final class MessageLimits {
     /** Greatest length in bytes of a message that a client sends, its SBE header included. */
     public static final int MAX_CLIENT_MESSAGE_LENGTH = 1024;
 
-    /** Greatest number of entries in a repeating group: the participants that a gateway represents. */
+    /** Greatest number of entries in a repeating group. Of long entries, such as quotes, a message holds fewer. */
     public static final int MAX_GROUP_ENTRIES = 100;
 
     /** Most tagged terms of one order. A bracket with so many fits a message. */

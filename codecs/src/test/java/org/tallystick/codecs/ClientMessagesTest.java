@@ -24,8 +24,8 @@ final class ClientMessagesTest {
     private static final SchemaReader SCHEMA = new SchemaReader("/sbe/order-entry.xml");
 
     /** Texts that may be empty, although the schema knows no optional texts. */
-    private static final Set<String> MAY_BE_EMPTY =
-            Set.of("AccountDefinition.name", "InstrumentDefinition.description", "NewAlert.note");
+    private static final Set<String> MAY_BE_EMPTY = Set.of(
+            "AccountDefinition.name", "InstrumentDefinition.description", "NewAlert.note", "ScheduleRequest.calendar");
 
     private static List<SchemaReader.Message> messagesOfTheSchema() {
         return SCHEMA.clientMessages();
@@ -97,9 +97,12 @@ final class ClientMessagesTest {
         for (MessageLayout layout : ClientMessages.of(Rules.NEWEST)) {
             int length = 8 + layout.blockLength(Rules.NEWEST.schemaVersion());
             if (layout.group != null) {
-                int entries = layout.group.name.equals("taggedTerms")
-                        ? 3 * MessageLimits.MAX_TAGGED_TERMS
-                        : MessageLimits.MAX_GROUP_ENTRIES;
+                int entries = switch (layout.group.name) {
+                    case "taggedTerms" -> 3 * MessageLimits.MAX_TAGGED_TERMS;
+                    case "quotes" -> MessageLimits.MAX_QUOTES;
+                    case "steps" -> MessageLimits.MAX_STEPS_PER_MESSAGE;
+                    default -> MessageLimits.MAX_GROUP_ENTRIES;
+                };
                 length += 4 + entries * layout.group.blockLength(Rules.NEWEST.schemaVersion());
             }
             length += 8 + RequestKeyDecoder.BLOCK_LENGTH;

@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codecs.SampleMessages.Sample;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.RequestKeyEncoder;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.types.RejectReason;
@@ -65,7 +67,10 @@ final class CommandValidatorTest {
     @Test
     void shouldHaveASampleOfEveryMessage() {
         assertEquals(
-                SCHEMA.clientMessages().stream().map(SchemaReader.Message::name).toList(),
+                SCHEMA.clientMessages().stream()
+                        .map(SchemaReader.Message::name)
+                        .sorted()
+                        .toList(),
                 samples().stream().map(Sample::name).toList());
     }
 
@@ -228,6 +233,38 @@ final class CommandValidatorTest {
         assertEquals(RejectReason.BAD_GROUP, validate(bytes));
     }
 
+    /** Long entries reach the length of a message before the greatest number of entries. */
+    @ParameterizedTest
+    @CsvSource({"MassQuote, 26, 26", "CalendarRequest, 73, 70", "MassCancelRequest, 100, 100"})
+    void shouldRefuseMoreEntriesThanAMessageHolds(String message, int most, int mostWithKey) {
+        for (int count = 0; count <= 2 * MessageLimits.MAX_GROUP_ENTRIES; count++) {
+            byte[] bytes = withEntries(message, count);
+            assertEquals(
+                    count <= most ? RejectReason.NONE : RejectReason.BAD_GROUP, validate(bytes), count + " entries");
+
+            UnsafeBuffer keyed =
+                    new UnsafeBuffer(Arrays.copyOf(bytes, bytes.length + HEADER + RequestKeyEncoder.BLOCK_LENGTH));
+            new RequestKeyEncoder().wrapAndApplyHeader(keyed, bytes.length, new MessageHeaderEncoder());
+            assertEquals(
+                    count <= mostWithKey ? RejectReason.NONE : RejectReason.BAD_GROUP,
+                    validate(keyed.byteArray()),
+                    count + " entries and a key");
+        }
+    }
+
+    /** Repeats the only entry of a sample. */
+    private static byte[] withEntries(String message, int count) {
+        byte[] sample = SampleMessages.bytes(message);
+        int first = HEADER + messageOf(message).blockLength() + 4;
+        int length = sample.length - first;
+        byte[] bytes = Arrays.copyOf(sample, first + count * length);
+        put(bytes, first - 2, 2, count);
+        for (int i = 0; i < count; i++) {
+            System.arraycopy(sample, first, bytes, first + i * length, length);
+        }
+        return bytes;
+    }
+
     private static Stream<Arguments> fields() {
         return SCHEMA.clientMessages().stream()
                 .flatMap(message -> message.fields().stream().map(field -> Arguments.of(message.name(), field)));
@@ -251,7 +288,8 @@ final class CommandValidatorTest {
         if (field.optional()) {
             expected = RejectReason.NONE;
         } else if (field.type().equals("TEXT")) {
-            boolean mayBeEmpty = field.typeName().equals("Description") || message.equals("AccountDefinition");
+            boolean mayBeEmpty = List.of("Description", "OptionalName").contains(field.typeName())
+                    || message.equals("AccountDefinition");
             Arrays.fill(bytes, HEADER + field.offset(), HEADER + field.offset() + field.length(), (byte) 0);
             expected = mayBeEmpty ? RejectReason.NONE : RejectReason.BAD_TEXT;
         } else {
@@ -328,6 +366,11 @@ final class CommandValidatorTest {
         "Genesis, shard, 0, 4095",
         "BlockHash, memberId, 0, 31",
         "BlockHash, memberCount, 1, 31",
+        "ProtectionRequest, dynamicBand, 1, 1000000",
+        "ProtectionRequest, auctionSeconds, 1, 86400",
+        "LimitRequest, limitValue, 0, 1000000000000000000",
+        "LimitRequest, dayStartHour, 0, 23",
+        "MassCancelRequest, allParticipants, 0, 1",
     })
     void shouldRefuseNumbersOutsideTheirRange(String message, String name, long min, long max) {
         SchemaReader.Field field = fieldOf(message, name);

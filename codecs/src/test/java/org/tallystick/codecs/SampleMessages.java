@@ -1,12 +1,17 @@
 package org.tallystick.codecs;
 
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AlertCancelRequestEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
 import org.tallystick.codecs.entry.BlockHashEncoder;
+import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
@@ -16,6 +21,8 @@ import org.tallystick.codecs.entry.KeyListRequestEncoder;
 import org.tallystick.codecs.entry.KeyRegistrationEncoder;
 import org.tallystick.codecs.entry.KeyRevocationEncoder;
 import org.tallystick.codecs.entry.ListRequestEncoder;
+import org.tallystick.codecs.entry.MassCancelRequestEncoder;
+import org.tallystick.codecs.entry.MassQuoteEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
 import org.tallystick.codecs.entry.NewAlertEncoder;
@@ -31,6 +38,7 @@ import org.tallystick.codecs.entry.OrderMassCancelRequestEncoder;
 import org.tallystick.codecs.entry.OrderReduceRequestEncoder;
 import org.tallystick.codecs.entry.OrderStatusRequestEncoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
+import org.tallystick.codecs.entry.ReferencePriceRequestEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestEncoder;
@@ -39,12 +47,14 @@ import org.tallystick.codecs.entry.SequenceFillEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -72,9 +82,85 @@ final class SampleMessages {
 
     private static final MessageHeaderEncoder HEADER = new MessageHeaderEncoder();
 
+    private static final List<Sample> ALL = Stream.concat(plain().stream(), ofProtection().stream())
+            .sorted(Comparator.comparing(Sample::name))
+            .toList();
+
     private SampleMessages() {}
 
     static List<Sample> all() {
+        return ALL.stream()
+                .map(sample -> new Sample(sample.name, sample.bytes.clone()))
+                .toList();
+    }
+
+    /** A sequenced message without a group, with the stated fields; the others are absent. */
+    private static Sample command(String name, String fields) {
+
+        OperatorCommand command = OperatorCommand.of(name);
+        for (String field : fields.split(" ")) {
+            command.set(field.split("=")[0], field.split("=")[1]);
+        }
+        UnsafeBuffer buffer = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
+        int length = command.encode(buffer, 0);
+        header(new CommandHeaderEncoder().wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH));
+        return new Sample(name, Arrays.copyOf(buffer.byteArray(), length));
+    }
+
+    private static List<Sample> ofProtection() {
+        return List.of(
+                command("AuctionEndRequest", "instrumentId=3 phase=CLOSED"),
+                command("HaltRequest", "instrumentId=3"),
+                command("ResumeRequest", "instrumentId=3 auctionSeconds=30"),
+                command("ProtectionRequest", "instrumentId=3 collar=10 dynamicBand=2.5 auctionSeconds=120"),
+                sample("ReferencePriceRequest", new ReferencePriceRequestEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.instrumentId(3).price(100);
+                }),
+                command("TradeBustRequest", "instrumentId=3 tradeId=9"),
+                sample("CalendarRequest", new CalendarRequestEncoder(), SampleMessages::calendar),
+                command("ScheduleRequest", "instrumentId=3 calendar=XETR"),
+                command("StepRequest", "instrumentId=3 stepAction=SKIP"),
+                command("LimitRequest", "participantId=2 limitKind=DAY_VALUE limitValue=1000.5 dayStartHour=22"),
+                command("BlockRequest", "participantId=2 accountId=1"),
+                command("KillRequest", "participantId=2 targetSessionId=7"),
+                command("ReleaseRequest", "participantId=2"),
+                command("SharesRequest", "reservePercent=20 guaranteedPercent=2"));
+    }
+
+    private static void massQuote(MassQuoteEncoder message, UnsafeBuffer buffer) {
+        header(message.wrapAndApplyHeader(buffer, 0, HEADER).header());
+        message.accountId(1).quoteId(100).flags().clear();
+        message.quotesCount(1)
+                .next()
+                .instrumentId(3)
+                .bidPx(99)
+                .bidQty(5)
+                .askPx(101)
+                .askQty(5);
+    }
+
+    private static void massCancel(MassCancelRequestEncoder message, UnsafeBuffer buffer) {
+        header(message.wrapAndApplyHeader(buffer, 0, HEADER).header());
+        message.massCancelId(5)
+                .participantId(2)
+                .accountId(1)
+                .targetSessionId(SESSION_ID)
+                .instrumentId(3);
+        message.side(Side.BUY).idKind(OrderIdKind.CL_ORD_ID).idsCount(1).next().listedId(100);
+    }
+
+    private static void calendar(CalendarRequestEncoder message, UnsafeBuffer buffer) {
+        header(message.wrapAndApplyHeader(buffer, 0, HEADER).header());
+        message.calendar("XETR").fromTime(TRANSACT_TIME);
+        message.stepsCount(1)
+                .next()
+                .stepTime(TRANSACT_TIME)
+                .randomEndSeconds(30)
+                .phase(TradingPhase.CONTINUOUS);
+    }
+
+    private static List<Sample> plain() {
         return List.of(
                 sample("Negotiate", new NegotiateEncoder(), SampleMessages::negotiate),
                 sample("Establish", new EstablishEncoder(), SampleMessages::establish),
@@ -177,6 +263,8 @@ final class SampleMessages {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
                     m.accountId(1).alertId(5);
                 }),
+                sample("MassQuote", new MassQuoteEncoder(), SampleMessages::massQuote),
+                sample("MassCancelRequest", new MassCancelRequestEncoder(), SampleMessages::massCancel),
                 sample("ParticipantDefinition", new ParticipantDefinitionEncoder(), SampleMessages::participant),
                 sample("AccountDefinition", new AccountDefinitionEncoder(), (m, b) -> {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
@@ -223,20 +311,20 @@ final class SampleMessages {
     }
 
     static byte[] bytes(String name) {
-        return all().stream()
+        return ALL.stream()
                 .filter(sample -> sample.name.equals(name))
                 .findFirst()
                 .orElseThrow()
-                .bytes;
+                .bytes
+                .clone();
     }
 
     /** The group's end is not in the block length, so the length is taken from where the encoder stands. */
-    private static <M> Sample sample(String name, M encoder, BiConsumer<M, UnsafeBuffer> encode) {
+    private static <M extends MessageEncoderFlyweight> Sample sample(
+            String name, M encoder, BiConsumer<M, UnsafeBuffer> encode) {
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
         encode.accept(encoder, buffer);
-        int length = encoder instanceof ParticipantDefinitionEncoder participant
-                ? participant.limit()
-                : MessageHeaderEncoder.ENCODED_LENGTH + (buffer.getShort(0) & 0xFFFF);
+        int length = encoder.limit();
         byte[] bytes = new byte[length];
         buffer.getBytes(0, bytes);
         return new Sample(name, bytes);

@@ -178,14 +178,10 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
         }
 
         private LinePattern entry() {
-            for (WireField field : message.fields()) {
-                String name = message.name() + '.' + field.name();
-                if (field.kind() == FieldKind.GROUP && LINES.containsKey(name)) {
-                    WireMessage entry = new WireMessage(name, message.templateId(), field.parts(), Map.of());
-                    return new Parser(entry, LINES.get(name)).pattern();
-                }
-            }
-            return null;
+            WireMessage entry = message.entry();
+            return entry == null || !LINES.containsKey(entry.name())
+                    ? null
+                    : new Parser(entry, LINES.get(entry.name())).pattern();
         }
 
         /** Those of a pair or bracket are named behind their order. */

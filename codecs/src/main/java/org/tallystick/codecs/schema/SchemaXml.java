@@ -60,6 +60,8 @@ final class SchemaXml {
             Map.entry("participantId", FieldKind.PARTICIPANT),
             Map.entry("orderId", FieldKind.ORDER),
             Map.entry("clOrdId", FieldKind.CL_ORD_ID),
+            Map.entry("buyClOrdId", FieldKind.CL_ORD_ID),
+            Map.entry("sellClOrdId", FieldKind.CL_ORD_ID),
             Map.entry("origClOrdId", FieldKind.CL_ORD_ID),
             Map.entry("previousClOrdId", FieldKind.CL_ORD_ID),
             Map.entry("refTemplateId", FieldKind.TEMPLATE),

@@ -32,6 +32,18 @@ public record WireMessage(String name, int templateId, List<WireField> fields, M
                 .toList();
     }
 
+    /** Its repeating group; null where it has none but the tagged terms. */
+    public WireField group() {
+        WireField last = fields.isEmpty() ? null : fields.get(fields.size() - 1);
+        return last != null && last.kind() == FieldKind.GROUP ? last : null;
+    }
+
+    /** An entry of its group as if it were a message, which is named {@code Message.group}; null without a group. */
+    public WireMessage entry() {
+        WireField group = group();
+        return group == null ? null : new WireMessage(name + '.' + group.name(), templateId, group.parts(), Map.of());
+    }
+
     /** The version of the schema that brought one of the {@link #fields}. */
     public int since(WireField field) {
         return sinceVersions.get(field.name());
@@ -88,10 +100,10 @@ public record WireMessage(String name, int templateId, List<WireField> fields, M
         }
         int blockLength = blockLength(buffer, offset);
         int end = HEADER_LENGTH + blockLength;
-        WireField last = fields.isEmpty() ? null : fields.get(fields.size() - 1);
+        WireField last = group();
         boolean isTagged = uint16(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) >= TaggedTerms.VERSION
                 && hasTaggedTerms();
-        if (!isTagged && (last == null || last.kind() != FieldKind.GROUP) || end > length) {
+        if (!isTagged && last == null || end > length) {
             return end <= length;
         }
         if (end + GROUP_HEADER_LENGTH > length) {

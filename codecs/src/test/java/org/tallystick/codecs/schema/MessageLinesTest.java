@@ -131,7 +131,10 @@ final class MessageLinesTest {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         int blockLength = put(message.flatFields(), BODY, fields);
         buffer.putShort(0, (short) blockLength);
-        WireField group = message.fields().get(message.fields().size() - 1);
+        WireField group = message.group();
+        if (group == null) {
+            return message;
+        }
         buffer.putShort(BODY + blockLength, (short) group.length());
         buffer.putShort(BODY + blockLength + Short.BYTES, (short) entries.length);
         for (int i = 0; i < entries.length; i++) {
