@@ -3,6 +3,7 @@
 
 It needs the standard library, the SBE schemas and docs/protocol.md, and no generated code. It checks the numbers
 and the running hash of the events. Prices and quantities are whole numbers of the instrument's smallest unit.
+Limits and percentages are whole numbers of 0.0001.
 Exit codes: 0 done, 1 damaged or missing record, 2 wrong usage.
 """
 
@@ -181,7 +182,7 @@ def session_ids(folder, schemas, name):
 
 def concerns(row, ids):
     parts = [row, *(part for part in row.values() if isinstance(part, dict))]
-    return any(part.get(name) in ids for part in parts for name in ("sessionId", "causeSessionId"))
+    return any(part.get(name) in ids for part in parts for name in ("sessionId", "causeSessionId", "targetSessionId"))
 
 
 def plain(text):

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
@@ -21,6 +22,9 @@ final class EventMask {
             "orderId",
             "ocoOrderId",
             "bracketOrderId",
+            "buyOrderId",
+            "sellOrderId",
+            "targetSessionId",
             "tradeId",
             "sessionId",
             "connectionId",
@@ -77,7 +81,23 @@ final class EventMask {
                 return false;
             }
         }
-        return hasSameTaggedTerms(a, b);
+        return hasSameTaggedTerms(a, b) && hasSameGroup(a, b);
+    }
+
+    private static boolean hasSameGroup(EventFrame a, EventFrame b) {
+        WireMessage message = WireSchema.events().message(a.templateId());
+        if (message == null || message.group() == null) {
+            return true;
+        }
+        int length = a.length() - a.blockLength() - MessageHeaderDecoder.ENCODED_LENGTH;
+        return length == b.length() - b.blockLength() - MessageHeaderDecoder.ENCODED_LENGTH
+                && Frames.mismatch(
+                                a.buffer(),
+                                a.block() + a.blockLength(),
+                                b.buffer(),
+                                b.block() + b.blockLength(),
+                                length)
+                        >= length;
     }
 
     private static boolean hasSameTaggedTerms(EventFrame a, EventFrame b) {

@@ -102,7 +102,7 @@ final class RunComparison {
     private void onTrades(RunTransaction transaction, int run, boolean isDifferent) {
         EventFrame at = transaction == null ? new EventFrame() : transaction.events();
         while (transaction != null && at.next()) {
-            if (at.topic() == Topic.TRADES.value()) {
+            if (at.templateId() == TradeDecoder.TEMPLATE_ID) {
                 trade.wrap(at.buffer(), at.block(), TradeDecoder.BLOCK_LENGTH, TradeDecoder.SCHEMA_VERSION);
                 onSide(trade.buy(), run, isDifferent);
                 onSide(trade.sell(), run, isDifferent);

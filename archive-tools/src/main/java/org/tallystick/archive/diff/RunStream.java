@@ -3,7 +3,7 @@ package org.tallystick.archive.diff;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
-import org.tallystick.codecs.types.Topic;
+import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.node.storage.Frames;
 
 /** The events of a run, a transaction at a time. */
@@ -48,7 +48,7 @@ final class RunStream implements AutoCloseable {
             }
             while (frame.next()) {
                 events++;
-                trades += frame.topic() == Topic.TRADES.value() ? 1 : 0;
+                trades += frame.templateId() == TradeDecoder.TEMPLATE_ID ? 1 : 0;
                 named.learn(frame);
                 into.add(frame);
             }

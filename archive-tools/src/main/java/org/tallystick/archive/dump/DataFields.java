@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -15,6 +16,7 @@ import org.tallystick.codecs.schema.ByteText;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.Scale;
@@ -49,12 +51,13 @@ final class DataFields {
     /** A value with the text in front of it, the names of its enumeration or set, and the values of a group's entry. */
     private record Cell(byte[] before, WireField field, What what, Term term, byte[][] names, Layout entry) {}
 
-    private record Layout(Scale.Source scale, Cell[] cells, byte[] end) {}
+    private record Layout(WireMessage message, Scale.Source scale, Cell[] cells, byte[] end) {}
 
     private final DumpFormat format;
     private final boolean isJson;
     private final Names names;
     private final Scale scale;
+    private final MessageLines lines;
     private final byte[][] templates;
     private final List<String> columns = new ArrayList<>();
 
@@ -68,6 +71,7 @@ final class DataFields {
         this.isJson = format == DumpFormat.JSONL;
         this.names = names;
         this.scale = new Scale(names);
+        this.lines = new MessageLines(schema, names);
         this.templates = new byte[WireSchema.orderEntry().templates()][];
         WireSchema.orderEntry().messages().forEach(each -> templates[each.templateId()] = quoted(each.name()));
         this.layouts = new Layout
@@ -92,7 +96,7 @@ final class DataFields {
         }
     }
 
-    /** Columns keep their places for ever: those of a later version come behind, and each version ends with its tagged terms. */
+    /** Columns keep their places for ever: those of a later version come behind, and each version begins with its tagged terms. */
     private static Set<String> columnsOf(List<WireMessage> messages, int versions) {
         Set<String> found = new LinkedHashSet<>();
         for (int version = 0; version < versions; version++) {
@@ -100,7 +104,7 @@ final class DataFields {
             for (WireMessage message : messages) {
                 values.addAll(values(message, version));
             }
-            values.stream().filter(value -> value.term == null).forEach(value -> found.add(value.column));
+
             BitSet tags = WireSchema.orderEntry().valuesIn("OrderField", version);
             for (FieldDefinition field : DataDictionary.taggedFields()) {
                 if (version == versions - 1 || tags.get(field.tag().value())) {
@@ -109,6 +113,7 @@ final class DataFields {
                             .forEach(value -> found.add(value.column));
                 }
             }
+            values.stream().filter(value -> value.term == null).forEach(value -> found.add(value.column));
         }
         return found;
     }
@@ -179,7 +184,7 @@ final class DataFields {
             cells[i] = new Cell(
                     before[i], value.field, value.what, value.term, names(value.field), entry(message, value.field));
         }
-        return new Layout(new Scale.Source(message), cells, before[cells.length]);
+        return new Layout(message, new Scale.Source(message), cells, before[cells.length]);
     }
 
     /** Puts values in the order of the columns; gives the commas in front of each, and behind the last one. */
@@ -207,14 +212,13 @@ final class DataFields {
         return name == null ? null : RowHead.ascii(isJson ? '"' + name + '"' : name);
     }
 
-    /** JSON has all values of a group's entry, CSV the first one. */
     private Layout entry(WireMessage message, WireField group) {
         if (group.kind() != FieldKind.GROUP) {
             return null;
         }
         List<Value> values = new ArrayList<>();
         group.parts().forEach(part -> add(values, "", "", part, false, null));
-        return layout(message, values, true);
+        return layout(message.entry(), values, true);
     }
 
     void appendHead(ByteText out, String first) {
@@ -248,7 +252,9 @@ final class DataFields {
                 continue;
             }
             out.put(cell.before);
-            if (cell.entry != null) {
+            if (cell.entry != null && !isJson && cell.field.parts().size() > 1) {
+                entriesAsText(out, layout.message, buffer, base - MessageHeaderDecoder.ENCODED_LENGTH);
+            } else if (cell.entry != null) {
                 group(out, cell, buffer, base + blockLength);
             } else if (Scale.isThere(cell.field, blockLength)) {
                 value(out, cell, buffer, base);
@@ -271,7 +277,7 @@ final class DataFields {
         WireField field = cell.field;
         if (field.kind() == FieldKind.TEXT) {
             int length = field.textLength(buffer, base);
-            if (length == 0 && field.isTextId()) {
+            if (length == 0 && (field.isTextId() || "OptionalName".equals(field.typeName()))) {
                 out.put(format.nothing);
             } else {
                 text(out, buffer, base + field.offset(), length);
@@ -357,6 +363,14 @@ final class DataFields {
         }
     }
 
+    /** A column of CSV has no room for entries of several values, so it has them as a line of text does. */
+    private void entriesAsText(ByteText out, WireMessage message, DirectBuffer buffer, int offset) {
+        String entries = lines.value(message, buffer, offset, message.group().name());
+        if (entries != null) {
+            text(out, new UnsafeBuffer(RowHead.ascii(entries)), 0, entries.length());
+        }
+    }
+
     private void group(ByteText out, Cell cell, DirectBuffer buffer, int group) {
         int count = WireMessage.groupCount(buffer, group);
         int entryLength = WireMessage.groupEntryLength(buffer, group);
@@ -365,6 +379,7 @@ final class DataFields {
             separate(out, i == 0);
             out.put(isJson ? "{" : "");
             int entry = group + WireMessage.GROUP_HEADER_LENGTH + i * entryLength;
+            scale.of(cell.entry.scale, buffer, entry, entryLength);
             append(out, cell.entry, buffer, entry, entryLength);
             out.put(isJson ? "}" : "");
         }

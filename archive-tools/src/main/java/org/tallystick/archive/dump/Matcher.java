@@ -117,7 +117,7 @@ final class Matcher {
         int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         boolean hasClOrdId = clOrdIds.isEmpty();
         boolean hasText = filter.clOrdTexts.isEmpty();
-        boolean hasSymbol = symbols.length == 0;
+        boolean hasSymbol = symbols.length == 0 || isQuoted(message, buffer, body + blockLength);
         boolean hasSession = sessions.length == 0 || isCalled(FieldKind.SESSION, causeSession, sessions);
         boolean hasOwner = participants.length == 0 || isOwner(FieldKind.SESSION, causeSession);
         for (WireField field : fields[message.templateId()]) {
@@ -140,6 +140,18 @@ final class Matcher {
             }
         }
         return hasClOrdId && hasText && hasSymbol && hasSession && hasOwner;
+    }
+
+    /** Whether an entry of the message's group names a wanted instrument. */
+    private boolean isQuoted(WireMessage message, DirectBuffer buffer, int group) {
+        WireField instrument = message.group() == null ? null : message.entry().field("instrumentId");
+        for (int i = 0; instrument != null && i < WireMessage.groupCount(buffer, group); i++) {
+            int entry = group + WireMessage.GROUP_HEADER_LENGTH + i * WireMessage.groupEntryLength(buffer, group);
+            if (isCalled(FieldKind.INSTRUMENT, (int) instrument.number(buffer, entry), symbols)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** What the entity of a refused command is: what the command names first. */

@@ -14,6 +14,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.MessageLines;
@@ -121,6 +122,7 @@ public record OrderSearch(NodeSource node, JobProgress progress) {
         private final OrderView view = new OrderView();
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
         private final TradeDecoder trade = new TradeDecoder();
+        private final TradeBustedDecoder bust = new TradeBustedDecoder();
         private final OrderChangeRejectedDecoder refused = new OrderChangeRejectedDecoder();
 
         Collector(Set<Long> orderIds) {
@@ -140,6 +142,10 @@ public record OrderSearch(NodeSource node, JobProgress progress) {
                 trade.wrapAndApplyHeader(event.buffer, event.offset, header);
                 add(trade.buy().orderId(), event);
                 add(trade.sell().orderId(), event);
+            } else if (event.templateId == TradeBustedDecoder.TEMPLATE_ID) {
+                bust.wrapAndApplyHeader(event.buffer, event.offset, header);
+                add(bust.buyOrderId(), event);
+                add(bust.sellOrderId(), event);
             } else if (event.templateId == OrderChangeRejectedDecoder.TEMPLATE_ID) {
                 refused.wrapAndApplyHeader(event.buffer, event.offset, header);
                 boolean hasNumber = refused.origClOrdId() != OrderChangeRejectedDecoder.origClOrdIdNullValue();

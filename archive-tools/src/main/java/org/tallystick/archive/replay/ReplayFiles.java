@@ -14,7 +14,6 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.CsvText;
-import org.tallystick.codecs.types.Topic;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.node.storage.WholeFile;
@@ -51,7 +50,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
     public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
         frame.wrap(buffer, offset, length);
         while (frame.next()) {
-            if (frame.topic() == Topic.TRADES.value()) {
+            if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
                 onTrade();
             }
             if (events != null) {

@@ -15,7 +15,7 @@ import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.events.HashReportedDecoder;
-import org.tallystick.codecs.types.Topic;
+import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.StorageException;
@@ -121,10 +121,10 @@ public final class ReplayRun {
         frame.wrap(buffer, offset, length);
         while (frame.next()) {
             events++;
-            int topic = frame.topic();
-            if (topic == Topic.TRADES.value()) {
+
+            if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
                 trades++;
-            } else if (topic == Topic.CONTROLS.value() && frame.templateId() == HashReportedDecoder.TEMPLATE_ID) {
+            } else if (frame.templateId() == HashReportedDecoder.TEMPLATE_ID) {
                 reported.wrap(
                         buffer, frame.block(), HashReportedDecoder.BLOCK_LENGTH, HashReportedDecoder.SCHEMA_VERSION);
                 hashRequests = new HashRequests(

@@ -22,6 +22,7 @@ import org.tallystick.codecs.events.InstrumentDefinedEncoder;
 import org.tallystick.codecs.events.MessageHeaderEncoder;
 import org.tallystick.codecs.events.ParticipantDefinedEncoder;
 import org.tallystick.codecs.events.SessionCreatedEncoder;
+import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -105,7 +106,7 @@ final class GoldenRowsTest {
             assertEquals(commands + 6, output.rows());
         }
         assertGolden("commands", format);
-        assertEquals(33, commands);
+        assertEquals(DataDictionary.commands().size(), commands);
         String text = bytes.toString(StandardCharsets.UTF_8);
         assertFalse(text.contains("efcdab8967452301"), text);
         assertFalse(text.contains(Long.toString(SampleRows.TOKEN)), text);

@@ -3,9 +3,11 @@ package org.tallystick.archive.dump;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.types.TaggedTermDecoder;
 
 /** Messages of every template, filled by the schema: small numbers that differ, first values, all bits, two entries. */
 final class SampleRows {
@@ -40,7 +42,8 @@ final class SampleRows {
         put(buffer, 0, end);
         put(buffer, 2, message.templateId());
         put(buffer, 4, schemaId);
-        put(buffer, 6, message.fields().stream().mapToInt(message::since).max().orElse(0));
+        int version = message.fields().stream().mapToInt(message::since).max().orElse(0);
+        put(buffer, 6, version);
         int length = HEADER_LENGTH + end;
         if (group != null) {
             put(buffer, length, group.length());
@@ -52,6 +55,10 @@ final class SampleRows {
                 }
                 length += group.length();
             }
+        }
+        if (version >= TaggedTerms.VERSION && message.hasTaggedTerms()) {
+            put(buffer, length, TaggedTermDecoder.ENCODED_LENGTH);
+            length += 4;
         }
         byte[] bytes = new byte[length];
         buffer.getBytes(0, bytes);
@@ -91,7 +98,11 @@ final class SampleRows {
             case TOKEN -> TOKEN;
             case TIME -> TIME_NS;
             case TEMPLATE -> 20;
-            default -> field.name().endsWith("Decimals") ? 2 : next++;
+            case DECIMAL -> 2_500L * next++;
+            default ->
+                field.name().equals("allParticipants")
+                        ? 1
+                        : field.name().endsWith("Decimals") ? 2 : field.name().equals("dayStartHour") ? 22 : next++;
         };
     }
 

@@ -14,13 +14,16 @@ import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
+import org.tallystick.codecs.entry.MassCancelRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.events.CancelWindowEndedDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.session.Session;
@@ -29,12 +32,16 @@ import org.tallystick.engine.session.Session;
 final class CommandPlayer implements FrameHandler, AutoCloseable {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
+    /** The operator's session that sets the phases which the original set by itself. */
+    private static final String SCHEDULE_SESSION = "tally-schedule";
+
     final TradeHash trades = new TradeHash();
     final PlayClock clock;
     final PlayedExchange exchange;
     long commands;
     private final Speed speed;
     private final PlayedIds ids = new PlayedIds();
+    private final TimedEffects timed = new TimedEffects();
     private final UnsafeBuffer sent = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
 
     private final EventFrame frame = new EventFrame();
@@ -64,6 +71,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         trades.onFrame(begin, end, buffer, offset, length);
         frame.wrap(buffer, offset, length);
         while (frame.next()) {
+            timed.onEvent(frame);
             if (frame.templateId() == OrderAcceptedDecoder.TEMPLATE_ID && acceptedId == 0) {
                 accepted.wrap(
                         buffer, frame.block(), OrderAcceptedDecoder.BLOCK_LENGTH, OrderAcceptedDecoder.SCHEMA_VERSION);
@@ -76,6 +84,10 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
 
     /** An entry that the original's engine has just applied. */
     void play(LogEntry entry, ExchangeEngine engine) {
+        if (engine.hasGenesis() && engine.venue().genesis().clockMode() == ClockMode.LOG) {
+            timed.phases.forEach(
+                    phase -> sendPhase(phase, engine.venue().genesis().operator(), entry.timeNs()));
+        }
         switch (entry.kind()) {
             case CONNECTION_OPENED, CONNECTION_CLOSED -> connectionEntries++;
             case MESSAGE -> play(entry, engine, entry.bytes());
@@ -84,6 +96,22 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             }
         }
         acceptedId = 0;
+        timed.clear();
+    }
+
+    private void sendPhase(OperatorCommand phase, String operator, long originalNs) {
+        awaitTurn(originalNs);
+        PlayedSession session = exchange.session(operator, SCHEDULE_SESSION);
+        session.sent(session.client.send(() -> session.session.command(phase)), 0);
+    }
+
+    /** Returns when the command was due. */
+    private long awaitTurn(long originalNs) {
+        long dueNs = clock.dueNs(originalNs);
+        while (!clock.isDue(dueNs)) {
+            exchange.idle();
+        }
+        return dueNs;
     }
 
     private void play(LogEntry entry, ExchangeEngine engine, DirectBuffer message) {
@@ -111,16 +139,47 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             } else if (validator.validateFields() != RejectReason.NONE) {
                 malformed++;
             } else {
-                boolean isFlow = engine.venue().genesis().clockMode() == ClockMode.FLOW;
-                String participant = engine.venue()
-                        .participants()
-                        .get(session.participantId())
-                        .name();
-                send(
-                        message,
-                        exchange.session(participant, session.name()),
-                        isFlow ? engine.engineTimeNs() : entry.timeNs(),
-                        isFlow);
+                playApplied(entry, engine, session);
+            }
+        }
+    }
+
+    private void playApplied(LogEntry entry, ExchangeEngine engine, Session session) {
+        DirectBuffer message = entry.bytes();
+        boolean isFlow = engine.venue().genesis().clockMode() == ClockMode.FLOW;
+        if (!isFlow && (timed.isThrottled || TimedEffects.isCause(validator.templateId(), message))) {
+            notApplied++;
+            return;
+        }
+        sent.putBytes(0, message, 0, message.capacity());
+        // The play numbers its sessions in the order of their first commands.
+        WireField target =
+                WireSchema.orderEntry().message(validator.templateId()).field("targetSessionId");
+        if (isStated(target)) {
+            Session named = engine.venue().sessions().get((int) target.number(sent, BODY));
+            target.put(
+                    sent,
+                    BODY,
+                    named == null
+                            ? Integer.MAX_VALUE
+                            : played(engine, named).session.sessionId());
+        }
+        send(message, played(engine, session), isFlow ? engine.engineTimeNs() : entry.timeNs(), isFlow);
+    }
+
+    private PlayedSession played(ExchangeEngine engine, Session original) {
+        return exchange.session(
+                engine.venue().participants().get(original.participantId()).name(), original.name());
+    }
+
+    /** Gives a mass cancel's list of order ids those of the play. */
+    private void renewListedIds(WireMessage type) {
+        if (type.field("idKind").number(sent, BODY) == OrderIdKind.ORDER_ID.value()) {
+            exchange.drain();
+            int group = BODY + validator.blockLength();
+            for (int i = 0; i < WireMessage.groupCount(sent, group); i++) {
+                int entry = group + WireMessage.GROUP_HEADER_LENGTH + i * Long.BYTES;
+                sent.putLong(entry, ids.of(sent.getLong(entry)));
             }
         }
     }
@@ -134,11 +193,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
 
     /** Sends a message as it was recorded, except for its command header and the exchange's id of its order. */
     private void send(DirectBuffer message, PlayedSession session, long originalNs, boolean isFlow) {
-        long dueNs = clock.dueNs(originalNs);
-        while (!clock.isDue(dueNs)) {
-            exchange.idle();
-        }
-        sent.putBytes(0, message, 0, message.capacity());
+        long dueNs = awaitTurn(originalNs);
         WireMessage type = WireSchema.orderEntry().message(validator.templateId());
         WireField orderId = type.field("orderId");
         if (isStated(orderId)) {
@@ -147,6 +202,9 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
                 exchange.drain();
             }
             sent.putLong(BODY + orderId.offset(), ids.of(orderId.number(sent, BODY)));
+        }
+        if (type.templateId() == MassCancelRequestDecoder.TEMPLATE_ID) {
+            renewListedIds(type);
         }
         if (!isFlow) {
             renewExpiries(type, originalNs);

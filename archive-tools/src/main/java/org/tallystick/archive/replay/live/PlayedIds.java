@@ -10,6 +10,17 @@ final class PlayedIds {
     private final Long2LongHashMap played = new Long2LongHashMap(NO_ORDER);
     private final Long2LongHashMap originals = new Long2LongHashMap(NO_ORDER);
 
+    private final Long2LongHashMap quotes = new Long2LongHashMap(NO_ORDER);
+
+    /** A side of a quote stands; true if it is a new order. The side that it replaces has ended without a report. */
+    boolean quoted(int accountId, int instrumentId, boolean isBid, long other) {
+        long before = quotes.put((long) accountId << Integer.SIZE | (long) instrumentId << 1 | (isBid ? 1 : 0), other);
+        if (before != other) {
+            ended(before);
+        }
+        return before != other;
+    }
+
     void accepted(long original, long other) {
         played.put(original, other);
         originals.put(other, original);

@@ -5,8 +5,11 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.node.storage.StorageException;
 
 /** A session that sends the commands of an original session, under its own numbers. */
@@ -34,15 +37,30 @@ final class PlayedSession implements SessionListener {
     public void onExecutionReport(ExecutionReportDecoder report) {
         long clientSeq = report.header().clientSeq();
         if (report.execType() == ExecType.NEW && clientSeq != ReportHeaderDecoder.clientSeqNullValue()) {
-            long original = originalIds[(int) (clientSeq & originalIds.length - 1)];
-            if (original != 0) {
-                ids.accepted(original, report.orderId());
-                // The orders of a pair or a bracket have ids in a row.
-                originalIds[(int) (clientSeq & originalIds.length - 1)]++;
-            }
+            accepted(clientSeq, report.orderId());
         }
         if (report.leavesQty() == 0 && report.orderId() != ExecutionReportDecoder.orderIdNullValue()) {
             ids.ended(report.orderId());
+        }
+    }
+
+    @Override
+    public void onMassQuoteReport(MassQuoteReportDecoder report) {
+        long clientSeq = report.header().clientSeq();
+        int accountId = report.accountId();
+        for (MassQuoteReportDecoder.SidesDecoder side : report.sides()) {
+            if (side.reason() == RejectReason.NONE
+                    && ids.quoted(accountId, side.instrumentId(), side.side() == Side.BUY, side.orderId())) {
+                accepted(clientSeq, side.orderId());
+            }
+        }
+    }
+
+    private void accepted(long clientSeq, long orderId) {
+        int slot = (int) (clientSeq & originalIds.length - 1);
+        if (originalIds[slot] != 0) {
+            // The orders of one message have ids in a row.
+            ids.accepted(originalIds[slot]++, orderId);
         }
     }
 }

@@ -7,8 +7,8 @@ import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.types.Topic;
 
 /** Finds the first trade that differs between two logs, by replaying both side by side. */
 final class TradeComparison {
@@ -57,7 +57,7 @@ final class TradeComparison {
         public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
             frame.wrap(buffer, offset, length);
             while (frame.next()) {
-                if (frame.topic() == Topic.TRADES.value()) {
+                if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
                     hash.add(frame);
                     ready.add(new Trade(hash.hash, lines.event(frame)));
                 } else if (Names.isDefinition(frame.templateId())) {

@@ -7,7 +7,6 @@ import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.TradeDecoder;
-import org.tallystick.codecs.types.Topic;
 
 /** Hashes the terms of all trades in order, without times and the exchange's ids. */
 final class TradeHash implements FrameHandler {
@@ -23,7 +22,7 @@ final class TradeHash implements FrameHandler {
     public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
         frame.wrap(buffer, offset, length);
         while (frame.next()) {
-            if (frame.topic() == Topic.TRADES.value()) {
+            if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
                 add(frame);
             }
         }
