@@ -337,4 +337,8 @@
     <sbe:message name="EventStreamState" id="20" description="First message of a node's snapshot, before the engine's: where its event stream stood">
         <field name="position" id="1" type="Count" description="Archive position behind the last frame"/>
     </sbe:message>
+
+    <sbe:message name="TaggedTermTypes" id="99" sinceVersion="2" description="Never written. The generator skips an enumeration that no message has, so this one has those of the tagged terms">
+        <field name="contingencyType" id="1" type="ContingencyType"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -13,16 +13,16 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.MarketEvents;
-import org.tallystick.engine.market.SelfTrades;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.risk.AccountOwners;
 
 /**
  * Our market with all its rules, driven directly, as the engine drives it once a command is decoded and its sender known. It
  * does more than a book: it checks phase, tick, lot and bounds, gives ids, and keeps an index more.
  */
-final class MarketBook implements BenchedBook, SelfTrades.AccountOwners {
+final class MarketBook implements BenchedBook, AccountOwners {
     static final int ACCOUNT = 1;
 
     private static final int SESSION = 1;
@@ -187,5 +187,10 @@ final class MarketBook implements BenchedBook, SelfTrades.AccountOwners {
             price = orders.price(order);
             leavesQty = orders.leavesQty(order);
         }
+    }
+
+    @Override
+    public int nextAccount(int participantId, int accountId) {
+        return AccountOwners.ANY;
     }
 }

@@ -3,8 +3,10 @@ package org.tallystick.engine;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.CommandFields;
 import org.tallystick.codecs.CommandValidator;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
+import org.tallystick.codecs.entry.MassQuoteDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewAlertDecoder;
 import org.tallystick.codecs.entry.NewOrderBracketDecoder;
@@ -31,6 +33,7 @@ import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.TermsCodec;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.request.MassCancel;
+import org.tallystick.engine.request.MassQuote;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
 import org.tallystick.engine.session.Accounts;
@@ -44,6 +47,7 @@ final class CommandDispatcher {
     private final Participants participants;
     private final Accounts accounts;
     private final AdminCommands admin;
+    private final ControlCommands controls;
     private final ListPages lists;
     private final Alerts alerts;
     private final EventSink events;
@@ -59,6 +63,9 @@ final class CommandDispatcher {
     private final ListRequestDecoder listRequest = new ListRequestDecoder();
     private final NewAlertDecoder newAlert = new NewAlertDecoder();
     private final AlertCancelRequestDecoder alertCancel = new AlertCancelRequestDecoder();
+    private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
+
+    private final MassQuote quote = new MassQuote(MessageLimits.MAX_QUOTES);
     private final Alert alert = new Alert();
     private final NewOrder[] bySide = NewOrder.bySide();
     private final NewOrder extended = new NewOrder();
@@ -72,6 +79,7 @@ final class CommandDispatcher {
         this.participants = venue.participants();
         this.accounts = venue.accounts();
         this.admin = admin;
+        this.controls = new ControlCommands(venue, events);
         this.lists = lists;
         this.alerts = venue.alerts();
         this.events = events;
@@ -122,11 +130,40 @@ final class CommandDispatcher {
                 reason = setAlert(session, newAlert.wrap(buffer, body, blockLength, version));
             case AlertCancelRequestDecoder.TEMPLATE_ID ->
                 reason = cancelAlert(session, alertCancel.wrap(buffer, body, blockLength, version));
-            default -> admin.dispatch(session, templateId, version, blockLength, buffer, body);
+            case MassQuoteDecoder.TEMPLATE_ID ->
+                reason = quote(session, massQuote.wrap(buffer, body, blockLength, version));
+            default -> {
+                if (ControlCommands.include(templateId)) {
+                    controls.dispatch(session, templateId, buffer, body);
+                } else {
+                    admin.dispatch(session, templateId, version, blockLength, buffer, body);
+                }
+            }
         }
         if (reason != RejectReason.NONE) {
             events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, reason);
         }
+    }
+
+    private RejectReason quote(Session session, MassQuoteDecoder message) {
+        quote.sessionId = session.id();
+        quote.accountId = message.accountId();
+        quote.quoteId = message.quoteId();
+        quote.flags = message.flags().getRaw();
+        RejectReason reason = checkTrader(session, quote.accountId);
+        MassQuoteDecoder.QuotesDecoder quotes = message.quotes();
+        quote.count = quotes.count();
+        if (reason != RejectReason.NONE || quote.count == 0 || quote.count > MessageLimits.MAX_QUOTES) {
+            return reason == RejectReason.NONE ? RejectReason.BAD_GROUP : reason;
+        }
+        for (int i = 0; i < quote.count; i++) {
+            quote.instrumentIds[i] = quotes.next().instrumentId();
+            quote.prices[2 * i] = quotes.bidPx();
+            quote.quantities[2 * i] = quotes.bidQty();
+            quote.prices[2 * i + 1] = quotes.askPx();
+            quote.quantities[2 * i + 1] = quotes.askQty();
+        }
+        return exchange.quote(quote);
     }
 
     private RejectReason setAlert(Session session, NewAlertDecoder message) {

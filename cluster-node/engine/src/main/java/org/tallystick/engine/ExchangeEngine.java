@@ -24,6 +24,7 @@ import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.FrameEncoder;
 import org.tallystick.engine.event.ReportEncoder;
 import org.tallystick.engine.event.ReportSink;
+import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Admission;
 import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.KeyCommands;
@@ -195,6 +196,11 @@ public final class ExchangeEngine {
         RejectReason reason = advanceTime(validator.transactTime());
         if (reason == RejectReason.NONE) {
             reason = validator.validateFields();
+            if (reason != RejectReason.NONE && ControlCommands.include(templateId)) {
+                events.commandRejected(
+                        sessionId, templateId, EventSink.NO_ENTITY, new Problem(reason, validator.badField()));
+                return;
+            }
         }
         Session session = venue.sessions().get(sessionId);
         if (reason == RejectReason.NONE

@@ -31,7 +31,7 @@ import org.tallystick.engine.session.Session;
  * Answers a {@code ListRequest} with one page. The exchange keeps nothing between pages: the cursor holds ids, which stay
  * meaningful when what they name has ended. A page enters the session's ring, so its bounds are part of the rules.
  */
-final class ListPages {
+final class ListPages implements ControlLists.Page {
     private static final int PAGES_PER_RING = 4;
     private static final int MAX_PAGE_BYTES = 64 << 10;
 
@@ -52,6 +52,7 @@ final class ListPages {
     private final ListedParticipantEncoder listedParticipant = new ListedParticipantEncoder();
     private final ListedAccountEncoder listedAccount = new ListedAccountEncoder();
     private final ListedSessionEncoder listedSession = new ListedSessionEncoder();
+    private final ControlLists controls;
     private final ListEndEncoder end = new ListEndEncoder();
 
     // The page that is being made.
@@ -71,6 +72,7 @@ final class ListPages {
         this.orders = engine.orders();
         this.events = events;
         this.reports = events.reports();
+        controls = new ControlLists(reports, this);
     }
 
     /** Answers why there is no page, or {@code NONE}. */
@@ -109,6 +111,11 @@ final class ListPages {
                     case SESSION_ORDERS -> listIds(session.id(), session.id());
                     case PARTICIPANT_ORDERS -> listIds(1, venue.sessions().count());
                     case ALERTS -> listAlerts();
+                    case LIMITS, BLOCKS -> listIds(1, venue.participants().lastId());
+                    case PROTECTIONS, SCHEDULE ->
+                        message.instrumentId() == ALL
+                                ? listIds(1, venue.exchange().instruments().highestId())
+                                : listIds(message.instrumentId(), message.instrumentId());
                     default -> true;
                 });
         return RejectReason.NONE;
@@ -129,6 +136,18 @@ final class ListPages {
             case INSTRUMENTS ->
                 venue.exchange().instruments().get(id) == null
                         || list(venue.exchange().instruments().get(id));
+            case LIMITS ->
+                !maySee(id)
+                        || controls.listLimits(
+                                venue.exchange().limits(),
+                                id,
+                                request.accountId(),
+                                request.instrumentId(),
+                                engine.engineTimeNs());
+            case BLOCKS -> !maySee(id) || controls.listBlocks(venue.exchange().blocks(), id);
+            case PROTECTIONS ->
+                controls.listProtection(venue.exchange().instruments().get(id));
+            case SCHEDULE -> controls.listSteps(venue.exchange().instruments().get(id));
             case PARTICIPANTS -> !maySee(id) || list(venue.participants().get(id));
             case ACCOUNTS ->
                 !maySee(venue.accounts().ownerOf(id)) || list(venue.accounts().get(id));
@@ -158,7 +177,18 @@ final class ListPages {
         return true;
     }
 
-    private boolean offer(MessageEncoderFlyweight entry) {
+    @Override
+    public long place() {
+        return fromOrderId;
+    }
+
+    @Override
+    public void place(long place) {
+        fromOrderId = place;
+    }
+
+    @Override
+    public boolean offer(MessageEncoderFlyweight entry) {
         boolean fits = take(sizeOf(entry.encodedLength()));
         if (fits) {
             reports.append(asker.id(), entry);
@@ -259,7 +289,7 @@ final class ListPages {
 
     private boolean listOrder(int order, Session owner, boolean isFirst) {
         int length = orders.hasTerms(order)
-                ? ExecutionReportEncoder.BLOCK_LENGTH
+                ? ExecutionReportEncoder.refusalEncodingOffset()
                 : ExecutionReportEncoder.termsEncodingOffset();
         if (!take(sizeOf(length) + (isFirst ? sizeOf(ListedSessionEncoder.BLOCK_LENGTH) : 0))) {
             return false;

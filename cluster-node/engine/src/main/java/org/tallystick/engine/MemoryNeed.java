@@ -4,6 +4,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.index.DueHeap;
+import org.tallystick.engine.index.RecentTrades;
 
 /**
  * The most heap that an engine can take under a genesis: with every bound reached at once, in the most costly way, and
@@ -20,8 +21,11 @@ public final class MemoryNeed {
     private static final long LINK_BYTES = 12 + 24 + 8 + 8;
     /** One entry of a hash table. */
     private static final long INDEX_BYTES = 20;
-    /** By order id, client order id, old client order id and text id. */
-    private static final long INDEXES = 4;
+    /** By order id, client order id, old client order id and text id; and the sides of quotes. */
+    private static final long INDEXES = 5;
+
+    /** The price at which limits count it, and its owner among the counts of an instrument. */
+    private static final long COUNT_BYTES = 8 + 16;
 
     private static final long OLD_NAME_BYTES = 30 + 16;
     /** Lists of the orders that one auction, one forecast or one move of pegs visits. */
@@ -57,6 +61,13 @@ public final class MemoryNeed {
     private static final long ALERT_BYTES = 256;
     private static final long REQUEST_KEY_BYTES = 80 + INDEX_BYTES;
 
+    /** With all its limits. */
+    private static final long LIMIT_SET_BYTES = 1_400;
+
+    private static final long BLOCK_BYTES = 192;
+    private static final long CANCEL_JOB_BYTES = 160;
+    private static final long STEP_BYTES = 48;
+
     private MemoryNeed() {}
 
     /** Bytes of live objects. A collector needs room beside them. */
@@ -67,6 +78,7 @@ public final class MemoryNeed {
                 + ofOwners(genesis.maxParticipants(), genesis.maxAccounts())
                 + ofSessions(genesis.maxSessions(), genesis.ringBytesPerSession(), genesis.ringBytesTotal())
                 + ofConnections(genesis.maxConnections(), genesis.maxSessions())
+                + ofControls(genesis)
                 + ofKeys(MessageLimits.MAX_KEYS)
                 + ofAlerts(Math.min(
                         MessageLimits.MAX_ALERTS,
@@ -76,11 +88,31 @@ public final class MemoryNeed {
                         (long) genesis.maxParticipants() * MessageLimits.MAX_REQUEST_KEYS_PER_PARTICIPANT));
     }
 
+    private static long ofControls(Genesis genesis) {
+        long owners = (long) genesis.maxParticipants() + genesis.maxAccounts() + genesis.maxSessions();
+        long limitSets = Math.min(MessageLimits.MAX_LIMIT_SETS, owners * (genesis.maxInstruments() + 1L));
+        long massCancels = (long) genesis.maxParticipants() * MessageLimits.MAX_PENDING_MASS_CANCELS;
+        return ofLimitSets(limitSets)
+                + owners * BLOCK_BYTES
+                + (owners + massCancels) * CANCEL_JOB_BYTES
+                + ofSteps(MessageLimits.MAX_CALENDAR_STEPS)
+                + (long) MessageLimits.MAX_RECENT_TRADES * RecentTrades.ROW_LENGTH;
+    }
+
+    static long ofLimitSets(long count) {
+        return count * LIMIT_SET_BYTES;
+    }
+
+    static long ofSteps(long count) {
+        return count * STEP_BYTES;
+    }
+
     static long ofOrders(long count) {
         long arrays = RECORD_BYTES
                 + LINK_BYTES
                 + INDEXES * INDEX_BYTES
                 + OLD_NAME_BYTES
+                + COUNT_BYTES
                 + WORK_LIST_BYTES
                 + SNAPSHOT_BYTES
                 + GROWTH_BYTES;

@@ -10,6 +10,7 @@ import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrderTermsEncoder;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.alert.Alerts;
 import org.tallystick.engine.book.Orders;
@@ -18,12 +19,15 @@ import org.tallystick.engine.event.TermsCodec;
 import org.tallystick.engine.index.RequestWindow;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.Instrument;
-import org.tallystick.engine.market.SelfTrades;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.request.Problem;
+import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.session.Accounts;
 import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.PatienceClock;
 import org.tallystick.engine.session.RingBudget;
+import org.tallystick.engine.session.Session;
 import org.tallystick.engine.session.SessionOrders;
 import org.tallystick.engine.session.SessionReplies;
 import org.tallystick.engine.session.Sessions;
@@ -85,6 +89,23 @@ public record TradingVenue(
         alerts.trigger();
     }
 
+    /** Why a participant, or its account or session, is not there; null where all are. Those two may be absent. */
+    public Problem checkOwner(int participantId, int accountId, int sessionId) {
+        if (participants.get(participantId) == null) {
+            return new Problem(RejectReason.UNKNOWN_PARTICIPANT, "participantId");
+        }
+        if (accountId != Owner.NO_ID && accounts.ownerOf(accountId) != participantId) {
+            boolean isUnknown = accounts.get(accountId) == null;
+            return new Problem(isUnknown ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, "accountId");
+        }
+        Session session = sessionId == Owner.NO_ID ? null : sessions.get(sessionId);
+        if (sessionId != Owner.NO_ID && (session == null || session.participantId() != participantId)) {
+            return new Problem(
+                    session == null ? RejectReason.UNKNOWN_SESSION : RejectReason.NOT_OWNER, "targetSessionId");
+        }
+        return null;
+    }
+
     /** The same venue under newer rules. */
     TradingVenue upgrade(int rulesVersion) {
         exchange.follow(rulesVersion, new Owners(accounts));
@@ -92,7 +113,12 @@ public record TradingVenue(
                 genesis.withRules(rulesVersion), participants, accounts, sessions, exchange, alerts, requests);
     }
 
-    private record Owners(Accounts accounts) implements SelfTrades.AccountOwners {
+    private record Owners(Accounts accounts) implements AccountOwners {
+        @Override
+        public int nextAccount(int participantId, int accountId) {
+            return accounts.next(participantId, accountId);
+        }
+
         @Override
         public int participantOf(int accountId) {
             return accounts.ownerOf(accountId);

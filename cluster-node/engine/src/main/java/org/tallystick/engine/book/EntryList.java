@@ -17,6 +17,19 @@ public final class EntryList {
         size++;
     }
 
+    /** Adds an order that may be older than some in the list. */
+    public void insert(int order, Orders orders) {
+        int before = last;
+        int after = Orders.NONE;
+        while (before != Orders.NONE && orders.orderId(before) > orders.orderId(order)) {
+            after = before;
+            before = (int) terms.cell(before, OrderTerms.PREVIOUS);
+        }
+        join(before, order);
+        join(order, after);
+        size++;
+    }
+
     public void remove(int order) {
         join((int) terms.cell(order, OrderTerms.PREVIOUS), next(order));
         size--;

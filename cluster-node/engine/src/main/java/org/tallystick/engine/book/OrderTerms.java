@@ -18,7 +18,8 @@ public final class OrderTerms {
     static final int TEXT = FIRST_TAGGED + TAGS.length;
     static final int PREVIOUS = TEXT + 1;
     static final int NEXT = TEXT + 2;
-    private static final int MARK = TEXT + 3;
+    private static final int TAKEN = TEXT + 3;
+    private static final int MARK = TEXT + 4;
 
     /** Length of a row in bytes. */
     public static final int ROW_LENGTH = (MARK + 1) * Long.BYTES;
@@ -172,6 +173,27 @@ public final class OrderTerms {
 
     public boolean isMarked(int order, long search) {
         return orders.hasTerms(order) && cell(order, MARK) == search;
+    }
+
+    /** What a search would have taken off an order so far. */
+    public long taken(int order, long search) {
+        return isMarked(order, search) ? cell(order, TAKEN) : 0;
+    }
+
+    /** Notes that for an order with a row. */
+    public void taken(int order, long search, long quantity) {
+        mark(order, search);
+        cell(order, TAKEN, quantity);
+    }
+
+    /** One tagged term of any order, or {@link SpecialTerms#ABSENT}. */
+    public long get(int order, OrderField tag) {
+        for (int i = 0; taggedCount > 0 && i < TAGS.length && orders.hasTerms(order); i++) {
+            if (TAGS[i] == tag) {
+                return cell(order, FIRST_TAGGED + i);
+            }
+        }
+        return ABSENT;
     }
 
     long cell(int order, int column) {

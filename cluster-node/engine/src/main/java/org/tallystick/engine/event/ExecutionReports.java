@@ -6,6 +6,7 @@ import static org.tallystick.engine.event.OwnBytes.putLong;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.ReportHeaderEncoder;
@@ -20,6 +21,7 @@ import org.tallystick.engine.Transaction;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.SpecialTerms;
+import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.session.ReportRing;
 
@@ -35,6 +37,9 @@ abstract class ExecutionReports implements EventSink {
 
     private static final int PLAIN_LENGTH = ExecutionReportEncoder.termsEncodingOffset();
 
+    /** The block of schema version 1. */
+    private static final int TERMS_LENGTH = ExecutionReportEncoder.refusalEncodingOffset();
+
     final ReportSink sink;
     Transaction transaction;
 
@@ -43,6 +48,7 @@ abstract class ExecutionReports implements EventSink {
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final ExecutionReportEncoder encoder = new ExecutionReportEncoder();
     private Rules rules = new Rules(0);
+    private int mutedSessionId;
 
     ExecutionReports(ReportSink sink, Orders orders) {
         this.sink = sink;
@@ -58,9 +64,14 @@ abstract class ExecutionReports implements EventSink {
         return rules;
     }
 
+    /** Gives a session no reports until the next call; 0 for none. */
+    final void mute(int sessionId) {
+        mutedSessionId = sessionId;
+    }
+
     /** Null where a report goes to nobody. */
     final ReportRing ringOf(int sessionId) {
-        return sessionId > 0 ? sink.ringOf(sessionId) : null;
+        return sessionId > 0 && sessionId != mutedSessionId ? sink.ringOf(sessionId) : null;
     }
 
     @Override
@@ -88,8 +99,10 @@ abstract class ExecutionReports implements EventSink {
         if (ring == null) {
             return;
         }
-        SpecialTerms repeated = TermsCodec.repeated(request, rules);
-        int block = claim(ring, request.sessionId, repeated);
+        LimitBreach breach = LimitBreach.comesWith(reason) ? request.breach : null;
+        SpecialTerms repeated = breach == null ? TermsCodec.repeated(request, rules) : request.terms;
+        int version = breach == null ? TermsCodec.versionOf(repeated) : TaggedTerms.VERSION;
+        int block = claim(ring, request.sessionId, repeated, version);
         ExecutionReportEncoder report = wrap(ring, block)
                 .execType(ExecType.REJECTED)
                 .ordStatus(OrdStatus.REJECTED)
@@ -107,7 +120,7 @@ abstract class ExecutionReports implements EventSink {
                 .rejectReason(reason);
         putByte(ring.bytes(), block + ExecutionReportEncoder.flagsEncodingOffset(), request.flags);
         if (repeated != null) {
-            extend(ring, block, repeated).rejectField(TermsCodec.optional(request.rejectField));
+            extend(ring, block, repeated, breach).rejectField(TermsCodec.optional(request.rejectField));
         }
         sink.onReport(request.sessionId);
     }
@@ -246,7 +259,7 @@ abstract class ExecutionReports implements EventSink {
     /** Writes a report of the order as it stands, with terms if it has some or they are wanted; answers where its block is. */
     private int begin(ReportRing ring, int sessionId, int order, byte execType, byte status, boolean wantsTerms) {
         SpecialTerms of = wantsTerms || orders.hasTerms(order) ? terms.of(order) : null;
-        int block = claim(ring, sessionId, of);
+        int block = claim(ring, sessionId, of, TermsCodec.versionOf(of));
         long orderId = orders.orderId(order);
         long clOrdId = orders.clOrdId(order);
         long price = orders.price(order);
@@ -268,18 +281,18 @@ abstract class ExecutionReports implements EventSink {
         putByte(bytes, block + ExecutionReportEncoder.ordStatusEncodingOffset(), status);
         putInt(bytes, block + ExecutionReportEncoder.sideEncodingOffset(), kind);
         if (of != null) {
-            extend(ring, block, of);
+            extend(ring, block, of, null);
         }
         return block;
     }
 
     /** Takes the place of the next report, and writes its headers and, as absent, what only some reports have. */
-    private int claim(ReportRing ring, int sessionId, SpecialTerms of) {
-        int blockLength = of == null ? PLAIN_LENGTH : ExecutionReportEncoder.BLOCK_LENGTH;
+    private int claim(ReportRing ring, int sessionId, SpecialTerms of, int version) {
+        boolean hasGroup = version == TaggedTerms.VERSION;
+        int blockLength = hasGroup ? ExecutionReportEncoder.BLOCK_LENGTH : version == 0 ? PLAIN_LENGTH : TERMS_LENGTH;
         long reportSeq = ring.nextSeq();
-        int at = ring.claim(HEADER_LENGTH + blockLength + (of == null ? 0 : of.tagged.length()));
+        int at = ring.claim(HEADER_LENGTH + blockLength + (hasGroup ? TermsCodec.groupLength(of) : 0));
         byte[] bytes = ring.bytes();
-        int version = TermsCodec.versionOf(of);
         putLong(
                 bytes,
                 at,
@@ -313,11 +326,14 @@ abstract class ExecutionReports implements EventSink {
         return encoder.wrap(view, block);
     }
 
-    /** Writes the terms, and the other fields of schema version 1 as absent. */
-    private ExecutionReportEncoder extend(ReportRing ring, int block, SpecialTerms of) {
+    /** Writes the terms and the breach, which may be null, and the other fields of schema version 1 as absent. */
+    private ExecutionReportEncoder extend(ReportRing ring, int block, SpecialTerms of, LimitBreach breach) {
         ExecutionReportEncoder report = wrap(ring, block);
         TermsCodec.write(of, report.terms());
-        of.tagged.write(view, block + ExecutionReportEncoder.BLOCK_LENGTH);
+        if (breach != null || !of.tagged.isEmpty()) {
+            TermsCodec.write(breach, report.refusal());
+            TermsCodec.writeGroup(of, view, block + ExecutionReportEncoder.BLOCK_LENGTH);
+        }
         return report.putOrigClOrdText(TermsCodec.NO_TEXT, 0)
                 .restateReason(RestateReason.NULL_VAL)
                 .rejectField(OrderField.NULL_VAL)

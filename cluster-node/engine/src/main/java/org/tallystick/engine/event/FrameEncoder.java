@@ -4,6 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import java.util.function.Consumer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.AccountDefinedEncoder;
 import org.tallystick.codecs.events.AttachRefusedEncoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedEncoder;
@@ -35,6 +36,7 @@ import org.tallystick.codecs.events.SessionCreatedEncoder;
 import org.tallystick.codecs.events.SessionDetachedEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RolesEncoder;
 import org.tallystick.codecs.types.SelfTradePrevention;
@@ -50,6 +52,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
+import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Account;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
@@ -62,7 +65,7 @@ import org.tallystick.engine.session.Session;
  *
  * <p>Allocates nothing. Its number of events and running hash belong to the engine's state: see {@link #restore}.
  */
-public final class FrameEncoder extends OrderEventEncoder {
+public final class FrameEncoder extends ControlEventEncoder {
 
     private final MassCancelCompletedEncoder massCancelCompleted = new MassCancelCompletedEncoder();
     private final MassCancelRejectedEncoder massCancelRejected = new MassCancelRejectedEncoder();
@@ -114,11 +117,13 @@ public final class FrameEncoder extends OrderEventEncoder {
         writer.end();
     }
 
+    @Override
     public long eventSeq() {
         return writer.eventSeq();
     }
 
     /** Hash over all events in the frames that the sink has been given: between transactions, over all events. */
+    @Override
     public long runningHash() {
         return writer.runningHash();
     }
@@ -127,12 +132,6 @@ public final class FrameEncoder extends OrderEventEncoder {
     public void restore(long eventSeq, long runningHash, int rulesVersion) {
         writer.restore(eventSeq, runningHash, rulesVersion);
         reports.rulesVersion(rulesVersion);
-    }
-
-    /** Makes room for an event without a group, and wraps its encoder around its block. */
-    <E extends MessageEncoderFlyweight> E begin(Topic topic, E event) {
-        event.wrap(buffer, writer.claim(topic, event.sbeTemplateId(), 0, event.sbeBlockLength(), 0));
-        return event;
     }
 
     public ReportEncoder reports() {
@@ -209,11 +208,23 @@ public final class FrameEncoder extends OrderEventEncoder {
     }
 
     @Override
-    public void phaseChanged(Instrument instrument, TradingPhase previous) {
-        begin(Topic.INSTRUMENTS, phaseChanged)
+    public void phaseChanged(Instrument instrument, TradingPhase previous, PhaseReason reason, long triggerPrice) {
+        boolean hasReason = reason != PhaseReason.NULL_VAL;
+        begin(Topic.INSTRUMENTS, phaseChanged, hasReason, PhaseChangedEncoder.triggerPriceEncodingOffset())
                 .instrumentId(instrument.id())
                 .phase(instrument.phase())
                 .previousPhase(previous);
+        if (hasReason) {
+            phaseChanged.triggerPrice(triggerPrice).phaseReason(reason);
+        }
+    }
+
+    /** Begins an event that has the fields of schema version 2 only where it needs them. */
+    private <E extends MessageEncoderFlyweight> E begin(Topic topic, E event, boolean isExtended, int firstLength) {
+        int version = isExtended ? TaggedTerms.VERSION : 0;
+        int length = isExtended ? event.sbeBlockLength() : firstLength;
+        event.wrap(buffer, writer.claim(topic, event.sbeTemplateId(), version, length, 0));
+        return event;
     }
 
     @Override
@@ -393,13 +404,26 @@ public final class FrameEncoder extends OrderEventEncoder {
         reports.commandRejected(sessionId, templateId, entityId, reason);
     }
 
-    /** The event of {@link #commandRejected} without its report. */
+    @Override
+    public void commandRejected(int sessionId, int templateId, int entityId, Problem problem) {
+        recordRejection(sessionId, templateId, entityId, problem.reason(), problem.field());
+        reports.commandRejected(sessionId, templateId, entityId, problem);
+    }
+
+    /** The event of a refused command without its report. */
     public void recordRejection(int sessionId, int templateId, int entityId, RejectReason reason) {
-        begin(Topic.CONTROLS, commandRejected)
+        recordRejection(sessionId, templateId, entityId, reason, "");
+    }
+
+    private void recordRejection(int sessionId, int templateId, int entityId, RejectReason reason, String field) {
+        begin(Topic.CONTROLS, commandRejected, !field.isEmpty(), CommandRejectedEncoder.badFieldEncodingOffset())
                 .entityId(entityId)
                 .sessionId(sessionId)
                 .refTemplateId(templateId)
                 .reason(counted(reason));
+        if (!field.isEmpty()) {
+            commandRejected.badField(field);
+        }
     }
 
     @Override

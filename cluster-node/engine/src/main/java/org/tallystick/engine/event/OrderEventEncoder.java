@@ -6,6 +6,7 @@ import static org.tallystick.engine.event.OwnBytes.putLong;
 
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.OrderAcceptedEncoder;
 import org.tallystick.codecs.events.OrderCancelledEncoder;
 import org.tallystick.codecs.events.OrderChangeRejectedEncoder;
@@ -30,6 +31,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.SpecialTerms;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.book.TextIds;
+import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
 
@@ -108,12 +110,15 @@ abstract class OrderEventEncoder implements EventSink {
 
     @Override
     public void orderRejected(NewOrder request, RejectReason reason) {
-        SpecialTerms repeated = TermsCodec.repeated(request, reports.rules());
-        int body = claim(
-                OrderRejectedEncoder.TEMPLATE_ID,
-                repeated,
-                OrderRejectedEncoder.termsEncodingOffset(),
-                OrderRejectedEncoder.BLOCK_LENGTH);
+        boolean hasBreach = LimitBreach.comesWith(reason);
+        SpecialTerms repeated = hasBreach ? request.terms : TermsCodec.repeated(request, reports.rules());
+        int body = hasBreach || TermsCodec.versionOf(repeated) == TaggedTerms.VERSION
+                ? claimRejection(repeated, hasBreach ? request.breach : null)
+                : claim(
+                        OrderRejectedEncoder.TEMPLATE_ID,
+                        repeated,
+                        OrderRejectedEncoder.termsEncodingOffset(),
+                        OrderRejectedEncoder.refusalEncodingOffset());
         orderRejected
                 .wrap(buffer, body)
                 .clOrdId(request.clOrdId)
@@ -134,6 +139,21 @@ abstract class OrderEventEncoder implements EventSink {
             orderRejected.rejectField(TermsCodec.optional(request.rejectField));
         }
         reports.orderRejected(request, reason);
+    }
+
+    /** Begins a rejection with the fields of schema version 2, and writes those. */
+    private int claimRejection(SpecialTerms of, LimitBreach breach) {
+        int length = OrderRejectedEncoder.BLOCK_LENGTH;
+        int body = writer.claim(
+                Topic.ORDERS,
+                OrderRejectedEncoder.TEMPLATE_ID,
+                TaggedTerms.VERSION,
+                length,
+                TermsCodec.groupLength(of));
+        TermsCodec.write(of, orderRejected.wrap(buffer, body).terms());
+        TermsCodec.write(breach, orderRejected.refusal());
+        TermsCodec.writeGroup(of, buffer, body + length);
+        return body;
     }
 
     @Override
@@ -206,13 +226,18 @@ abstract class OrderEventEncoder implements EventSink {
 
     @Override
     public void orderChangeRejected(OrderChange request, ChangeKind kind, RejectReason reason) {
-        boolean isExtended = TermsCodec.isExtended(request);
-        int body = claim(
-                Topic.ORDERS,
-                OrderChangeRejectedEncoder.TEMPLATE_ID,
-                isExtended,
-                OrderChangeRejectedEncoder.origClOrdTextEncodingOffset(),
-                OrderChangeRejectedEncoder.BLOCK_LENGTH);
+        boolean hasBreach = LimitBreach.comesWith(reason);
+        boolean isExtended = hasBreach || TermsCodec.isExtended(request);
+        int templateId = OrderChangeRejectedEncoder.TEMPLATE_ID;
+        int body = hasBreach
+                ? writer.claim(
+                        Topic.ORDERS, templateId, TaggedTerms.VERSION, OrderChangeRejectedEncoder.BLOCK_LENGTH, 0)
+                : claim(
+                        Topic.ORDERS,
+                        templateId,
+                        isExtended,
+                        OrderChangeRejectedEncoder.origClOrdTextEncodingOffset(),
+                        OrderChangeRejectedEncoder.refusalEncodingOffset());
         orderChangeRejected
                 .wrap(buffer, body)
                 .origClOrdId(request.origClOrdId)
@@ -228,6 +253,9 @@ abstract class OrderEventEncoder implements EventSink {
                     .putOrigClOrdText(TermsCodec.echo(request.origText), 0)
                     .putClOrdText(TermsCodec.echo(request.text), 0)
                     .rejectField(TermsCodec.optional(request.rejectField));
+        }
+        if (hasBreach) {
+            TermsCodec.write(request.breach, orderChangeRejected.refusal());
         }
         reports.orderChangeRejected(request, kind, reason);
     }

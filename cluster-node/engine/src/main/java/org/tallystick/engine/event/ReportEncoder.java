@@ -2,6 +2,7 @@ package org.tallystick.engine.event;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.AdminReportEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeEncoder;
 import org.tallystick.codecs.entry.BusinessMessageRejectEncoder;
@@ -19,8 +20,10 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.Transaction;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.market.Instrument;
+import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.ReportRing;
 import org.tallystick.engine.session.RingBudget;
@@ -68,15 +71,19 @@ public final class ReportEncoder extends ExecutionReports {
                 .instrumentId(request.instrumentId)
                 .responseTo(kind)
                 .reason(reason);
-        if (TermsCodec.isExtended(request)) {
+        boolean hasBreach = LimitBreach.comesWith(reason);
+        if (hasBreach || TermsCodec.isExtended(request)) {
             cancelReject
                     .putOrigClOrdText(TermsCodec.echo(request.origText), 0)
                     .putClOrdText(TermsCodec.echo(request.text), 0)
                     .rejectField(TermsCodec.optional(request.rejectField));
+            TermsCodec.write(request.breach, cancelReject.refusal());
+            int length = hasBreach
+                    ? OrderCancelRejectEncoder.BLOCK_LENGTH
+                    : OrderCancelRejectEncoder.refusalEncodingOffset();
+            cancelReject.limit(state(hasBreach ? TaggedTerms.VERSION : 1, length));
         } else {
-            int plainLength = OrderCancelRejectEncoder.origClOrdTextEncodingOffset();
-            header.version(0).blockLength(plainLength);
-            cancelReject.limit(BLOCK + plainLength);
+            cancelReject.limit(state(0, OrderCancelRejectEncoder.origClOrdTextEncodingOffset()));
         }
         append(request.sessionId, cancelReject);
     }
@@ -89,6 +96,12 @@ public final class ReportEncoder extends ExecutionReports {
     @Override
     public void massCancelRejected(MassCancel request, RejectReason reason) {
         reportMassCancel(request, 0, reason);
+    }
+
+    /** Lets the header of the report state the oldest version that has its fields, and answers where those end. */
+    private int state(int version, int blockLength) {
+        header.version(version).blockLength(blockLength);
+        return BLOCK + blockLength;
     }
 
     private void reportMassCancel(MassCancel request, long affectedOrders, RejectReason reason) {
@@ -116,14 +129,23 @@ public final class ReportEncoder extends ExecutionReports {
 
     @Override
     public void adminApplied(int sessionId, int templateId, int entityId) {
-        reportAdmin(sessionId, templateId, entityId, RejectReason.NONE);
+        reportAdmin(sessionId, templateId, entityId, RejectReason.NONE, "");
     }
 
     @Override
     public void commandRejected(int sessionId, int templateId, int entityId, RejectReason reason) {
+        reportRejection(sessionId, templateId, entityId, reason, "");
+    }
+
+    @Override
+    public void commandRejected(int sessionId, int templateId, int entityId, Problem problem) {
+        reportRejection(sessionId, templateId, entityId, problem.reason(), problem.field());
+    }
+
+    private void reportRejection(int sessionId, int templateId, int entityId, RejectReason reason, String field) {
         CommandDefinition command = DataDictionary.command(templateId);
         if (command != null && command.kind() == CommandDefinition.Kind.ADMIN) {
-            reportAdmin(sessionId, templateId, entityId, reason);
+            reportAdmin(sessionId, templateId, entityId, reason, field);
         } else {
             businessReject
                     .wrapAndApplyHeader(buffer, 0, header)
@@ -145,12 +167,17 @@ public final class ReportEncoder extends ExecutionReports {
         append(sessionId, report);
     }
 
-    private void reportAdmin(int sessionId, int templateId, int entityId, RejectReason reason) {
+    private void reportAdmin(int sessionId, int templateId, int entityId, RejectReason reason, String field) {
         adminReport
                 .wrapAndApplyHeader(buffer, 0, header)
                 .refTemplateId(templateId)
                 .entityId(entityId)
-                .reason(reason);
+                .reason(reason)
+                .badField(field);
+        adminReport.limit(
+                field.isEmpty()
+                        ? state(0, AdminReportEncoder.badFieldEncodingOffset())
+                        : state(TaggedTerms.VERSION, AdminReportEncoder.BLOCK_LENGTH));
         append(sessionId, adminReport);
     }
 

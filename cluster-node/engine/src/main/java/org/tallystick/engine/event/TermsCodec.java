@@ -2,13 +2,16 @@ package org.tallystick.engine.event;
 
 import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 
+import org.agrona.MutableDirectBuffer;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.OrderEntryDecoder;
+import org.tallystick.codecs.types.GroupSizeEncodingEncoder;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.RefusalEncoder;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TrailUnit;
@@ -17,12 +20,14 @@ import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.SpecialTerms;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
 
 /** The terms of an order to and from the wire: one place for commands, events, reports and snapshots. */
 public final class TermsCodec {
     static final byte[] NO_TEXT = new OrderText().bytes();
+    private static final LimitBreach NO_BREACH = new LimitBreach();
     private static final short NO_ENUM = Standing.NULL_VAL.value();
     private static final int NO_ID = OrderTermsEncoder.selfTradeGroupNullValue();
 
@@ -133,6 +138,26 @@ public final class TermsCodec {
     static SpecialTerms repeated(NewOrder request, Rules rules) {
         boolean isExtended = request.rejectField != null || !request.terms.areAbsent();
         return isExtended && rules.has(Rules.Feature.ORDER_TERMS) ? request.terms : null;
+    }
+
+    /** Null stands for none. */
+    static void write(LimitBreach breach, RefusalEncoder to) {
+        LimitBreach from = breach == null ? NO_BREACH : breach;
+        to.limitValue(from.value)
+                .limitAsked(from.asked)
+                .collarPrice(from.collarPrice)
+                .limitKind(from.kind)
+                .limitScope(from.scope);
+    }
+
+    /** Length of the tagged terms in a message of schema version 2, which has their group even without any. */
+    static int groupLength(SpecialTerms terms) {
+        return Math.max(terms.tagged.length(), GroupSizeEncodingEncoder.ENCODED_LENGTH);
+    }
+
+    static void writeGroup(SpecialTerms terms, MutableDirectBuffer buffer, int offset) {
+        TaggedTerms.beginGroup(buffer, offset);
+        terms.tagged.appendTo(buffer, offset, 0);
     }
 
     private static short toEnum(SpecialTerms from, Term term) {

@@ -7,14 +7,21 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Scope;
+import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
+import org.tallystick.engine.request.MassQuote;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.risk.AccountOwners;
+import org.tallystick.engine.risk.Limits;
+import org.tallystick.engine.risk.Shares;
+import org.tallystick.engine.risk.TraderBlocks;
 
 /**
  * The market: instruments, their books, and the rules of {@code docs/matching-rules.md}. Every request is validated
@@ -39,6 +46,13 @@ public final class Exchange {
     private final Expiries expiries;
     private final TradingPhases phases;
     private final MarketEvents events;
+    private final TraderBlocks blocks = new TraderBlocks();
+    private final CancelJobs jobs;
+    private final Quotes quotes;
+    private final Timetable timetable;
+    private final ScheduledSteps steps;
+    private final Calendars calendars;
+    private final Controls controls;
     private long stepBudget;
     private boolean isTimerClock;
 
@@ -52,17 +66,23 @@ public final class Exchange {
         PegPrices pegPrices = new PegPrices(orders);
         ReplaceRules replaces = new ReplaceRules(live, pegPrices);
         newOrders = new NewOrderRules(live);
-        checks = new PreTradeChecks(orders, newOrders, replaces, pegPrices);
+        checks = new PreTradeChecks(live, newOrders, replaces, pegPrices, blocks);
         cancellations = new Cancellations(live, checks, events);
-        effects = new PostTradeEffects(cancellations.links(), events);
-        executions = new Executions(live, cancellations, selfTrades, checks, effects, events);
+        effects = new PostTradeEffects(live, cancellations.links(), events);
+        timetable = new Timetable(instruments, events);
+        executions = new Executions(live, cancellations, selfTrades, checks, effects, timetable, events);
         Pegs pegs = new Pegs(live, pegPrices, executions);
         work = new PendingWork(live, cancellations, events);
-        frequent = new FrequentRequests(live, executions, work, events);
+        frequent = new FrequentRequests(live, executions, events);
         entry = new OrderEntry(live, executions, cancellations.links(), pegPrices, events);
         changes = new OrderChanges(live, executions, cancellations, replaces, events);
-        phases = new TradingPhases(live, executions, cancellations, pegs, work, events);
+        phases = new TradingPhases(live, executions, cancellations, pegs, work, timetable, events);
         cascades = new Cascades(live, executions, cancellations.links(), pegs, phases, events);
+        jobs = new CancelJobs(live, cancellations, events);
+        quotes = new Quotes(live, checks, executions, cancellations, changes, events);
+        steps = new ScheduledSteps(timetable, phases, cascades, expiries, work, events);
+        calendars = new Calendars(instruments, timetable, steps, events);
+        controls = new Controls(live, blocks, jobs, effects, events);
     }
 
     /** Fixes what a genesis fixes; in clock mode {@code FLOW}, long work is finished within its command. */
@@ -81,6 +101,9 @@ public final class Exchange {
         stepBudget = isTimerClock ? maxWorkPerStep : Long.MAX_VALUE;
         work.bound(stepBudget);
         cascades.bound(stepBudget);
+        jobs.bound(stepBudget);
+        steps.bound(stepBudget);
+        timetable.begin(isTimerClock);
         newOrders.maxFollowers = maxWorkPerStep;
         phases.begin(maxWorkPerStep);
     }
@@ -91,23 +114,36 @@ public final class Exchange {
     }
 
     /** Fixes the version of the rules, which is 1 unless something else is said. */
-    public void follow(int rulesVersion, SelfTrades.AccountOwners owners) {
+    public void follow(int rulesVersion, AccountOwners owners) {
         newOrders.rules = new Rules(rulesVersion);
+        live.follow(newOrders.rules, owners);
+        effects.follow(newOrders.rules);
         selfTrades.owners(newOrders.rules.has(Rules.Feature.SELF_TRADE_PREVENTION) ? owners : null);
     }
 
-    /** Begins a transaction at this engine time: orders that are due expire. */
+    /** Begins a transaction at this engine time: orders that are due expire, and scheduled steps are taken. */
     public void advance(long nowNs) {
+        expire(nowNs);
+        if (timetable.isDue()) {
+            steps.takeDue();
+        }
+    }
+
+    private void expire(long nowNs) {
         newOrders.nowNs = nowNs;
+        timetable.nowNs = nowNs;
+        live.limits().advance(nowNs);
         if (expiries.areDue(nowNs)) {
             expiries.expire(nowNs, stepBudget, cancellations);
         }
     }
 
-    /** As {@link #advance}, with the due orders that earlier transactions have left. */
+    /** As {@link #advance}, with the due orders and steps that earlier transactions have left. */
     public void advanceByTimer(long nowNs) {
+        long hash = events.runningHash();
         expiries.resume();
-        advance(nowNs);
+        expire(nowNs);
+        steps.onTimer(hash);
     }
 
     /** Ends a transaction: pegs follow, and stops run. */
@@ -115,7 +151,7 @@ public final class Exchange {
         cascades.afterCommand();
     }
 
-    /** Where a limit or a band is added. */
+    /** Where a further check is added. */
     public PreTradeChecks checks() {
         return checks;
     }
@@ -127,6 +163,51 @@ public final class Exchange {
 
     public SelfTrades selfTrades() {
         return selfTrades;
+    }
+
+    /** For reading only: {@link Controls} changes them, like the limits and blocks. */
+    public Shares shares() {
+        return live.shares().shares();
+    }
+
+    public Limits limits() {
+        return live.limits();
+    }
+
+    public TraderBlocks blocks() {
+        return blocks;
+    }
+
+    public Controls controls() {
+        return controls;
+    }
+
+    public TradingPhases phases() {
+        return phases;
+    }
+
+    public Calendars calendars() {
+        return calendars;
+    }
+
+    public CancelJobs cancelJobs() {
+        return jobs;
+    }
+
+    /** Whether a session has live orders, or is part of unfinished work. */
+    public boolean isSessionInUse(int sessionId) {
+        return live.sessions().first(sessionId) != Orders.NONE || work.involves(sessionId) || jobs.involves(sessionId);
+    }
+
+    /** Whether a session has limits or a block of its own. */
+    public boolean isSessionRestricted(int sessionId) {
+        return limits().hasSession(sessionId) || blocks.statusOf(Scope.SESSION, sessionId) != TraderStatus.ACTIVE;
+    }
+
+    /** A session is removed, and its limits and its block with it. */
+    public void forgetSession(int sessionId) {
+        limits().forgetSession(sessionId);
+        blocks.forgetSession(sessionId);
     }
 
     LinkedOrders links() {
@@ -164,7 +245,7 @@ public final class Exchange {
         return reason;
     }
 
-    /** Two orders of one account as a pair, or three as a bracket: entry, take-profit, stop. All are accepted, or none. */
+    /** Orders of one account as a pair, or as a bracket: the entry, then its legs. All are accepted, or none. */
     public RejectReason newLinkedOrders(NewOrder[] requests) {
         Instrument instrument = instruments.get(requests[0].instrumentId);
         RejectReason reason = checks.linkedOrders(requests, instrument);
@@ -177,6 +258,11 @@ public final class Exchange {
             }
         }
         return reason;
+    }
+
+    /** A mass quote with at least one instrument; answers why it is refused as a whole, or {@code NONE}. */
+    public RejectReason quote(MassQuote quote) {
+        return quotes.apply(quote);
     }
 
     public RejectReason cancel(OrderChange request) {
@@ -255,7 +341,8 @@ public final class Exchange {
     }
 
     public void onTimer(long firing) {
-        work.step();
+        long forJobs = work.count() == 0 ? stepBudget : stepBudget - stepBudget / 2;
+        work.step(stepBudget - jobs.step(forJobs));
         if (isTimerClock) {
             cascades.onTimer();
         }

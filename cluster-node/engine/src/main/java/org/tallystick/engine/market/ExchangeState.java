@@ -1,7 +1,9 @@
 package org.tallystick.engine.market;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.agrona.collections.IntIntConsumer;
 import org.agrona.collections.LongArrayList;
 import org.tallystick.codecs.TaggedTerms;
@@ -12,6 +14,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.BookSide;
+import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
@@ -59,6 +62,20 @@ public final class ExchangeState {
     /** Fills the list with the names that an order had, the latest given up last. */
     public void aliases(int order, LongArrayList names) {
         live.names().aliases(order, names);
+    }
+
+    /** Visits the orders that may lack a price: of each instrument its pegs, trailing stops and orders for one auction. */
+    public void forEachListedOrder(IntConsumer visitor) {
+        exchange.instruments().forEach(instrument -> {
+            SpecialOrders special = instrument.special();
+            if (special != null) {
+                for (EntryList list : List.of(special.pegs, special.trailingStops, special.auctionOrders)) {
+                    for (int order = list.first(); order != Orders.NONE; order = list.next(order)) {
+                        visitor.accept(order);
+                    }
+                }
+            }
+        });
     }
 
     public int aliasCount() {
@@ -118,7 +135,7 @@ public final class ExchangeState {
                     "side, type or time in force of order",
                     orderId);
         }
-        require(state.flags >= 0 && state.flags < 2 * OrderRules.SHORT_SALE, "flags of order", orderId);
+        require(state.flags >= 0 && state.flags < 2 * NewOrder.QUOTE, "flags of order", orderId);
         require(
                 state.side != Side.NULL_VAL
                         && state.ordType != OrdType.NULL_VAL
@@ -154,6 +171,7 @@ public final class ExchangeState {
         int holder = live.names().find(orders.accountId(order), clOrdId);
         require(holder == Orders.NONE, "old name that is there twice, of order", orderId);
         live.names().restoreAlias(order, clOrdId);
+        live.shares().countIds(live.participantOf(order), 1);
     }
 
     public void restoreAlias(long orderId, OrderText text) {
@@ -167,6 +185,7 @@ public final class ExchangeState {
                 "old text id of order",
                 orderId);
         orders.terms().texts().restoreOld(order, text);
+        live.shares().countIds(live.participantOf(order), 1);
     }
 
     public void restoreTaggedTerms(long orderId, TaggedTerms terms) {

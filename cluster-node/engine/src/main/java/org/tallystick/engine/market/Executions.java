@@ -1,7 +1,9 @@
 package org.tallystick.engine.market;
 
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Standing;
@@ -28,6 +30,7 @@ final class Executions {
     private final MarketEvents events;
     private final PreTradeChecks checks;
     private final PostTradeEffects effects;
+    private final Timetable timetable;
     private final Sum128 volume = new Sum128();
     private long maxFillsPerCommand;
     private long work;
@@ -38,7 +41,9 @@ final class Executions {
             SelfTrades selfTrades,
             PreTradeChecks checks,
             PostTradeEffects effects,
+            Timetable timetable,
             MarketEvents events) {
+        this.timetable = timetable;
         this.checks = checks;
         this.effects = effects;
         this.live = live;
@@ -73,6 +78,7 @@ final class Executions {
             }
         }
         terms.standing(order, standing);
+        live.limits().changed(order, orders.leavesQty(order));
         events.orderRestated(order, orders.leavesQty(order), reason);
         place(instrument, order);
         instrument.touched();
@@ -103,7 +109,7 @@ final class Executions {
         boolean justRests = !orders.isImmediate(order) && !book.isMarketable(orders.isBuy(order), price);
         boolean rests = justRests || instrument.phase() != TradingPhase.CONTINUOUS || aggress(instrument, order);
         if (rests) {
-            book.rest(order);
+            live.rest(instrument, order);
         }
         return rests;
     }
@@ -113,10 +119,10 @@ final class Executions {
         boolean buy = orders.isBuy(taker);
         long price = orders.price(taker);
         long limit = price != Instrument.NO_PRICE ? price : buy ? Long.MAX_VALUE : Long.MIN_VALUE;
-        long furthest = checks.furthestPrice(instrument, buy, limit);
+        long furthest = instrument.protection() == null ? limit : furthestPrice(instrument, buy, limit);
         CancelReason ended = null;
         if (orders.timeInForce(taker) == TimeInForce.FOK || terms.has(taker, Term.MIN_QTY)) {
-            ended = forecast.whyNotFillable(instrument.book(), taker, furthest, maxFillsPerCommand);
+            ended = whyNotFillable(instrument.book(), taker, furthest, limit);
         }
         if (ended == null) {
             ended = match(instrument, taker, buy, furthest);
@@ -125,9 +131,8 @@ final class Executions {
             return false;
         }
         if (furthest != limit && ended == null && instrument.book().isMarketable(buy, limit)) {
-            interrupt(instrument, instrument.book().side(!buy).bestPrice());
-        }
-        if (ended == null && orders.isImmediate(taker)) {
+            ended = stopAtBand(instrument, taker);
+        } else if (ended == null && orders.isImmediate(taker)) {
             ended = OrderRules.hasLimit(orders.ordType(taker))
                     ? CancelReason.IOC_REMAINDER
                     : CancelReason.MARKET_REMAINDER;
@@ -138,10 +143,53 @@ final class Executions {
         return ended == null;
     }
 
-    /** Nothing more trades. Pegs and orders for one auction follow the phase when the transaction is settled. */
-    private void interrupt(Instrument instrument, long price) {
-        instrument.interrupt(checks.interrupt(instrument, price));
-        events.phaseChanged(instrument, TradingPhase.CONTINUOUS);
+    /** The worst price at which an aggressor with this limit may trade within the bands. */
+    private static long furthestPrice(Instrument instrument, boolean buy, long limit) {
+        PriceProtection protection = instrument.protection();
+        BookSide opposite = instrument.book().side(!buy);
+        if (!protection.settings().hasBand() || !opposite.isReachedBy(limit)) {
+            return limit;
+        }
+        long best = opposite.bestPrice();
+        boolean hasReference = protection.reference() != PriceProtection.ABSENT;
+        long lower = hasReference ? protection.band(false) : protection.bandAround(best, false);
+        long upper = hasReference ? protection.band(true) : protection.bandAround(best, true);
+        // Where the best price is beyond the other edge, the aggressor may not even trade there.
+        if (buy) {
+            return best < lower ? best - 1 : Math.min(limit, upper);
+        }
+        return best > upper ? best + 1 : Math.max(limit, lower);
+    }
+
+    private CancelReason whyNotFillable(OrderBook book, int taker, long furthest, long limit) {
+        CancelReason reason = forecast.whyNotFillable(book, taker, furthest, maxFillsPerCommand);
+        boolean isForBand = reason != null
+                && furthest != limit
+                && forecast.whyNotFillable(book, taker, limit, maxFillsPerCommand) == null;
+        return isForBand ? CancelReason.PRICE_BAND : reason;
+    }
+
+    /** Answers why the rest of the taker ends, or null where it takes part in the auction. Pegs follow when it is settled. */
+    private CancelReason stopAtBand(Instrument instrument, int taker) {
+        if (!instrument.hasVolatilityAuctions()) {
+            return CancelReason.PRICE_BAND;
+        }
+        long price = instrument.book().side(!orders.isBuy(taker)).bestPrice();
+        instrument.interrupt(TradingPhase.VOLATILITY_AUCTION);
+        events.phaseChanged(instrument, TradingPhase.CONTINUOUS, PhaseReason.PRICE_BAND, price);
+        timetable.timeAuction(instrument, instrument.settings().auctionSeconds());
+        timetable.update(instrument);
+        if (!orders.isImmediate(taker)) {
+            return null;
+        }
+        if (OrderRules.isImmediate(orders.timeInForce(taker))
+                || orders.price(taker) != Instrument.NO_PRICE
+                || instrument.lastPrice() == Instrument.NO_PRICE) {
+            return CancelReason.PRICE_BAND;
+        }
+        live.joinAuction(taker);
+        events.orderRestated(taker, orders.leavesQty(taker), RestateReason.ACTIVATED);
+        return null;
     }
 
     /** Answers why the rest of the taker ends although more could trade, or null. */
@@ -229,6 +277,7 @@ final class Executions {
     /** The event has terms, so the order has them from now on: readers of the events see the same market. */
     private void decremented(int order, long quantity) {
         terms.open(order);
+        live.limits().changed(order, orders.leavesQty(order) + quantity);
         events.orderRestated(order, orders.leavesQty(order) + quantity, RestateReason.DECREMENTED);
     }
 

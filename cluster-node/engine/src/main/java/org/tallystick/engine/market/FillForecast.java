@@ -1,9 +1,9 @@
 package org.tallystick.engine.market;
 
 import org.agrona.collections.IntArrayList;
-import org.agrona.collections.LongArrayList;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.SelfTradePrevention;
+import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Levels;
@@ -19,9 +19,8 @@ final class FillForecast {
     private final SelfTrades selfTrades;
     private final LinkedOrders links;
 
-    // The icebergs of a level whose first slice was used up, and what each still hides.
+    /** The icebergs of a level whose first slice was used up. */
     private final IntArrayList icebergs = new IntArrayList();
-    private final LongArrayList hidden = new LongArrayList();
 
     private long search;
     private long open;
@@ -46,9 +45,9 @@ final class FillForecast {
         int level = side.holds(missing, limit) ? side.best() : Levels.NONE;
         for (; goesOn() && level != Levels.NONE && side.isWithin(limit, side.price(level)); level = side.worse(level)) {
             icebergs.clear();
-            hidden.clear();
+
             for (int maker = book.levels().head(level); goesOn() && maker != Orders.NONE; maker = orders.next(maker)) {
-                if (!terms.isMarked(maker, search)) {
+                if (left(maker) > 0) {
                     meet(taker, maker);
                 }
             }
@@ -64,26 +63,52 @@ final class FillForecast {
         return missing > 0 && open > 0 && fillsLeft >= 0;
     }
 
+    /** What would be open of a resting order by now. */
+    private long left(int order) {
+        return orders.leavesQty(order) - terms.taken(order, search);
+    }
+
     private void meet(int taker, int maker) {
         fillsLeft--;
-        int partner = links.partner(maker);
-        if (partner != Orders.NONE) {
-            terms.mark(partner, search);
-        }
         SelfTradePrevention mode =
                 selfTrades.haveOneOwner(taker, maker) ? selfTrades.modeOf(taker) : SelfTradePrevention.NONE;
         switch (mode) {
             case NONE -> {
-                long rest = orders.leavesQty(maker) - take(terms.displayedQty(maker));
-                if (rest > 0) {
+                if (fill(maker, terms.displayedQty(maker))) {
                     icebergs.addInt(maker);
-                    hidden.addLong(rest);
                 }
             }
-            case CANCEL_RESTING -> {}
-            case DECREMENT -> open -= Math.min(open, orders.leavesQty(maker));
+            case CANCEL_RESTING -> takeOffPartner(maker, Long.MAX_VALUE);
+            case DECREMENT -> {
+                open -= Math.min(open, left(maker));
+                takeOffPartner(maker, Long.MAX_VALUE);
+            }
             default -> open = 0;
         }
+    }
+
+    /** Answers whether something is left of the resting order. */
+    private boolean fill(int maker, long slice) {
+        long quantity = Math.min(open, Math.min(slice, left(maker)));
+        open -= quantity;
+        missing -= quantity;
+        if (!orders.hasTerms(maker)) {
+            return false;
+        }
+        takeOff(maker, quantity);
+        takeOffPartner(maker, links.reduces(maker) ? quantity : Long.MAX_VALUE);
+        return left(maker) > 0;
+    }
+
+    private void takeOffPartner(int maker, long quantity) {
+        int partner = links.partner(maker);
+        if (partner != Orders.NONE && terms.standing(partner) == Standing.ACTIVE) {
+            takeOff(partner, quantity);
+        }
+    }
+
+    private void takeOff(int order, long quantity) {
+        terms.taken(order, search, terms.taken(order, search) + Math.min(quantity, left(order)));
     }
 
     /** The icebergs take turns, a slice each. */
@@ -91,22 +116,15 @@ final class FillForecast {
         for (int count = icebergs.size(); count > 0 && goesOn(); ) {
             int kept = 0;
             for (int i = 0; i < count && goesOn(); i++) {
-                fillsLeft--;
                 int maker = icebergs.getInt(i);
-                long rest = hidden.getLong(i) - take(Math.min(hidden.getLong(i), terms.get(maker, Term.DISPLAY_QTY)));
-                if (rest > 0) {
-                    icebergs.setInt(kept, maker);
-                    hidden.setLong(kept++, rest);
+                if (left(maker) > 0) {
+                    fillsLeft--;
+                    if (fill(maker, terms.get(maker, Term.DISPLAY_QTY))) {
+                        icebergs.setInt(kept++, maker);
+                    }
                 }
             }
             count = kept;
         }
-    }
-
-    private long take(long offered) {
-        long quantity = Math.min(open, offered);
-        open -= quantity;
-        missing -= quantity;
-        return quantity;
     }
 }

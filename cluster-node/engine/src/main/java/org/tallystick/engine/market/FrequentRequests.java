@@ -22,18 +22,18 @@ final class FrequentRequests {
     private final OrderNames names;
     private final OrderIds byId;
     private final Executions executions;
-    private final PendingWork work;
+
     private final MarketEvents events;
     private final OrderText noText = new OrderText();
 
-    FrequentRequests(LiveOrders live, Executions executions, PendingWork work, MarketEvents events) {
+    FrequentRequests(LiveOrders live, Executions executions, MarketEvents events) {
         this.live = live;
         this.instruments = live.instruments();
         this.orders = live.orders();
         this.names = live.names();
         this.byId = live.byId();
         this.executions = executions;
-        this.work = work;
+
         this.events = events;
     }
 
@@ -41,6 +41,7 @@ final class FrequentRequests {
         long price = request.price;
         long orderId = live.ids().take();
         int order = live.record(request, orderId);
+        live.limits().entered(order);
         events.orderAccepted(order);
         int side = request.side.ordinal();
         if (request.timeInForce == TimeInForce.IOC || instrument.book().isMarketable(side, price)) {
@@ -65,6 +66,8 @@ final class FrequentRequests {
         instrument.book().remove(order);
         instrument.touched();
         orders.lowerLeaves(order, open);
+        live.limits().changed(order, open);
+        live.shares().countOrder(order, -1);
         events.orderCancelled(order, open, CancelReason.REQUESTED);
         orders.freeRecord(order);
         return true;
@@ -88,6 +91,7 @@ final class FrequentRequests {
         orders.reprice(order, price, keepsQuantity ? previousOpen : request.quantity);
         book.rest(order, side, price);
         instrument.touched();
+        live.limits().replaced(order, previousOpen);
         events.orderReplaced(order, orders.clOrdId(order), previousPrice, previousOpen, false, noText);
         return true;
     }
@@ -96,6 +100,6 @@ final class FrequentRequests {
         return order != Orders.NONE
                 && instrument != null
                 && orders.isOrdinary(order, instrument.id())
-                && !work.visitsNext(order);
+                && !live.isAwaited(order);
     }
 }

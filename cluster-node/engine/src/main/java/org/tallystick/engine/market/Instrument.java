@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Standing;
@@ -15,6 +16,7 @@ import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.InstrumentDefinition;
+import org.tallystick.engine.risk.Amounts;
 
 /** An instrument: its definition, which never changes, its trading state, and its book. */
 public final class Instrument {
@@ -42,6 +44,14 @@ public final class Instrument {
     private boolean auctionChanged;
     private boolean expiring;
 
+    private final Amounts amounts;
+
+    /** Null unless an operator has set collar, bands or a reference price. */
+    private PriceProtection protection;
+
+    /** Null until it has had a calendar, or an auction that ends by itself. */
+    private Schedule schedule;
+
     /** Hears every trade price; null until it has had an alert. */
     private LongConsumer watcher;
 
@@ -63,6 +73,7 @@ public final class Instrument {
         this.lot = new Divisor(definition.lotSize());
         this.book = book;
         id = definition.id();
+        amounts = new Amounts(definition.priceDecimals(), definition.qtyDecimals());
         mostTicks = Long.MAX_VALUE / definition.tickSize();
         leastLots = definition.minQty() / definition.lotSize();
         mostLots = definition.maxQty() / definition.lotSize();
@@ -139,8 +150,64 @@ public final class Instrument {
         return OrderRules.checkLimit(price, this);
     }
 
-    void traded(long price) {
+    Amounts amounts() {
+        return amounts;
+    }
+
+    /** Null where it has none. For reading only. */
+    public PriceProtection protection() {
+        return protection;
+    }
+
+    /** Its protection, which begins around the last trade price if it has none. */
+    public PriceProtection openProtection() {
+        if (protection == null) {
+            protection = new PriceProtection(definition.tickSize());
+            protection.references(lastPrice, lastPrice);
+        }
+        return protection;
+    }
+
+    void unprotect() {
+        protection = null;
+    }
+
+    public PriceProtection.Settings settings() {
+        return protection == null ? PriceProtection.Settings.NONE : protection.settings();
+    }
+
+    boolean hasVolatilityAuctions() {
+        return settings().auctionSeconds() != PriceProtection.ABSENT_INT;
+    }
+
+    /** Null where it never had one. For reading only. */
+    public Schedule schedule() {
+        return schedule;
+    }
+
+    void schedule(Schedule restored) {
+        schedule = restored;
+    }
+
+    Schedule openSchedule() {
+        if (schedule == null) {
+            schedule = new Schedule();
+        }
+        return schedule;
+    }
+
+    /** Null where it follows none. */
+    public TradingCalendar calendar() {
+        return schedule == null ? null : schedule.calendar;
+    }
+
+    void traded(long price, boolean isAuction) {
         lastPrice = price;
+        if (protection != null && isAuction) {
+            protection.auctioned(price);
+        } else if (protection != null) {
+            protection.traded(price);
+        }
         if (watcher != null) {
             watcher.accept(price);
         }
@@ -241,6 +308,15 @@ public final class Instrument {
         boolean fits = ((ticks ^ sum) & (offset ^ sum)) >= 0
                 && Math.multiplyHigh(sum, definition.tickSize()) == price >> Long.SIZE - 1;
         return fits && allowsSignOf(price) ? price : NO_PRICE;
+    }
+
+    /** The highest price that it can have, or the lowest. */
+    long furthestPrice(boolean highest) {
+        long most = mostTicks * definition.tickSize();
+        if (highest) {
+            return most;
+        }
+        return allowsSignOf(-most) ? -most : definition.tickSize();
     }
 
     /** Whether orders match now, and this is a positive price on the tick. */

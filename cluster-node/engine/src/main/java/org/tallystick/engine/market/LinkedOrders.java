@@ -3,6 +3,8 @@ package org.tallystick.engine.market;
 import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.OrderTerms;
@@ -10,7 +12,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.risk.OrderCandidate;
 
-/** Pairs of which one cancels the other, and brackets. A leg has a partner; an entry has only its take-profit. */
+/** Pairs and brackets. A leg knows its partner and its entry, if it has them; an entry knows only its first leg. */
 final class LinkedOrders {
     private final LiveOrders live;
     private final Orders orders;
@@ -36,11 +38,19 @@ final class LinkedOrders {
         terms.set(second, Term.OCO_ORDER_ID, orders.orderId(first));
     }
 
-    void bracket(int entry, int takeProfit, int stopLoss) {
-        pair(takeProfit, stopLoss);
-        terms.set(entry, Term.BRACKET_ORDER_ID, orders.orderId(takeProfit));
-        terms.set(takeProfit, Term.BRACKET_ORDER_ID, orders.orderId(entry));
-        terms.set(stopLoss, Term.BRACKET_ORDER_ID, orders.orderId(entry));
+    /** The second leg is {@link Orders#NONE} where there is only one. */
+    void bracket(int entry, int leg, int secondLeg) {
+        terms.set(entry, Term.BRACKET_ORDER_ID, orders.orderId(leg));
+        terms.set(leg, Term.BRACKET_ORDER_ID, orders.orderId(entry));
+        if (secondLeg != Orders.NONE) {
+            pair(leg, secondLeg);
+            terms.set(secondLeg, Term.BRACKET_ORDER_ID, orders.orderId(entry));
+        }
+    }
+
+    /** Whether a fill of this leg only reduces its partner. */
+    boolean reduces(int leg) {
+        return TermRules.reduces(terms.get(leg, OrderField.CONTINGENCY_TYPE));
     }
 
     /** The other order of a pair, or {@link Orders#NONE}. */
@@ -68,16 +78,41 @@ final class LinkedOrders {
 
     void traded(int order, long quantity) {
         if (isLeg(order)) {
-            cancel(dissolve(order));
+            legTraded(order, quantity);
         } else if (terms.has(order, Term.BRACKET_ORDER_ID)) {
-            int takeProfit = linked(order, Term.BRACKET_ORDER_ID);
-            if (grow(takeProfit, quantity, Standing.ELECTED)) {
-                grow(partner(takeProfit), quantity, Standing.SLEEPING);
+            int leg = linked(order, Term.BRACKET_ORDER_ID);
+            if (grow(leg, quantity) && partner(leg) != Orders.NONE) {
+                grow(partner(leg), quantity);
             }
             if (orders.leavesQty(order) == 0) {
                 ended(order);
             }
         }
+    }
+
+    private void legTraded(int leg, long quantity) {
+        int partner = partner(leg);
+        if (!reduces(leg) || partner != Orders.NONE && orders.leavesQty(partner) <= quantity) {
+            cancel(dissolve(leg));
+            return;
+        }
+        int entry = orders.leavesQty(leg) == 0 ? unlink(leg) : Orders.NONE;
+        if (partner != Orders.NONE) {
+            reduce(partner, quantity);
+        }
+        cancel(entry);
+    }
+
+    /** The second order of a new pair, and a peg that moves, have no place. */
+    private void reduce(int leg, long quantity) {
+        long before = orders.leavesQty(leg);
+        if (orders.isResting(leg)) {
+            live.instruments().of(leg).book().reduce(leg, quantity);
+        } else {
+            orders.lowerLeaves(leg, quantity);
+        }
+        live.limits().changed(leg, before);
+        events.orderRestated(leg, before, RestateReason.OTHER_FILLED);
     }
 
     void elected(int order) {
@@ -101,12 +136,22 @@ final class LinkedOrders {
         }
     }
 
+    /** The legs of a bracket are younger than its entry. */
     private boolean isLeg(int order) {
-        return terms.has(order, Term.OCO_ORDER_ID);
+        long bracket = terms.get(order, Term.BRACKET_ORDER_ID);
+        return terms.has(order, Term.OCO_ORDER_ID) || bracket != ABSENT && bracket < orders.orderId(order);
     }
 
     /** Drops all links of a leg and cancels its partner; answers the entry that it had, or {@link Orders#NONE}. */
     private int dissolve(int leg) {
+        int partner = partner(leg);
+        int entry = unlink(leg);
+        cancel(partner);
+        return entry;
+    }
+
+    /** The same, but the partner stays. */
+    private int unlink(int leg) {
         int partner = partner(leg);
         int entry = linked(leg, Term.BRACKET_ORDER_ID);
         unlink(Term.OCO_ORDER_ID, leg, partner);
@@ -114,13 +159,14 @@ final class LinkedOrders {
             unlink(Term.BRACKET_ORDER_ID, leg, partner);
             terms.set(entry, Term.BRACKET_ORDER_ID, ABSENT);
         }
-        cancel(partner);
         return entry;
     }
 
     private void unlink(Term link, int first, int second) {
         terms.set(first, link, ABSENT);
-        terms.set(second, link, ABSENT);
+        if (second != Orders.NONE) {
+            terms.set(second, link, ABSENT);
+        }
     }
 
     private void cancel(int order) {
@@ -130,20 +176,25 @@ final class LinkedOrders {
     }
 
     /** False where a check refuses the leg: it is cancelled then, and its partner with it. */
-    private boolean grow(int leg, long quantity, Standing standing) {
+    private boolean grow(int leg, long quantity) {
+        Standing standing = orders.ordType(leg) == OrdType.LIMIT ? Standing.ELECTED : Standing.SLEEPING;
         Instrument instrument = live.instruments().of(leg);
         long open = terms.standing(leg) == Standing.HELD ? 0 : orders.leavesQty(leg);
         long before = orders.leavesQty(leg);
-        long grown = open + Math.min(quantity, instrument.definition().maxQty() - open);
+        long grown = open + Math.min(quantity, instrument.definition().maxQty() - open - orders.cumQty(leg));
         CancelReason refused = checks.move(OrderCandidate.Way.GROWN, leg, standing, grown);
         if (refused != null) {
             cancellations.withdraw(leg, refused);
             return false;
         }
         live.leave(instrument, leg);
+        if (open == 0 && orders.ordType(leg) == OrdType.TRAILING_STOP) {
+            TrailingStops.start(instrument, orders, leg);
+        }
         orders.reprice(leg, orders.price(leg), grown);
         terms.standing(leg, standing);
         live.rest(instrument, leg);
+        live.limits().changed(leg, before);
         events.orderRestated(leg, before, RestateReason.ENTRY_FILLED);
         return true;
     }
@@ -152,7 +203,7 @@ final class LinkedOrders {
     boolean areWhole(int order) {
         int partner = partner(order);
         int other = linked(order, Term.BRACKET_ORDER_ID);
-        if (isLeg(order)
+        if (terms.has(order, Term.OCO_ORDER_ID)
                 && !(isBeside(order, partner)
                         && partner(partner) == order
                         && linked(partner, Term.BRACKET_ORDER_ID) == other)) {
@@ -165,7 +216,7 @@ final class LinkedOrders {
             return false;
         }
         int back = linked(other, Term.BRACKET_ORDER_ID);
-        return back == order || isLeg(order) && back == partner && terms.has(order, Term.STOP_PRICE);
+        return back == order || isLeg(order) && back == partner && orders.ordType(order) != OrdType.LIMIT;
     }
 
     private boolean isBeside(int order, int other) {

@@ -12,9 +12,11 @@ import org.tallystick.engine.book.TrieNodes;
 import org.tallystick.engine.book.TriggerBook;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.request.InstrumentDefinition;
+import org.tallystick.engine.risk.Amounts;
+import org.tallystick.engine.risk.Limits;
 
 /** All instruments, by the ids that the operator chose. */
-public final class ListedInstruments {
+public final class ListedInstruments implements Limits.Instruments {
     private final Orders orders;
     private final BitSet unsettled = new BitSet();
     private final DueHeap.Places expiryPlaces = new DueHeap.Places();
@@ -80,6 +82,16 @@ public final class ListedInstruments {
         highestId = Math.max(highestId, id);
         count++;
         return instrument;
+    }
+
+    @Override
+    public Amounts amounts(int instrumentId) {
+        return byId[instrumentId].amounts();
+    }
+
+    @Override
+    public long lastPriceSize(int instrumentId) {
+        return PreTradeChecks.sizeOf(byId[instrumentId].lastPrice());
     }
 
     Instrument of(int order) {

@@ -1,7 +1,9 @@
 package org.tallystick.engine.market;
 
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.EntryList;
+import org.tallystick.engine.book.HandleTable;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
@@ -9,6 +11,8 @@ import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OrderNames;
 import org.tallystick.engine.index.OwnedOrders;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.risk.AccountOwners;
+import org.tallystick.engine.risk.Limits;
 
 /** All live orders: their records, their places, and every index that finds them. */
 final class LiveOrders {
@@ -19,7 +23,17 @@ final class LiveOrders {
     private final OrderIds byId;
     private final Expiries expiries;
     private final IdCounter ids = new IdCounter();
-    private long maxOpenOrders;
+    private final OrderShares shares;
+    private final Limits limits;
+    private final long indexSeed;
+
+    /** The sides of quotes, by account, instrument and side; null before the first. */
+    private HandleTable quotes;
+
+    /** Null in a market that knows no accounts. */
+    private AccountOwners owners;
+
+    private CancelJobs jobs;
     private PendingWork departures;
 
     LiveOrders(Orders orders, long indexSeed) {
@@ -29,16 +43,50 @@ final class LiveOrders {
         names = new OrderNames(orders, indexSeed);
         byId = new OrderIds(orders, indexSeed);
         expiries = new Expiries(orders, instruments);
+        shares = new OrderShares(this, orders);
+        limits = new Limits(orders, byId, instruments);
+        this.indexSeed = indexSeed;
     }
 
     void begin(int shard, long maxOpenOrders) {
         ids.begin(shard);
-        this.maxOpenOrders = maxOpenOrders;
+        shares.bound(maxOpenOrders);
     }
 
     /** Sets who must hear of live orders that end. */
     void departures(PendingWork departures) {
         this.departures = departures;
+    }
+
+    void jobs(CancelJobs cancelJobs) {
+        jobs = cancelJobs;
+    }
+
+    void follow(Rules rules, AccountOwners accounts) {
+        owners = accounts;
+        limits.owners(accounts);
+        shares.shares().follow(rules);
+        shares.update();
+    }
+
+    AccountOwners owners() {
+        return owners;
+    }
+
+    int participantOfAccount(int accountId) {
+        return owners == null ? 0 : owners.participantOf(accountId);
+    }
+
+    int participantOf(int order) {
+        return participantOfAccount(orders.accountId(order));
+    }
+
+    OrderShares shares() {
+        return shares;
+    }
+
+    Limits limits() {
+        return limits;
     }
 
     Orders orders() {
@@ -78,9 +126,14 @@ final class LiveOrders {
         return ids;
     }
 
-    /** Whether the bound of live orders, old names included, allows so many more. */
-    boolean hasRoom(int count) {
-        return (long) orders.liveCount() + names.aliasCount() + terms.texts().oldCount() + count <= maxOpenOrders;
+    /** Whether the bound of live orders, old names included, allows an account so many more. */
+    boolean hasRoom(int accountId, int count) {
+        return shares.allowsOrders(accountId, orders.liveCount() + (long) oldIds(), count);
+    }
+
+    /** Number of the client order ids and text ids that live orders have given up. */
+    int oldIds() {
+        return names.aliasCount() + terms.texts().oldCount();
     }
 
     /** Makes the record of an accepted order, without its terms; it has an id, but is not found until it is admitted. */
@@ -100,6 +153,37 @@ final class LiveOrders {
                 Orders.attributes(
                         request.instrumentId, request.side, request.ordType, request.timeInForce, request.flags),
                 request.sessionId);
+        shares.countOrder(order, 1);
+        if ((request.flags & NewOrder.QUOTE) != 0) {
+            addQuote(order);
+        }
+        return order;
+    }
+
+    private void addQuote(int order) {
+        if (quotes == null) {
+            quotes = new HandleTable(indexSeed);
+        }
+        quotes.insert(quoteHash(orders.accountId(order), orders.instrumentId(order), orders.sideIndex(order)), order);
+    }
+
+    private int quoteHash(int accountId, int instrumentId, int side) {
+        return quotes.hash(2L * instrumentId + side, accountId);
+    }
+
+    /** The side of an account's quote, or {@link Orders#NONE}. Side 0 is the bid. */
+    int findQuote(int accountId, int instrumentId, int side) {
+        if (quotes == null) {
+            return Orders.NONE;
+        }
+        int hash = quoteHash(accountId, instrumentId, side);
+        int order = quotes.first(hash);
+        while (order != HandleTable.NONE
+                && (orders.accountId(order) != accountId
+                        || orders.instrumentId(order) != instrumentId
+                        || orders.sideIndex(order) != side)) {
+            order = quotes.next(order, hash);
+        }
         return order;
     }
 
@@ -116,12 +200,13 @@ final class LiveOrders {
             EntryList list = listOf(order);
             if (list != null) {
                 list.add(order);
+                shares.countInList(order, list, 1);
             }
             expiries.add(order);
         }
     }
 
-    private EntryList listOf(int order) {
+    EntryList listOf(int order) {
         return instruments
                 .special(instruments.of(order))
                 .listOf(orders.ordType(order), orders.timeInForce(order), terms.standing(order));
@@ -156,25 +241,64 @@ final class LiveOrders {
 
     /** Frees an order that was not admitted. */
     void discard(int order) {
+        shares.countOrder(order, -1);
         orders.free(order);
     }
 
     void retire(int order) {
         departures.onRetire(order);
-        names.remove(order);
+        jobs.onRetire(order);
         byId.remove(order);
+        if (orders.extras(order) == 0 && orders.flags(order) == 0) {
+            names.removePresent(order);
+            shares.countOrder(order, -1);
+            orders.freeRecord(order);
+        } else {
+            retireWithExtras(order);
+        }
+    }
+
+    private void retireWithExtras(int order) {
+        if ((orders.flags(order) & NewOrder.QUOTE) != 0) {
+            quotes.remove(order);
+        }
         if (orders.hasTerms(order)) {
             unlist(order);
+            expiries.remove(order);
         }
+        int participantId = participantOf(order);
+        int oldIds = oldIds();
+        shares.countOrder(order, -1);
+        names.remove(order);
         orders.free(order);
+        shares.countIds(participantId, oldIds() - oldIds);
+    }
+
+    /** Lets an aggressor without a limit, which may not be admitted yet, become a market order of the auction. */
+    void joinAuction(int order) {
+        boolean isAdmitted = find(orders.orderId(order)) != Orders.NONE;
+        if (isAdmitted) {
+            unlist(order);
+        }
+        terms.open(order);
+        terms.standing(order, Standing.IN_AUCTION);
+        if (isAdmitted) {
+            listOf(order).insert(order, orders);
+            shares.countInList(order, listOf(order), 1);
+        }
+    }
+
+    /** Whether long work must hear of the end of this order. */
+    boolean isAwaited(int order) {
+        return departures.visitsNext(order) || jobs.count() > 0;
     }
 
     private void unlist(int order) {
         EntryList list = listOf(order);
         if (list != null) {
             list.remove(order);
+            shares.countInList(order, list, -1);
         }
-        expiries.remove(order);
     }
 
     long memoryBytes() {

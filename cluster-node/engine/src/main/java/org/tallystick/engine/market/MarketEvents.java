@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -12,7 +13,7 @@ import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
 
 /** What happens in the market, in order. A handle is valid during the call only; its order is as after the event. */
-public interface MarketEvents {
+public interface MarketEvents extends ControlEvents {
     /** A new order was accepted; its trades follow. */
     default void orderAccepted(int order) {}
 
@@ -64,5 +65,6 @@ public interface MarketEvents {
 
     default void instrumentDefined(Instrument instrument) {}
 
-    default void phaseChanged(Instrument instrument, TradingPhase previous) {}
+    /** The reason is {@code NULL_VAL} where an operator set it. The price is that of a trade that a band prevented, if any. */
+    default void phaseChanged(Instrument instrument, TradingPhase previous, PhaseReason reason, long triggerPrice) {}
 }

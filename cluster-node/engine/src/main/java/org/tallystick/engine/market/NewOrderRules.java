@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import static org.tallystick.codecs.types.RejectReason.NONE;
 
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
@@ -43,24 +44,29 @@ final class NewOrderRules {
         return instrument != null
                 && instrument.tradesAt(request.price)
                 && instrument.isOrderQuantity(request.quantity)
-                && live.hasRoom(1)
+                && live.hasRoom(request.accountId, 1)
                 && names.isFree(request.accountId, request.clOrdId);
     }
 
     /** An order that comes alone; its instrument is null where that is unknown. */
     RejectReason check(NewOrder request, Instrument instrument) {
+        if (TermRules.linkOf(request) != NewOrder.ABSENT) {
+            return request.refuse(OrderField.CONTINGENCY_TYPE, RejectReason.FIELD_NOT_ALLOWED);
+        }
         RejectReason reason = checkOrder(request, instrument);
         if (reason == NONE) {
             reason = checkText(request);
         }
-        return reason == NONE ? checkMarket(request, instrument, 1) : reason;
+        return reason == NONE ? checkMarket(request, instrument, 1, false) : reason;
     }
 
     /** One order of a pair or bracket, after those before it. */
     RejectReason checkLinked(NewOrder[] requests, int index, Instrument instrument) {
         NewOrder request = requests[index];
-        RejectReason reason =
-                requests.length == BRACKET && index == 0 ? NONE : TermRules.checkLeg(request, requests[0]);
+        RejectReason reason = TermRules.checkLink(requests, index);
+        if (reason == NONE && (index > 0 || !isBracket(requests))) {
+            reason = TermRules.checkLeg(request, requests[0]);
+        }
         if (reason == NONE) {
             reason = checkOrder(request, instrument);
         }
@@ -77,7 +83,14 @@ final class NewOrderRules {
         if (reason == NONE) {
             reason = checkText(request);
         }
-        return reason == NONE ? checkMarket(request, instrument, requests.length) : reason;
+        boolean startsAtFill = index > 0 && isBracket(requests) && TermRules.reduces(TermRules.linkOf(requests[0]));
+        return reason == NONE ? checkMarket(request, instrument, requests.length, startsAtFill) : reason;
+    }
+
+    /** Whether the first of linked orders is an entry, and the others are its legs. */
+    static boolean isBracket(NewOrder... requests) {
+        return requests.length == BRACKET
+                || TermRules.linkOf(requests[0]) == ContingencyType.ONE_TRIGGERS_OTHER.value();
     }
 
     private RejectReason checkOrder(NewOrder request, Instrument instrument) {
@@ -97,9 +110,11 @@ final class NewOrderRules {
     }
 
     /** Whether there is room for so many orders, and the prices that this one needs. */
-    private RejectReason checkMarket(NewOrder request, Instrument instrument, int count) {
+    private RejectReason checkMarket(NewOrder request, Instrument instrument, int count, boolean startsAtFill) {
         // An uncross is one transaction: the orders that wait for it are bounded, and with them its trades.
-        if (!live.hasRoom(count) || instrument.isCall() && instrument.book().orderCount() + count > maxAuctionOrders) {
+        if (!live.hasRoom(request.accountId, count)
+                || instrument.isCall()
+                        && !live.shares().allowsInCall(instrument, request.accountId, maxAuctionOrders, count)) {
             return RejectReason.BOUND_REACHED;
         }
         OrdType type = request.ordType;
@@ -107,13 +122,14 @@ final class NewOrderRules {
         if (standing != Standing.ACTIVE || OrderRules.isForOneAuction(request.timeInForce)) {
             SpecialOrders special = instruments.special(instrument);
             EntryList list = special.listOf(type, request.timeInForce, standing);
-            if (list != null
-                    && list.size() + count > (list.equals(special.auctionOrders) ? maxAuctionOrders : maxFollowers)) {
+            long bound = special.auctionOrders.equals(list) ? maxAuctionOrders : maxFollowers;
+            if (list != null && !live.shares().allowsInList(instrument, list, request.accountId, bound, count)) {
                 return RejectReason.BOUND_REACHED;
             }
             boolean lacksPrice =
                     (type == OrdType.MARKET || type == OrdType.DARK) && instrument.lastPrice() == Instrument.NO_PRICE
                             || type == OrdType.TRAILING_STOP
+                                    && !startsAtFill
                                     && TrailingStops.firstStop(instrument, request) == Instrument.NO_PRICE;
             return lacksPrice ? RejectReason.NO_REFERENCE_PRICE : NONE;
         }
@@ -145,6 +161,6 @@ final class NewOrderRules {
 
     /** Where an order of a pair or bracket goes. */
     static Standing standingOf(NewOrder[] requests, int index, Instrument instrument) {
-        return requests.length == BRACKET && index > 0 ? Standing.HELD : standingOf(requests[index], instrument);
+        return isBracket(requests) && index > 0 ? Standing.HELD : standingOf(requests[index], instrument);
     }
 }

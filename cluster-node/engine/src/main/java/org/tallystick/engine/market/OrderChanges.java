@@ -64,12 +64,18 @@ final class OrderChanges {
         if (request.quantity >= orders.leavesQty(order)) {
             cancellations.withdraw(order, CancelReason.REDUCED_TO_ZERO);
         } else {
-            Instrument instrument = instruments.of(order);
-            instrument.book().reduce(order, request.quantity);
-            instrument.touched();
-            events.orderReduced(order, request.quantity);
+            reduce(order, request.quantity);
         }
         return NONE;
+    }
+
+    /** Takes off less than is open. */
+    void reduce(int order, long quantity) {
+        Instrument instrument = instruments.of(order);
+        instrument.book().reduce(order, quantity);
+        instrument.touched();
+        live.limits().changed(order, orders.leavesQty(order) + quantity);
+        events.orderReduced(order, quantity);
     }
 
     RejectReason status(OrderChange request) {
@@ -102,10 +108,11 @@ final class OrderChanges {
         if (request.price != NewOrder.ABSENT && terms.has(order, Term.PEG_TYPE)) {
             terms.set(order, Term.PEG_LIMIT, request.price);
         }
-        boolean priorityKept = price == previousPrice && open <= previousOpen && !isNewStop;
+        boolean priorityKept = rules.keepsPriority(request, order, price, open);
         rename(order, request);
         if (priorityKept) {
             instrument.book().reduce(order, previousOpen - open);
+            live.limits().changed(order, previousOpen);
         } else {
             live.leave(instrument, order);
             orders.reprice(order, price, open);
@@ -116,6 +123,7 @@ final class OrderChanges {
                 terms.set(order, Term.STOP_PRICE, request.stopPrice);
                 instrument.special().trailAnew();
             }
+            live.limits().replaced(order, previousOpen);
         }
         events.orderReplaced(order, previousName, previousPrice, previousOpen, priorityKept, previousText);
         if (!priorityKept) {
@@ -125,6 +133,7 @@ final class OrderChanges {
     }
 
     private void rename(int order, OrderChange request) {
+        int oldIds = live.oldIds();
         if (rules.givesNewName(request, order)) {
             live.names().rename(order, request.clOrdId);
         }
@@ -132,6 +141,7 @@ final class OrderChanges {
         if (!request.text.isEmpty()) {
             renameText(order, request.text);
         }
+        live.shares().countIds(live.participantOf(order), live.oldIds() - oldIds);
     }
 
     private void renameText(int order, OrderText text) {

@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
@@ -34,6 +35,7 @@ final class OrderEntry {
 
     void enter(NewOrder request, Instrument instrument) {
         int order = create(request, instrument, NewOrderRules.standingOf(request, instrument), false);
+        live.limits().entered(order);
         events.orderAccepted(order);
         if (orders.hasTerms(order)) {
             live.admit(order);
@@ -44,17 +46,20 @@ final class OrderEntry {
         instrument.touched();
     }
 
-    /** Two orders are a pair; three are entry, take-profit and stop of a bracket. All are of one account. */
+    /** A pair, or the entry of a bracket and its legs. All are of one account. */
     void enterLinked(NewOrder[] requests, Instrument instrument) {
-        boolean isBracket = requests.length == NewOrderRules.BRACKET;
+        boolean isBracket = NewOrderRules.isBracket(requests);
         for (int i = 0; i < requests.length; i++) {
+            requests[i].terms.tagged.set(OrderField.CONTINGENCY_TYPE, TermRules.linkOf(requests[0]));
             linked[i] = create(requests[i], instrument, NewOrderRules.standingOf(requests, i, instrument), true);
             live.admit(linked[i]);
+            live.limits().entered(linked[i]);
         }
         if (isBracket) {
-            links.bracket(linked[0], linked[1], linked[2]);
-            live.rest(instrument, linked[1]);
-            live.rest(instrument, linked[2]);
+            links.bracket(linked[0], linked[1], requests.length == NewOrderRules.BRACKET ? linked[2] : Orders.NONE);
+            for (int leg = 1; leg < requests.length; leg++) {
+                live.rest(instrument, linked[leg]);
+            }
         } else {
             links.pair(linked[0], linked[1]);
         }
@@ -85,7 +90,7 @@ final class OrderEntry {
         }
         if (request.ordType == OrdType.MARKET_TO_LIMIT) {
             orders.reprice(order, NewOrderRules.opposite(request, instrument).bestPrice(), request.quantity);
-        } else if (request.ordType == OrdType.TRAILING_STOP) {
+        } else if (request.ordType == OrdType.TRAILING_STOP && standing != Standing.HELD) {
             terms.set(order, Term.STOP_PRICE, TrailingStops.firstStop(instrument, request));
             instrument.special().trailAnew();
         } else if (request.ordType == OrdType.PEGGED) {

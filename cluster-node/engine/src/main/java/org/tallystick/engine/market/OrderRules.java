@@ -13,10 +13,6 @@ import org.tallystick.engine.request.NewOrder;
 
 /** What an instrument and its phase allow. Pure checks, in the order in which {@code docs/matching-rules.md} lists them. */
 final class OrderRules {
-    private static final int POST_ONLY = 1;
-
-    private static final int REDUCE_ONLY = 1 << 1;
-    static final int SHORT_SALE = 1 << 2;
 
     private OrderRules() {}
 
@@ -41,9 +37,12 @@ final class OrderRules {
 
     /** Whether an order for one auction belongs to the present phase. */
     static boolean isItsAuction(TimeInForce timeInForce, Instrument instrument) {
-        boolean isClosing = instrument.phase() == TradingPhase.CLOSING_AUCTION;
-        return instrument.isCall()
-                && timeInForce != (isClosing ? TimeInForce.AT_THE_OPENING : TimeInForce.AT_THE_CLOSE);
+        TradingPhase phase = instrument.phase();
+        return switch (timeInForce) {
+            case AT_THE_OPENING -> phase == TradingPhase.PRE_OPEN || phase == TradingPhase.OPENING_AUCTION;
+            case AT_THE_CLOSE -> phase == TradingPhase.CLOSING_AUCTION;
+            default -> instrument.isCall();
+        };
     }
 
     /** Whether version 1 of the rules knows the order: most orders are such, and pass fewer checks. */
@@ -56,7 +55,7 @@ final class OrderRules {
     }
 
     static boolean isPostOnly(int flags) {
-        return (flags & POST_ONLY) != 0;
+        return (flags & NewOrder.POST_ONLY) != 0;
     }
 
     /** All checks of a new order that need no other order. */
@@ -64,7 +63,7 @@ final class OrderRules {
         if (isPlain(request)) {
             return checkBasics(request, instrument, rules);
         }
-        if (!rules.has(Rules.Feature.ORDER_TERMS) || (request.flags & REDUCE_ONLY) != 0) {
+        if (!rules.has(Rules.Feature.ORDER_TERMS) || (request.flags & (NewOrder.REDUCE_ONLY | NewOrder.QUOTE)) != 0) {
             return RejectReason.UNSUPPORTED;
         }
         RejectReason reason = TermRules.checkContradictions(request);

@@ -84,13 +84,13 @@ final class PendingWork {
     /** Lets work that was added have one step together, where none was pending before. */
     void begin() {
         if (isNew) {
-            step();
+            step(stepBudget);
         }
     }
 
-    void step() {
+    void step(long visits) {
         isNew = false;
-        long budget = stepBudget;
+        long budget = visits;
         while (budget > 0 && !queue.isEmpty()) {
             LongWork work = queue.peek();
             if (!work.started) {
@@ -129,6 +129,15 @@ final class PendingWork {
         if (order == next) {
             next = queue.peek().after(order);
         }
+    }
+
+    boolean involves(int sessionId) {
+        for (LongWork work : queue) {
+            if (work.scope.sessionId == sessionId) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean visitsNext(int order) {

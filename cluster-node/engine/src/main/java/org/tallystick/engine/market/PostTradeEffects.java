@@ -1,19 +1,30 @@
 package org.tallystick.engine.market;
 
 import java.util.Arrays;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
+import org.tallystick.engine.index.RecentTrades;
+import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.TradeEffect;
 
-/** The one place for what follows a trade: its id, the last price, every {@link TradeEffect}, its event, linked orders. */
+/** The one place for what follows a trade: its id, the last price, limits, every {@link TradeEffect}, its event, linked orders. */
 public final class PostTradeEffects {
     private final IdCounter tradeIds = new IdCounter();
     private final LinkedOrders links;
     private final MarketEvents events;
 
+    private final Orders orders;
+    private final Limits limits;
+    private final RecentTrades recent = new RecentTrades(MessageLimits.MAX_RECENT_TRADES);
     private TradeEffect[] effects = {};
+    private boolean keepsTrades;
 
-    PostTradeEffects(LinkedOrders links, MarketEvents events) {
+    PostTradeEffects(LiveOrders live, LinkedOrders links, MarketEvents events) {
+        this.orders = live.orders();
+        this.limits = live.limits();
         this.links = links;
         this.events = events;
     }
@@ -22,6 +33,15 @@ public final class PostTradeEffects {
     public void add(TradeEffect effect) {
         effects = Arrays.copyOf(effects, effects.length + 1);
         effects[effects.length - 1] = effect;
+    }
+
+    void follow(Rules rules) {
+        keepsTrades = rules.has(Rules.Feature.CONTROLS);
+    }
+
+    /** The trades that can be busted. */
+    public RecentTrades recent() {
+        return recent;
     }
 
     IdCounter tradeIds() {
@@ -38,7 +58,11 @@ public final class PostTradeEffects {
             AggressorSide aggressor,
             boolean isSelfTrade) {
         long tradeId = tradeIds.take();
-        instrument.traded(price);
+        instrument.traded(price, aggressor == AggressorSide.NONE);
+        limits.traded(buy, sell, price, quantity);
+        if (keepsTrades) {
+            recent.add(tradeId, price, quantity, orders, buy, sell);
+        }
         for (TradeEffect effect : effects) {
             effect.onTrade(tradeId, price, quantity, buy, sell, aggressor);
         }

@@ -3,42 +3,53 @@ package org.tallystick.engine.market;
 import static org.tallystick.codecs.types.RejectReason.NONE;
 
 import java.util.Arrays;
-import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.book.Term;
+import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.OrderCandidate;
 import org.tallystick.engine.risk.OrderCandidate.Way;
 import org.tallystick.engine.risk.OrderCheck;
 import org.tallystick.engine.risk.OrderCheck.Refusal;
-import org.tallystick.engine.risk.PriceBand;
+import org.tallystick.engine.risk.TraderBlocks;
 
 /**
- * The one place for checks before a trade. Every way into the book calls one method here before it changes anything: the
- * matching rules judge a request, and then every {@link OrderCheck} judges the order as it would stand. Cancels and
- * reduces take nothing into the book, and do not come here.
+ * The one place for checks before a trade. Every way into the book calls one method here before it changes anything. The
+ * matching rules judge a request. Then blocks, the collar, limits and every added {@link OrderCheck} judge the order as it
+ * would stand. Cancels and reduces take nothing into the book, and do not come here.
  */
 public final class PreTradeChecks {
+    private static final Refusal COLLAR = new Refusal(RejectReason.PRICE_COLLAR, null);
+
+    private final LiveOrders live;
     private final Orders orders;
     private final NewOrderRules newOrders;
     private final ReplaceRules replaces;
     private final PegPrices pegs;
+    private final TraderBlocks blocks;
+    private final Limits limits;
     private final OrderCandidate candidate = new OrderCandidate();
-
     private OrderCheck[] checks = {};
-    private PriceBand band;
     private int refusedLeg;
 
-    PreTradeChecks(Orders orders, NewOrderRules newOrders, ReplaceRules replaces, PegPrices pegs) {
-        this.orders = orders;
+    PreTradeChecks(
+            LiveOrders live, NewOrderRules newOrders, ReplaceRules replaces, PegPrices pegs, TraderBlocks blocks) {
+        this.live = live;
+        this.orders = live.orders();
+        this.limits = live.limits();
         this.newOrders = newOrders;
         this.replaces = replaces;
         this.pegs = pegs;
+        this.blocks = blocks;
     }
 
     /** Adds a check behind the others. The first that refuses an order gives the reason. */
@@ -47,9 +58,9 @@ public final class PreTradeChecks {
         checks[checks.length - 1] = check;
     }
 
-    /** Sets the rule that may interrupt matching. */
-    public void band(PriceBand rule) {
-        band = rule;
+    /** Whether anything but the matching rules could refuse an order. */
+    private boolean hasChecks(Instrument instrument) {
+        return checks.length > 0 || blocks.count() > 0 || !limits.isEmpty() || instrument.protection() != null;
     }
 
     /** A new order, which may be {@linkplain NewOrder#isOrdinary ordinary}; its instrument is null where that is unknown. */
@@ -57,8 +68,19 @@ public final class PreTradeChecks {
         RejectReason reason = isOrdinary && newOrders.isCertainlyGood(request, instrument)
                 ? NONE
                 : newOrders.check(request, instrument);
-        return reason == NONE && checks.length > 0
-                ? judgeNew(Way.NEW, request, 0, instrument, NewOrderRules.standingOf(request, instrument))
+        if (reason != NONE || !hasChecks(instrument)) {
+            return reason;
+        }
+        limits.beginMessage();
+        Standing standing = isOrdinary ? Standing.ACTIVE : NewOrderRules.standingOf(request, instrument);
+        return judgeNew(Way.NEW, request, 0, instrument, standing);
+    }
+
+    /** The same for a side of a mass quote, all of whose sides are one message. */
+    RejectReason quoteSide(NewOrder request, Instrument instrument) {
+        RejectReason reason = newOrders.check(request, instrument);
+        return reason == NONE && hasChecks(instrument)
+                ? judgeNew(Way.NEW, request, 0, instrument, Standing.ACTIVE)
                 : reason;
     }
 
@@ -69,11 +91,14 @@ public final class PreTradeChecks {
             refusedLeg = leg;
             reason = newOrders.checkLinked(requests, leg, instrument);
         }
-        for (int leg = 1; reason == NONE && requests.length == NewOrderRules.BRACKET && leg < requests.length; leg++) {
+        for (int leg = 1; reason == NONE && NewOrderRules.isBracket(requests) && leg < requests.length; leg++) {
             refusedLeg = leg;
-            reason = TermRules.checkBracketLeg(requests[leg], requests[0], leg == requests.length - 1);
+            boolean isStopLoss =
+                    requests.length == NewOrderRules.BRACKET ? leg > 1 : requests[leg].ordType != OrdType.LIMIT;
+            reason = TermRules.checkBracketLeg(requests[leg], requests[0], isStopLoss);
         }
-        for (int leg = 0; reason == NONE && checks.length > 0 && leg < requests.length; leg++) {
+        limits.beginMessage();
+        for (int leg = 0; reason == NONE && hasChecks(instrument) && leg < requests.length; leg++) {
             refusedLeg = leg;
             reason = judgeNew(
                     Way.LINKED, requests[leg], leg, instrument, NewOrderRules.standingOf(requests, leg, instrument));
@@ -87,31 +112,19 @@ public final class PreTradeChecks {
 
     RejectReason replace(OrderChange request, int order, Instrument instrument) {
         RejectReason reason = replaces.check(request, order, instrument);
-        return reason == NONE && checks.length > 0 ? judgeReplace(request, order, instrument) : reason;
+        return reason == NONE && hasChecks(instrument) ? judgeReplace(request, order, instrument) : reason;
     }
 
     /** A live order that the exchange is about to move. Answers why it is to be cancelled instead, or null. */
     CancelReason move(Way way, int order, Standing standing, long quantity) {
-        Refusal refusal = checks.length == 0 ? null : judgeLive(way, order, standing, orders.price(order), quantity);
+        if (checks.length == 0 && blocks.count() == 0) {
+            return null;
+        }
+        describeLive(order, orders.sessionId(order));
+        describe(way, standing, orders.price(order), quantity);
+        Refusal refusal = blocks.check(candidate);
+        refusal = refusal == null ? askAdded() : refusal;
         return refusal == null ? null : refusal.cancel();
-    }
-
-    /** The worst price at which an aggressor with this limit may trade. */
-    long furthestPrice(Instrument instrument, boolean buy, long limit) {
-        long furthest = band == null ? Instrument.NO_PRICE : band.furthestPrice(instrument.id(), buy);
-        if (furthest == Instrument.NO_PRICE) {
-            return limit;
-        }
-        return buy ? Math.min(limit, furthest) : Math.max(limit, furthest);
-    }
-
-    /** Matching has stopped before a trade at this price. Answers the phase that the instrument enters. */
-    TradingPhase interrupt(Instrument instrument, long price) {
-        TradingPhase phase = band.interrupt(instrument.id(), price);
-        if (phase != TradingPhase.HALTED && !CallPhases.include(phase)) {
-            throw new IllegalStateException("a crossed book cannot enter the phase " + phase);
-        }
-        return phase;
     }
 
     private RejectReason judgeNew(Way way, NewOrder request, int leg, Instrument instrument, Standing standing) {
@@ -120,14 +133,17 @@ public final class PreTradeChecks {
         candidate.instrumentId = request.instrumentId;
         candidate.accountId = request.accountId;
         candidate.sessionId = request.sessionId;
+        candidate.senderId = request.sessionId;
         candidate.clOrdId = request.clOrdId;
-        candidate.side = request.side;
+        candidate.side = request.side.ordinal();
         candidate.ordType = request.ordType;
         candidate.timeInForce = request.timeInForce;
         candidate.flags = request.flags;
-        long price = entryPrice(request, instrument);
-        return rejection(judge(
-                way, request.ordType == OrdType.PEGGED ? Pegs.standingAt(price) : standing, price, request.quantity));
+        long price = request.ordType == OrdType.LIMIT ? request.price : entryPrice(request, instrument);
+        describe(way, request.ordType == OrdType.PEGGED ? Pegs.standingAt(price) : standing, price, request.quantity);
+        Refusal refusal =
+                judge(instrument, request.terms.get(Term.STOP_PRICE), request.ordType != OrdType.MARKET_TO_LIMIT);
+        return rejection(refusal == null ? askAdded() : refusal, request.breach);
     }
 
     private long entryPrice(NewOrder request, Instrument instrument) {
@@ -146,28 +162,94 @@ public final class PreTradeChecks {
             return NONE;
         }
         long price = replaces.newPrice(request, order, instrument);
-        return rejection(judgeLive(Way.REPLACED, order, replaces.newStanding(request, order, price), price, open));
+        describeLive(order, request.sessionId);
+        describe(Way.REPLACED, replaces.newStanding(request, order, price), price, open);
+        Refusal refusal = null;
+        if (!replaces.keepsPriority(request, order, price, open)) {
+            long stop = request.stopPrice == NewOrder.ABSENT
+                    ? orders.terms().get(order, Term.STOP_PRICE)
+                    : request.stopPrice;
+            limits.beginMessage();
+            refusal = judge(instrument, stop, price != orders.price(order));
+        }
+        return rejection(refusal == null ? askAdded() : refusal, request.breach);
     }
 
-    private Refusal judgeLive(Way way, int order, Standing standing, long price, long quantity) {
+    private void describeLive(int order, int senderId) {
         candidate.order = order;
         candidate.leg = 0;
         candidate.instrumentId = orders.instrumentId(order);
         candidate.accountId = orders.accountId(order);
         candidate.sessionId = orders.sessionId(order);
+        candidate.senderId = senderId;
         candidate.clOrdId = orders.clOrdId(order);
-        candidate.side = orders.side(order);
+        candidate.side = orders.sideIndex(order);
         candidate.ordType = orders.ordType(order);
         candidate.timeInForce = orders.timeInForce(order);
         candidate.flags = orders.flags(order);
-        return judge(way, standing, price, quantity);
     }
 
-    private Refusal judge(Way way, Standing standing, long price, long quantity) {
+    private void describe(Way way, Standing standing, long price, long quantity) {
+        candidate.participantId = live.participantOfAccount(candidate.accountId);
         candidate.way = way;
         candidate.standing = standing;
         candidate.price = price;
         candidate.quantity = quantity;
+    }
+
+    /** Blocks, collar and limits, for a request. */
+    private Refusal judge(Instrument instrument, long stopPrice, boolean statesPrice) {
+        Refusal refusal = blocks.check(candidate);
+        if (refusal == null && statesPrice && instrument.protection() != null) {
+            refusal = checkCollar(instrument.protection());
+        }
+        if (refusal == null && !limits.isEmpty()) {
+            findValue(instrument, stopPrice);
+            refusal = limits.check(candidate);
+        }
+        return refusal;
+    }
+
+    private Refusal checkCollar(PriceProtection protection) {
+        boolean buy = candidate.side == 0;
+        long edge = protection.collar(buy);
+        long price = candidate.price;
+        boolean isThrough = buy ? price > edge : price < edge;
+        if (!isThrough
+                || edge == PriceProtection.ABSENT
+                || price == Instrument.NO_PRICE
+                || candidate.ordType == OrdType.MARKET
+                || candidate.standing != Standing.ACTIVE && candidate.standing != Standing.AWAITING_AUCTION) {
+            return null;
+        }
+        candidate.breach.clear().collarPrice = edge;
+        return COLLAR;
+    }
+
+    /** It uses only prices that everybody sees, so that a refusal tells nothing of hidden orders. */
+    private void findValue(Instrument instrument, long stopPrice) {
+        BookSide opposite = instrument.book().side(candidate.side != 0);
+        long price = candidate.price;
+        if (price == Instrument.NO_PRICE) {
+            long last = sizeOf(instrument.lastPrice());
+            long best = opposite.isEmpty() ? 0 : sizeOf(opposite.bestPrice());
+            candidate.checkedPrice = Math.max(sizeOf(stopPrice), Math.max(last, best));
+            candidate.countedPrice = stopPrice == Instrument.NO_PRICE ? last : sizeOf(stopPrice);
+        } else {
+            boolean tradesAtOnce = opposite.isReachedBy(price)
+                    && candidate.standing == Standing.ACTIVE
+                    && instrument.phase() == TradingPhase.CONTINUOUS;
+            candidate.countedPrice = Math.abs(price);
+            candidate.checkedPrice = Math.max(Math.abs(price), tradesAtOnce ? Math.abs(opposite.bestPrice()) : 0);
+        }
+    }
+
+    /** A price without its sign; 0 for none. */
+    static long sizeOf(long price) {
+        return price == Instrument.NO_PRICE ? 0 : Math.abs(price);
+    }
+
+    private Refusal askAdded() {
         for (OrderCheck check : checks) {
             Refusal refusal = check.check(candidate);
             if (refusal != null) {
@@ -177,7 +259,11 @@ public final class PreTradeChecks {
         return null;
     }
 
-    private static RejectReason rejection(Refusal refusal) {
-        return refusal == null ? NONE : refusal.reject();
+    private RejectReason rejection(Refusal refusal, LimitBreach breach) {
+        if (refusal == null) {
+            return NONE;
+        }
+        breach.copy(candidate.breach);
+        return refusal.reject();
     }
 }

@@ -72,7 +72,9 @@ final class ReplaceRules {
             reason = hasLimit ? OrderRules.checkLimit(request.price, instrument) : RejectReason.PRICE_NOT_ALLOWED;
         }
         if (reason == NONE && request.stopPrice != NewOrder.ABSENT) {
-            boolean waits = terms.has(order, Term.STOP_PRICE) && terms.standing(order) != Standing.ACTIVE;
+            Standing standing = terms.standing(order);
+            boolean waits =
+                    terms.has(order, Term.STOP_PRICE) && standing != Standing.ACTIVE && standing != Standing.IN_AUCTION;
             reason = request.refuse(
                     OrderField.STOP_PX,
                     waits ? OrderRules.checkLimit(request.stopPrice, instrument) : RejectReason.FIELD_NOT_ALLOWED);
@@ -96,7 +98,7 @@ final class ReplaceRules {
         if (holder != Orders.NONE) {
             return holder == order ? NONE : RejectReason.DUPLICATE_CL_ORD_ID;
         }
-        return live.hasRoom(1) ? NONE : RejectReason.BOUND_REACHED;
+        return live.hasRoom(request.accountId, 1) ? NONE : RejectReason.BOUND_REACHED;
     }
 
     private RejectReason checkNewText(OrderChange request, int order) {
@@ -109,7 +111,9 @@ final class ReplaceRules {
         }
         boolean addsNumber =
                 givesNewName(request, order) && live.names().find(request.accountId, request.clOrdId) != order;
-        return !terms.texts().isNamed(order) || live.hasRoom(addsNumber ? 2 : 1) ? NONE : RejectReason.BOUND_REACHED;
+        return !terms.texts().isNamed(order) || live.hasRoom(request.accountId, addsNumber ? 2 : 1)
+                ? NONE
+                : RejectReason.BOUND_REACHED;
     }
 
     boolean givesNewName(OrderChange request, int order) {
@@ -154,6 +158,10 @@ final class ReplaceRules {
             return isStated ? pegs.priceNow(instrument, order, request.price) : pegs.priceNow(instrument, order);
         }
         return isStated ? request.price : orders.price(order);
+    }
+
+    boolean keepsPriority(OrderChange request, int order, long newPrice, long newOpen) {
+        return newPrice == orders.price(order) && newOpen <= orders.leavesQty(order) && !isNewStop(request, order);
     }
 
     boolean isNewStop(OrderChange request, int order) {

@@ -7,15 +7,10 @@ import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.risk.AccountOwners;
 
 /** Tells which orders have one owner, and which self-trade prevention an aggressor has. */
 public final class SelfTrades {
-    /** What the market needs to know of accounts. */
-    public interface AccountOwners {
-        int participantOf(int accountId);
-
-        boolean isAnonymous(int accountId);
-    }
 
     public static final SelfTradePrevention AT_FIRST = SelfTradePrevention.CANCEL_RESTING;
 

@@ -3,6 +3,7 @@ package org.tallystick.engine.market;
 import static org.tallystick.codecs.types.RejectReason.NONE;
 import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 
+import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
@@ -23,7 +24,7 @@ final class TermRules {
         OrdType type = request.ordType;
         boolean canRest = !Orders.isImmediate(type, request.timeInForce);
         boolean isPostOnly = OrderRules.isPostOnly(request.flags);
-        boolean isShortBuy = (request.flags & OrderRules.SHORT_SALE) != 0 && request.side == Side.BUY;
+        boolean isShortBuy = (request.flags & NewOrder.SHORT_SALE) != 0 && request.side == Side.BUY;
         boolean isForAuction = OrderRules.isForOneAuction(request.timeInForce);
         boolean takesPrice =
                 type == OrdType.MARKET ? !isForAuction : OrderRules.hasLimit(type) && type != OrdType.MARKET_TO_LIMIT;
@@ -137,12 +138,32 @@ final class TermRules {
         return NONE;
     }
 
+    /** The link that a message states with its first order; {@link NewOrder#ABSENT} where it states none. */
+    static long linkOf(NewOrder request) {
+        return request.terms.tagged.get(OrderField.CONTINGENCY_TYPE);
+    }
+
+    /** Whether a fill of a leg reduces the other, and brackets follow the rules of that link. */
+    static boolean reduces(long link) {
+        return link != ABSENT && link != ContingencyType.ONE_CANCELS_OTHER.value();
+    }
+
+    static RejectReason checkLink(NewOrder[] requests, int index) {
+        long link = linkOf(requests[index]);
+        boolean fits = index == 0
+                ? requests.length == 2 || link != ContingencyType.ONE_TRIGGERS_OTHER.value()
+                : link == ABSENT || link == linkOf(requests[0]);
+        return fits ? NONE : requests[index].refuse(OrderField.CONTINGENCY_TYPE, RejectReason.FIELD_NOT_ALLOWED);
+    }
+
     static RejectReason checkBracketLeg(NewOrder request, NewOrder entry, boolean isStopLoss) {
         OrdType type = request.ordType;
+        boolean reduces = reduces(linkOf(entry));
+        boolean isStop = type == OrdType.STOP || type == OrdType.STOP_LIMIT || reduces && type == OrdType.TRAILING_STOP;
         if (request.side == entry.side) {
             return request.refuse(OrderField.SIDE, RejectReason.BAD_BRACKET);
         }
-        if (isStopLoss ? type != OrdType.STOP && type != OrdType.STOP_LIMIT : type != OrdType.LIMIT) {
+        if (isStopLoss ? !isStop : type != OrdType.LIMIT) {
             return request.refuse(OrderField.ORD_TYPE, RejectReason.BAD_BRACKET);
         }
         if (request.quantity != entry.quantity) {
@@ -154,7 +175,15 @@ final class TermRules {
         if (OrderRules.isPostOnly(request.flags)) {
             return request.refuse(OrderField.FLAGS, RejectReason.BAD_BRACKET);
         }
-        return NONE;
+        return reduces ? checkSideOfEntry(request, entry, isStopLoss) : NONE;
+    }
+
+    private static RejectReason checkSideOfEntry(NewOrder leg, NewOrder entry, boolean isStopLoss) {
+        long price = isStopLoss ? leg.terms.get(Term.STOP_PRICE) : leg.price;
+        boolean belongsAbove = entry.side == Side.BUY != isStopLoss;
+        boolean fits =
+                price == ABSENT || entry.price == ABSENT || (belongsAbove ? price > entry.price : price < entry.price);
+        return fits ? NONE : leg.refuse(isStopLoss ? OrderField.STOP_PX : OrderField.PRICE, RejectReason.BAD_BRACKET);
     }
 
     /** Whether a live order of a snapshot can have these terms, with this standing and this price. */
@@ -170,16 +199,17 @@ final class TermRules {
             case ELECTED, HELD -> OrderRules.isStop(type) || type == OrdType.LIMIT;
             case PARKED -> type == OrdType.PEGGED;
             case AWAITING_AUCTION -> OrderRules.isForOneAuction(state.timeInForce);
-            case IN_AUCTION -> type == OrdType.MARKET && instrument.lastPrice() != Instrument.NO_PRICE;
+            case IN_AUCTION -> !OrderRules.hasLimit(type) && instrument.lastPrice() != Instrument.NO_PRICE;
             default -> false;
         };
         long shown = terms.get(Term.DISPLAYED_QTY);
+        boolean awaitsStop = standing == Standing.HELD && type == OrdType.TRAILING_STOP && !terms.has(Term.STOP_PRICE);
         return canStand
                 && type != OrdType.DARK
                 && terms.text.isPrintable()
                 && checkPresence(state, canRest) == NONE
                 && isPriceIf(OrderRules.hasLimit(type) && standing != Standing.PARKED, state.price, instrument)
-                && isPriceIf(OrderRules.isStop(type), terms.get(Term.STOP_PRICE), instrument)
+                && isPriceIf(OrderRules.isStop(type) && !awaitsStop, terms.get(Term.STOP_PRICE), instrument)
                 && isPriceIf(terms.has(Term.PEG_LIMIT), terms.get(Term.PEG_LIMIT), instrument)
                 && (terms.has(Term.DISPLAY_QTY) ? shown > 0 && shown <= terms.get(Term.DISPLAY_QTY) : shown == ABSENT);
     }

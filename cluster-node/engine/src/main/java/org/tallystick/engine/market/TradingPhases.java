@@ -3,9 +3,11 @@ package org.tallystick.engine.market;
 import static org.tallystick.codecs.types.RejectReason.NONE;
 
 import org.agrona.collections.IntArrayList;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
@@ -13,9 +15,15 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.request.Step;
 
-/** Changes trading phases, uncrosses books, and tells what an uncross would do. */
-final class TradingPhases {
+/** Changes trading phases, halts and resumes, uncrosses books, and tells what an uncross would do. */
+public final class TradingPhases {
+    /** Uncrosses of one call that search for the best price. Each search may cost as much as the book has levels. */
+    private static final int MOST_SEARCHES = 8;
+
+    private static final int REOPENING_SECONDS = 60;
+
     private final ListedInstruments instruments;
     private final LiveOrders live;
     private final Orders orders;
@@ -23,6 +31,7 @@ final class TradingPhases {
     private final Cancellations cancellations;
     private final Pegs pegs;
     private final PendingWork work;
+    private final Timetable timetable;
     private final MarketEvents events;
     private final EquilibriumPrice auction = new EquilibriumPrice();
     private final IntArrayList auctionOrders = new IntArrayList();
@@ -34,7 +43,9 @@ final class TradingPhases {
             Cancellations cancellations,
             Pegs pegs,
             PendingWork work,
+            Timetable timetable,
             MarketEvents events) {
+        this.timetable = timetable;
         this.instruments = live.instruments();
         this.live = live;
         this.orders = live.orders();
@@ -61,15 +72,105 @@ final class TradingPhases {
         if (phase == TradingPhase.CONTINUOUS && instrument.book().isCrossedOrLocked()) {
             return RejectReason.BOOK_CROSSED;
         }
+        override(instrument, phase);
+        return NONE;
+    }
+
+    /** An operator sets a phase. */
+    private void override(Instrument instrument, TradingPhase phase) {
+        hold(instrument, phase == TradingPhase.HALTED);
+        enter(instrument, phase, PhaseReason.NULL_VAL);
+        timetable.update(instrument);
+    }
+
+    private static void hold(Instrument instrument, boolean isHeld) {
+        if (instrument.calendar() != null) {
+            instrument.schedule().isHeld = isHeld;
+        }
+    }
+
+    /** The caller updates the timetable. */
+    void enter(Instrument instrument, TradingPhase phase, PhaseReason reason) {
         TradingPhase previous = instrument.phase();
+        if (instrument.schedule() != null) {
+            instrument.schedule().cancelAuctionEnd();
+        }
         instrument.phase(phase);
         instrument.touched();
-        events.phaseChanged(instrument, previous);
+        events.phaseChanged(instrument, previous, reason, Instrument.NO_PRICE);
         followPhase(instrument);
         if (phase == TradingPhase.CLOSED) {
             work.expire(instrument);
         }
+    }
+
+    /** Uncrosses, and begins a phase, which may be {@code NULL_VAL}; answers why not, or {@code NONE}. */
+    public RejectReason endCall(Instrument instrument, TradingPhase phase) {
+        if (!instrument.isCall()) {
+            return RejectReason.NOT_ALLOWED_IN_PHASE;
+        }
+        if (instrument.hasDueOrders() || instrument.isExpiring()) {
+            return RejectReason.WORK_PENDING;
+        }
+        boolean isClosing = instrument.phase() == TradingPhase.CLOSING_AUCTION;
+        TradingPhase usual = isClosing ? TradingPhase.CLOSED : TradingPhase.CONTINUOUS;
+        uncrossWhole(instrument);
+        override(instrument, phase == TradingPhase.NULL_VAL ? usual : phase);
         return NONE;
+    }
+
+    /** Uncrosses until the book is not crossed: the cancels of linked orders may leave it so. */
+    void uncrossWhole(Instrument instrument) {
+        int searches = 0;
+        do {
+            if (searches < MOST_SEARCHES) {
+                searches++;
+                uncross(instrument, NewOrder.ABSENT);
+            } else {
+                executions.uncross(instrument, instrument.book().asks().bestPrice());
+            }
+        } while (instrument.book().isCrossedOrLocked());
+    }
+
+    public void halt(Instrument instrument) {
+        override(instrument, TradingPhase.HALTED);
+    }
+
+    public void haltAll() {
+        instruments.forEach(instrument -> {
+            boolean staysShut = instrument.phase() == TradingPhase.HALTED || instrument.phase() == TradingPhase.CLOSED;
+            if (instrument.calendar() == null ? !staysShut : !instrument.schedule().isHeld) {
+                halt(instrument);
+            }
+        });
+    }
+
+    /** Ends a halt; answers why not, or {@code NONE}. The seconds may be absent. */
+    public RejectReason resume(Instrument instrument, int seconds) {
+        if (instrument.phase() != TradingPhase.HALTED) {
+            return RejectReason.NOT_ALLOWED_IN_PHASE;
+        }
+        if (instrument.isExpiring()) {
+            return RejectReason.WORK_PENDING;
+        }
+        hold(instrument, false);
+        Step last = instrument.calendar() == null ? null : instrument.calendar().upTo(instrument.schedule().doneNs);
+        if (last == null || last.phase() == TradingPhase.CONTINUOUS) {
+            int usual =
+                    instrument.hasVolatilityAuctions() ? instrument.settings().auctionSeconds() : REOPENING_SECONDS;
+            enter(instrument, TradingPhase.REOPENING_AUCTION, PhaseReason.NULL_VAL);
+            timetable.timeAuction(instrument, seconds == PriceProtection.ABSENT_INT ? usual : seconds);
+        } else {
+            enter(instrument, last.phase(), PhaseReason.NULL_VAL);
+        }
+        timetable.update(instrument);
+        return NONE;
+    }
+
+    /** What an uncross would give now, or {@link Instrument#NO_PRICE}. */
+    long auctionPrice(Instrument instrument) {
+        auction.find(instrument);
+        return auction.price;
     }
 
     /** Lets the orders for one auction and the pegs follow a new phase. */
@@ -98,6 +199,11 @@ final class TradingPhases {
                 return reason;
             }
         }
+        uncross(instrument, price);
+        return NONE;
+    }
+
+    private void uncross(Instrument instrument, long price) {
         auction.find(instrument);
         if (auction.price == Instrument.NO_PRICE) {
             events.auctionUncrossed(instrument, Instrument.NO_PRICE, 0, 0);
@@ -105,7 +211,6 @@ final class TradingPhases {
             executions.uncross(instrument, price == NewOrder.ABSENT ? auction.price : price);
         }
         reviewAuctionOrders(instrument, true);
-        return NONE;
     }
 
     /** Orders for one auction join it when it begins, and are cancelled when it is over. */

@@ -15,6 +15,9 @@ import org.tallystick.engine.request.NewOrder;
 final class TrailingStops {
     static final long BASIS_POINTS = 10_000;
 
+    /** Marks a leg that its entry has just activated. The number of no search is negative. */
+    private static final long FRESH = -1;
+
     private final LiveOrders live;
     private final Orders orders;
     private final OrderTerms terms;
@@ -45,6 +48,18 @@ final class TrailingStops {
                                 of.get(Term.TRAIL_UNIT)));
     }
 
+    /** Gives a held leg its stop price at the entry's first fill, which is the last trade. */
+    static void start(Instrument instrument, Orders orders, int leg) {
+        OrderTerms terms = orders.terms();
+        boolean buy = orders.isBuy(leg);
+        long offset = terms.get(leg, Term.TRAIL_OFFSET);
+        long behind = behind(instrument, buy, instrument.lastPrice(), offset, terms.get(leg, Term.TRAIL_UNIT));
+        long stop = tighter(buy, terms.get(leg, Term.STOP_PRICE), behind);
+        terms.set(leg, Term.STOP_PRICE, stop == Instrument.NO_PRICE ? instrument.furthestPrice(buy) : stop);
+        terms.mark(leg, FRESH);
+        instrument.special().trailAnew();
+    }
+
     /** Lets the stops see the trades since the last call; answers whether one has moved. */
     boolean trail(Instrument instrument) {
         SpecialOrders special = instrument.special();
@@ -63,8 +78,14 @@ final class TrailingStops {
             boolean buy = orders.isBuy(order);
             long stop = terms.get(order, Term.STOP_PRICE);
             long offset = terms.get(order, Term.TRAIL_OFFSET);
-            long next = tighter(
-                    buy, stop, behind(instrument, buy, buy ? low : high, offset, terms.get(order, Term.TRAIL_UNIT)));
+            long best = buy ? low : high;
+            if (terms.isMarked(order, FRESH)) {
+                // The range has trades from before the leg began.
+                best = instrument.lastPrice();
+                terms.mark(order, 0);
+                special.trailAnew();
+            }
+            long next = tighter(buy, stop, behind(instrument, buy, best, offset, terms.get(order, Term.TRAIL_UNIT)));
             if (next != stop && terms.standing(order) == Standing.SLEEPING) {
                 live.leave(instrument, order);
                 terms.set(order, Term.STOP_PRICE, next);

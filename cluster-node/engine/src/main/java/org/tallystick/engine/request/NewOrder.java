@@ -11,6 +11,12 @@ import org.tallystick.engine.book.SpecialTerms;
 public final class NewOrder {
     public static final long ABSENT = SpecialTerms.ABSENT;
 
+    // The bits of OrderFlags.
+    public static final int POST_ONLY = 1;
+    public static final int REDUCE_ONLY = 1 << 1;
+    public static final int SHORT_SALE = 1 << 2;
+    public static final int QUOTE = 1 << 3;
+
     public int sessionId;
     public int accountId;
     public int instrumentId;
@@ -28,6 +34,9 @@ public final class NewOrder {
 
     /** Set by the check that refuses it, where that names a field; otherwise null. */
     public OrderField rejectField;
+
+    /** Meaningful after a refusal that {@linkplain LimitBreach#comesWith has one}. */
+    public final LimitBreach breach = new LimitBreach();
 
     /** A buy and a sell. Choosing one is cheaper than storing a side: each stored reference passes the collector's barrier. */
     public static NewOrder[] bySide() {

@@ -37,6 +37,9 @@ public final class OrderChange {
     /** Set by the check that refuses it, where that names a field; otherwise null. */
     public OrderField rejectField;
 
+    /** Meaningful after a refusal that {@linkplain LimitBreach#comesWith has one}. */
+    public final LimitBreach breach = new LimitBreach();
+
     /** Whether a replace states a price, and at most a quantity besides. */
     public boolean isMove() {
         return price != NewOrder.ABSENT && clOrdId == NewOrder.ABSENT && stopPrice == NewOrder.ABSENT && text.isEmpty();

@@ -1,10 +1,10 @@
 package org.tallystick.engine.risk;
 
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.request.LimitBreach;
 
 /** An order on its way into the book, as it would stand there. Filled anew for each check. */
 public final class OrderCandidate {
@@ -19,7 +19,12 @@ public final class OrderCandidate {
         ACTIVATED,
         REPEGGED,
         /** A leg of a bracket takes on a fill of its entry. */
-        GROWN
+        GROWN;
+
+        /** Whether a client asks for it. Otherwise the exchange moves the order. */
+        public boolean isRequest() {
+            return ordinal() <= REPLACED.ordinal();
+        }
     }
 
     public Way way;
@@ -31,10 +36,17 @@ public final class OrderCandidate {
     public int leg;
 
     public int instrumentId;
+    public int participantId;
     public int accountId;
     public int sessionId;
     public long clOrdId;
-    public Side side;
+
+    /** The session that asks. It differs from the order's own only in a replace. */
+    public int senderId;
+
+    /** 0 for a buy, 1 for a sell. */
+    public int side;
+
     public OrdType ordType;
     public TimeInForce timeInForce;
     public int flags;
@@ -47,4 +59,13 @@ public final class OrderCandidate {
 
     /** Its open quantity. */
     public long quantity;
+
+    /** Of a request: the price at which limits value it in their check, 0 or more. */
+    public long checkedPrice;
+
+    /** Of a linked order: the price at which limits count it once it is live, 0 or more. */
+    public long countedPrice;
+
+    /** Filled by a limit, a block or a collar that refuses it. */
+    public final LimitBreach breach = new LimitBreach();
 }

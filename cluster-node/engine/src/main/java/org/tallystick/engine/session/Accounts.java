@@ -1,6 +1,10 @@
 package org.tallystick.engine.session;
 
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Object2IntHashMap;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -14,6 +18,10 @@ public final class Accounts {
     private final int bound;
     private final Participants participants;
     private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
+
+    /** The ids of each participant's accounts, rising; looked up, and never walked through. */
+    private final Int2ObjectHashMap<IntArrayList> byParticipant = new Int2ObjectHashMap<>();
+
     private Account[] byId = new Account[FIRST_CAPACITY];
     private int[] owners = new int[FIRST_CAPACITY];
     private int count;
@@ -56,6 +64,8 @@ public final class Accounts {
         byId[id] = account;
         owners[id] = account.participantId();
         idByName.put(key(account.participantId(), account.name()), id);
+        List<Integer> own = byParticipant.computeIfAbsent(account.participantId(), key -> new IntArrayList());
+        own.add(-Collections.binarySearch(own, id) - 1, id);
         count++;
         lastId = Math.max(lastId, id);
     }
@@ -76,6 +86,29 @@ public final class Accounts {
     /** Number of the participant that owns an account, 0 where there is no such account. */
     public int ownerOf(int accountId) {
         return accountId > 0 && accountId < owners.length ? owners[accountId] : 0;
+    }
+
+    /** The next greater id among the accounts of a participant, or of all for 0; 0 where there is none. */
+    public int next(int participantId, int accountId) {
+        if (participantId == 0) {
+            int id = accountId + 1;
+            while (id <= lastId && owners[id] == 0) {
+                id++;
+            }
+            return id <= lastId ? id : 0;
+        }
+        IntArrayList own = byParticipant.get(participantId);
+        int low = 0;
+        int high = own == null ? 0 : own.size();
+        while (low < high) {
+            int middle = low + high >>> 1;
+            if (own.getInt(middle) <= accountId) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return own != null && low < own.size() ? own.getInt(low) : 0;
     }
 
     public int count() {

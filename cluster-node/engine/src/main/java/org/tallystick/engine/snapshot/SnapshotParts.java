@@ -25,7 +25,10 @@ final class SnapshotParts {
                 new SelfTradeRecords(venue),
                 new AlertRecords(venue),
                 new RequestKeyRecords(venue),
-                new BlockRecords(blocks));
+                new BlockRecords(blocks),
+                new ProtectionRecords(venue.exchange()),
+                new LimitRecords(venue, orders, market),
+                new TradeRecords(venue));
     }
 
     /** Hands over a record whose header was written in front of it. */

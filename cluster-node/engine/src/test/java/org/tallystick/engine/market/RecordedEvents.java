@@ -10,6 +10,7 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.OrderText;
@@ -155,7 +156,7 @@ final class RecordedEvents implements MarketEvents {
     }
 
     @Override
-    public void phaseChanged(Instrument instrument, TradingPhase previous) {
+    public void phaseChanged(Instrument instrument, TradingPhase previous, PhaseReason reason, long triggerPrice) {
         lines.add(at(instrument) + "phase " + previous + " to " + instrument.phase());
     }
 }

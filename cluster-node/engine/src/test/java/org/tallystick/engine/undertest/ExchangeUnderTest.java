@@ -8,6 +8,7 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -20,7 +21,6 @@ import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.market.MarketCopies;
 import org.tallystick.engine.market.MarketEvents;
 import org.tallystick.engine.market.MarketInvariants;
-import org.tallystick.engine.market.SelfTrades;
 import org.tallystick.engine.randomflows.MarketUnderTest;
 import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.MarketTerms;
@@ -32,6 +32,7 @@ import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.risk.AccountOwners;
 
 /** The engine's market, asked directly. */
 public final class ExchangeUnderTest implements MarketUnderTest {
@@ -235,7 +236,12 @@ public final class ExchangeUnderTest implements MarketUnderTest {
         return ExchangeViews.view(exchange, orders);
     }
 
-    private static final class VenueOwners implements SelfTrades.AccountOwners {
+    private static final class VenueOwners implements AccountOwners {
+        @Override
+        public int nextAccount(int participantId, int accountId) {
+            return AccountOwners.ANY;
+        }
+
         @Override
         public int participantOf(int accountId) {
             return VenueAccess.sessionOf(accountId);
@@ -394,7 +400,7 @@ public final class ExchangeUnderTest implements MarketUnderTest {
         }
 
         @Override
-        public void phaseChanged(Instrument instrument, TradingPhase previous) {
+        public void phaseChanged(Instrument instrument, TradingPhase previous, PhaseReason reason, long triggerPrice) {
             events.add(new Event.PhaseChanged(instrument.id(), instrument.phase(), previous));
         }
     }

@@ -1,0 +1,306 @@
+package org.tallystick.engine;
+
+import static org.tallystick.engine.request.Owner.NO_ID;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.entry.AuctionEndRequestDecoder;
+import org.tallystick.codecs.entry.BlockRequestDecoder;
+import org.tallystick.codecs.entry.CalendarRequestDecoder;
+import org.tallystick.codecs.entry.HaltRequestDecoder;
+import org.tallystick.codecs.entry.KillRequestDecoder;
+import org.tallystick.codecs.entry.LimitRequestDecoder;
+import org.tallystick.codecs.entry.MassCancelRequestDecoder;
+import org.tallystick.codecs.entry.ProtectionRequestDecoder;
+import org.tallystick.codecs.entry.ReferencePriceRequestDecoder;
+import org.tallystick.codecs.entry.ReleaseRequestDecoder;
+import org.tallystick.codecs.entry.ResumeRequestDecoder;
+import org.tallystick.codecs.entry.ScheduleRequestDecoder;
+import org.tallystick.codecs.entry.SharesRequestDecoder;
+import org.tallystick.codecs.entry.StepRequestDecoder;
+import org.tallystick.codecs.entry.TradeBustRequestDecoder;
+import org.tallystick.codecs.types.OrderIdKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TraderStatus;
+import org.tallystick.engine.event.EventSink;
+import org.tallystick.engine.market.Controls;
+import org.tallystick.engine.market.Exchange;
+import org.tallystick.engine.market.Instrument;
+import org.tallystick.engine.request.LimitSetting;
+import org.tallystick.engine.request.OrderFilter;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.request.Problem;
+import org.tallystick.engine.request.Step;
+import org.tallystick.engine.session.Participant;
+import org.tallystick.engine.session.Session;
+
+/** Decodes and applies the commands of {@code docs/protection.md}, and decides who may ask for them. */
+final class ControlCommands {
+    private static final String INSTRUMENT = "instrumentId";
+    private static final String ACCOUNT = "accountId";
+    private static final String SESSION = "targetSessionId";
+    private static final Problem NOT_AUTHORIZED = Problem.of(RejectReason.NOT_AUTHORIZED);
+    private static final Problem UNKNOWN_INSTRUMENT = new Problem(RejectReason.UNKNOWN_INSTRUMENT, INSTRUMENT);
+
+    private final TradingVenue venue;
+    private final Exchange exchange;
+    private final Controls controls;
+    private final EventSink events;
+    private final MassCancelRequestDecoder massCancel = new MassCancelRequestDecoder();
+    private final LongArrayList ids = new LongArrayList();
+
+    // The command that is being applied.
+    private Session sender;
+    private DirectBuffer buffer;
+    private int body;
+    private int entityId;
+
+    ControlCommands(TradingVenue venue, EventSink events) {
+        this.venue = venue;
+        this.exchange = venue.exchange();
+        this.controls = exchange.controls();
+        this.events = events;
+    }
+
+    static boolean include(int templateId) {
+        return templateId == MassCancelRequestDecoder.TEMPLATE_ID
+                || templateId >= AuctionEndRequestDecoder.TEMPLATE_ID && templateId <= SharesRequestDecoder.TEMPLATE_ID;
+    }
+
+    void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
+        sender = session;
+        buffer = from;
+        body = offset;
+        entityId = EventSink.NO_ENTITY;
+        Problem problem = switch (templateId) {
+            case MassCancelRequestDecoder.TEMPLATE_ID -> massCancel(wrap(massCancel));
+            case CalendarRequestDecoder.TEMPLATE_ID -> isOperator() ? setCalendar() : NOT_AUTHORIZED;
+            case SharesRequestDecoder.TEMPLATE_ID -> isOperator() ? setShares() : NOT_AUTHORIZED;
+            case LimitRequestDecoder.TEMPLATE_ID,
+                    BlockRequestDecoder.TEMPLATE_ID,
+                    KillRequestDecoder.TEMPLATE_ID,
+                    ReleaseRequestDecoder.TEMPLATE_ID -> applyToOwner(templateId);
+            default -> applyToInstrument(templateId);
+        };
+        if (problem != null) {
+            events.commandRejected(session.id(), templateId, entityId, problem);
+        } else if (templateId != MassCancelRequestDecoder.TEMPLATE_ID) {
+            events.adminApplied(session.id(), templateId, entityId);
+        }
+    }
+
+    private <D extends MessageDecoderFlyweight> D wrap(D decoder) {
+        decoder.wrap(buffer, body, decoder.sbeBlockLength(), 0);
+        return decoder;
+    }
+
+    private boolean isOperator() {
+        return venue.participants().hasRole(sender.participantId(), Participant.OPERATOR);
+    }
+
+    /** Each of these messages begins with the instrument, as a halt does. */
+    private Problem applyToInstrument(int templateId) {
+        entityId = wrap(new HaltRequestDecoder()).instrumentId();
+        Instrument instrument = exchange.instruments().get(entityId);
+        if (!isOperator()) {
+            return NOT_AUTHORIZED;
+        }
+        if (instrument == null && entityId != NO_ID) {
+            return UNKNOWN_INSTRUMENT;
+        }
+        return switch (templateId) {
+            case AuctionEndRequestDecoder.TEMPLATE_ID ->
+                Problem.of(exchange.phases()
+                        .endCall(
+                                instrument, wrap(new AuctionEndRequestDecoder()).phase()));
+            case HaltRequestDecoder.TEMPLATE_ID -> halt(instrument);
+            case ResumeRequestDecoder.TEMPLATE_ID ->
+                resume(instrument, wrap(new ResumeRequestDecoder()).auctionSeconds());
+            case ProtectionRequestDecoder.TEMPLATE_ID -> protect(instrument, wrap(new ProtectionRequestDecoder()));
+            case ReferencePriceRequestDecoder.TEMPLATE_ID ->
+                controls.setReferencePrice(
+                        instrument, wrap(new ReferencePriceRequestDecoder()).price());
+            case TradeBustRequestDecoder.TEMPLATE_ID ->
+                controls.bust(instrument, wrap(new TradeBustRequestDecoder()).tradeId());
+            case ScheduleRequestDecoder.TEMPLATE_ID ->
+                exchange.calendars()
+                        .follow(instrument, wrap(new ScheduleRequestDecoder()).calendar());
+            default -> {
+                StepRequestDecoder message = wrap(new StepRequestDecoder());
+                yield exchange.calendars().override(instrument, message.stepAction(), message.movedTo());
+            }
+        };
+    }
+
+    private Problem halt(Instrument instrument) {
+        if (instrument == null) {
+            exchange.phases().haltAll();
+        } else {
+            exchange.phases().halt(instrument);
+        }
+        return null;
+    }
+
+    private Problem resume(Instrument instrument, int seconds) {
+        if (instrument != null) {
+            return Problem.of(exchange.phases().resume(instrument, seconds));
+        }
+        exchange.instruments().forEach(each -> exchange.phases().resume(each, seconds));
+        return null;
+    }
+
+    private Problem protect(Instrument instrument, ProtectionRequestDecoder message) {
+        controls.protect(
+                instrument,
+                new PriceProtection.Settings(
+                        message.collar(),
+                        message.dynamicBand(),
+                        message.staticBand(),
+                        message.minTicks(),
+                        message.auctionSeconds(),
+                        message.randomEndSeconds()));
+        return null;
+    }
+
+    private Problem setCalendar() {
+        CalendarRequestDecoder message = wrap(new CalendarRequestDecoder());
+        List<Step> steps = new ArrayList<>();
+        for (CalendarRequestDecoder.StepsDecoder step : message.steps()) {
+            steps.add(new Step(step.stepTime(), step.randomEndSeconds(), step.phase()));
+        }
+        return exchange.calendars().replace(message.calendar(), message.fromTime(), steps);
+    }
+
+    private Problem setShares() {
+        SharesRequestDecoder message = wrap(new SharesRequestDecoder());
+        Problem problem = controls.setShares(message.reservePercent(), message.guaranteedPercent());
+        if (problem == null) {
+            events.sharesSet(message.reservePercent(), message.guaranteedPercent());
+        }
+        return problem;
+    }
+
+    /** Each of these messages begins with the owner, as a block does. */
+    private Problem applyToOwner(int templateId) {
+        BlockRequestDecoder message = wrap(new BlockRequestDecoder());
+        Owner owner = new Owner(message.participantId(), message.accountId(), message.targetSessionId());
+        entityId = owner.participantId();
+        boolean kills = templateId == KillRequestDecoder.TEMPLATE_ID;
+        boolean blocks = kills || templateId == BlockRequestDecoder.TEMPLATE_ID;
+        if (!isOperator() && !(blocks && entityId == sender.participantId())) {
+            return NOT_AUTHORIZED;
+        }
+        Problem problem = check(venue, owner);
+        if (problem != null) {
+            return problem;
+        }
+        if (blocks) {
+            events.traderStatusChanged(
+                    owner, controls.block(owner, kills ? TraderStatus.KILLED : TraderStatus.BLOCKED));
+            if (kills) {
+                controls.cancelAllOf(owner, sender.id(), sender.participantId());
+            }
+            return null;
+        }
+        return templateId == LimitRequestDecoder.TEMPLATE_ID ? setLimit(owner) : release(owner);
+    }
+
+    private static Problem check(TradingVenue venue, Owner owner) {
+        if (owner.accountId() != NO_ID && owner.sessionId() != NO_ID) {
+            return new Problem(RejectReason.FIELD_NOT_ALLOWED, SESSION);
+        }
+        return venue.checkOwner(owner.participantId(), owner.accountId(), owner.sessionId());
+    }
+
+    private Problem release(Owner owner) {
+        Problem problem = controls.release(owner);
+        if (problem == null) {
+            events.traderStatusChanged(owner, TraderStatus.ACTIVE);
+        }
+        return problem;
+    }
+
+    private Problem setLimit(Owner owner) {
+        LimitRequestDecoder message = wrap(new LimitRequestDecoder());
+        if (isUnknown(message.instrumentId())) {
+            return UNKNOWN_INSTRUMENT;
+        }
+        LimitSetting limit = new LimitSetting(
+                owner,
+                message.instrumentId(),
+                message.limitKind(),
+                message.limitValue(),
+                message.permission(),
+                message.dayStartHour());
+        Problem problem = controls.setLimit(limit);
+        if (problem == null) {
+            events.limitChanged(limit);
+        }
+        return problem;
+    }
+
+    private boolean isUnknown(int instrumentId) {
+        return instrumentId != NO_ID && exchange.instruments().get(instrumentId) == null;
+    }
+
+    private Problem massCancel(MassCancelRequestDecoder message) {
+        OrderFilter filter = new OrderFilter();
+        filter.sessionId = sender.id();
+        filter.askerId = sender.participantId();
+        filter.massCancelId = message.massCancelId();
+        filter.participantId = participantOf(message);
+        filter.accountId = message.accountId();
+        filter.targetSessionId = message.targetSessionId();
+        filter.instrumentId = message.instrumentId();
+        filter.side = message.side();
+        OrderIdKind kind = message.idKind();
+        ids.clear();
+        for (MassCancelRequestDecoder.IdsDecoder id : message.ids()) {
+            ids.addLong(id.listedId());
+        }
+        Problem problem = check(filter, kind);
+        if (problem != null || kind == OrderIdKind.NULL_VAL) {
+            return problem == null ? Problem.of(exchange.cancelJobs().start(filter)) : problem;
+        }
+        exchange.cancelJobs().cancel(filter, kind, ids);
+        return null;
+    }
+
+    private int participantOf(MassCancelRequestDecoder message) {
+        if (message.participantId() != NO_ID) {
+            return message.participantId();
+        }
+        int owner = 0;
+        if (message.accountId() != NO_ID) {
+            owner = venue.accounts().ownerOf(message.accountId());
+        } else if (message.targetSessionId() != NO_ID) {
+            Session target = venue.sessions().get(message.targetSessionId());
+            owner = target == null ? 0 : target.participantId();
+        } else if (message.allParticipants() == 1) {
+            return NO_ID;
+        }
+        return owner != 0 && isOperator() ? owner : sender.participantId();
+    }
+
+    private Problem check(OrderFilter filter, OrderIdKind kind) {
+        if (filter.participantId != sender.participantId() && !isOperator()) {
+            return NOT_AUTHORIZED;
+        }
+        Problem problem = filter.participantId == NO_ID
+                ? null
+                : venue.checkOwner(filter.participantId, filter.accountId, filter.targetSessionId);
+        if (problem != null || isUnknown(filter.instrumentId)) {
+            return problem == null ? UNKNOWN_INSTRUMENT : problem;
+        }
+        if (kind == OrderIdKind.NULL_VAL && !ids.isEmpty()) {
+            return new Problem(RejectReason.MISSING_FIELD, "idKind");
+        }
+        return kind == OrderIdKind.CL_ORD_ID && filter.accountId == NO_ID
+                ? new Problem(RejectReason.MISSING_FIELD, ACCOUNT)
+                : null;
+    }
+}

@@ -1,0 +1,233 @@
+package org.tallystick.engine.event;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.entry.MassCancelReportEncoder;
+import org.tallystick.codecs.entry.MassQuoteReportEncoder;
+import org.tallystick.codecs.entry.TradeBustReportEncoder;
+import org.tallystick.codecs.events.CalendarSetEncoder;
+import org.tallystick.codecs.events.LimitChangedEncoder;
+import org.tallystick.codecs.events.MassCancelEndedEncoder;
+import org.tallystick.codecs.events.NextPhaseSetEncoder;
+import org.tallystick.codecs.events.ProtectionSetEncoder;
+import org.tallystick.codecs.events.ReferencePriceSetEncoder;
+import org.tallystick.codecs.events.ScheduleSetEncoder;
+import org.tallystick.codecs.events.SharesSetEncoder;
+import org.tallystick.codecs.events.StepOverriddenEncoder;
+import org.tallystick.codecs.events.TradeBustedEncoder;
+import org.tallystick.codecs.events.TraderStatusChangedEncoder;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Topic;
+import org.tallystick.codecs.types.TraderStatus;
+import org.tallystick.engine.FrameSink;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.market.Instrument;
+import org.tallystick.engine.market.NextPhase;
+import org.tallystick.engine.request.LimitSetting;
+import org.tallystick.engine.request.MassQuote;
+import org.tallystick.engine.request.OrderFilter;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.request.RecentTrade;
+import org.tallystick.engine.request.Step;
+
+/** The part of {@link FrameEncoder} for the rules of {@code docs/protection.md} and for mass quotes, with their reports. */
+abstract class ControlEventEncoder extends OrderEventEncoder {
+    private final MassQuoteReportEncoder quoteReport = new MassQuoteReportEncoder();
+    private final MassCancelEndedEncoder massCancelEnded = new MassCancelEndedEncoder();
+    private final MassCancelReportEncoder massCancelReport = new MassCancelReportEncoder();
+    private final NextPhaseSetEncoder nextPhaseSet = new NextPhaseSetEncoder();
+
+    ControlEventEncoder(FrameSink sink, Orders orders, ReportEncoder reports, Consumer<RejectReason> rejects) {
+        super(sink, orders, reports, rejects);
+    }
+
+    /** Makes room for an event without a group, and wraps its encoder around its block. */
+    <E extends MessageEncoderFlyweight> E begin(Topic topic, E event) {
+        event.wrap(buffer, writer.claim(topic, event.sbeTemplateId(), 0, event.sbeBlockLength(), 0));
+        return event;
+    }
+
+    @Override
+    public void quoteBegins(MassQuote quote) {
+        reports.mute(quote.sessionId);
+    }
+
+    /** Makes no event: the sides have had theirs. */
+    @Override
+    public void quoteApplied(MassQuote quote) {
+        reports.mute(0);
+        int count = 0;
+        for (int side = 0; side < 2 * quote.count; side++) {
+            count += quote.isStated(side) ? 1 : 0;
+        }
+        TermsCodec.write(quote.breach, reports.wrap(quoteReport).refusal());
+        MassQuoteReportEncoder.SidesEncoder sides =
+                quoteReport.accountId(quote.accountId).quoteId(quote.quoteId).sidesCount(count);
+        for (int side = 0; side < 2 * quote.count; side++) {
+            if (quote.isStated(side)) {
+                sides.next()
+                        .orderId(quote.orderIds[side])
+                        .clOrdId(quote.clOrdIds[side])
+                        .instrumentId(quote.instrumentIds[side / 2])
+                        .side(MassQuote.sideOf(side))
+                        .reason(quote.reasons[side]);
+            }
+        }
+        reports.append(quote.sessionId, quoteReport);
+    }
+
+    @Override
+    public void massCancelEnded(OrderFilter filter) {
+        begin(Topic.ORDERS, massCancelEnded)
+                .massCancelId(filter.massCancelId)
+                .found(filter.cancelled + filter.tooLate)
+                .cancelled(filter.cancelled)
+                .tooLate(filter.tooLate)
+                .participantId(filter.participantId)
+                .accountId(filter.accountId)
+                .targetSessionId(filter.targetSessionId)
+                .instrumentId(filter.instrumentId)
+                .side(filter.side)
+                .sessionId(filter.sessionId)
+                .reason(filter.reason);
+        if (filter.reason == CancelReason.MASS_CANCEL) {
+            reports.wrap(massCancelReport)
+                    .massCancelId(filter.massCancelId)
+                    .found(filter.cancelled + filter.tooLate)
+                    .cancelled(filter.cancelled)
+                    .tooLate(filter.tooLate)
+                    .participantId(filter.participantId)
+                    .accountId(filter.accountId)
+                    .targetSessionId(filter.targetSessionId)
+                    .instrumentId(filter.instrumentId)
+                    .side(filter.side);
+            reports.append(filter.sessionId, massCancelReport);
+        }
+    }
+
+    @Override
+    public void tradeBusted(RecentTrade trade) {
+        begin(Topic.TRADES, new TradeBustedEncoder())
+                .tradeId(trade.tradeId)
+                .price(trade.price)
+                .quantity(trade.quantity)
+                .buyOrderId(trade.orderIds[0])
+                .sellOrderId(trade.orderIds[1])
+                .buyClOrdId(trade.clOrdIds[0])
+                .sellClOrdId(trade.clOrdIds[1])
+                .buyAccountId(trade.accountIds[0])
+                .sellAccountId(trade.accountIds[1])
+                .instrumentId(trade.instrumentId);
+        for (int side = 0; side < 2; side++) {
+            TradeBustReportEncoder report = reports.wrap(new TradeBustReportEncoder())
+                    .tradeId(trade.tradeId)
+                    .price(trade.price)
+                    .quantity(trade.quantity)
+                    .orderId(trade.orderIds[side])
+                    .clOrdId(trade.clOrdIds[side])
+                    .accountId(trade.accountIds[side])
+                    .instrumentId(trade.instrumentId)
+                    .side(MassQuote.sideOf(side));
+            reports.append(trade.sessionIds[side], report);
+        }
+    }
+
+    @Override
+    public void protectionSet(Instrument instrument, PriceProtection protection) {
+        PriceProtection.Settings settings = instrument.settings();
+        begin(Topic.INSTRUMENTS, new ProtectionSetEncoder())
+                .instrumentId(instrument.id())
+                .collar(settings.collar())
+                .dynamicBand(settings.dynamicBand())
+                .staticBand(settings.staticBand())
+                .minTicks(settings.minTicks())
+                .auctionSeconds(settings.auctionSeconds())
+                .randomEndSeconds(settings.randomEndSeconds())
+                .referencePrice(protection == null ? PriceProtection.ABSENT : protection.reference())
+                .staticReferencePrice(protection == null ? PriceProtection.ABSENT : protection.staticReference());
+    }
+
+    @Override
+    public void referencePriceSet(Instrument instrument, long price) {
+        begin(Topic.INSTRUMENTS, new ReferencePriceSetEncoder())
+                .instrumentId(instrument.id())
+                .price(price);
+    }
+
+    @Override
+    public void calendarSet(String calendar, long fromTimeNs, List<Step> steps) {
+        int groupLength = CalendarSetEncoder.StepsEncoder.sbeHeaderSize()
+                + steps.size() * CalendarSetEncoder.StepsEncoder.sbeBlockLength();
+        int body = writer.claim(
+                Topic.INSTRUMENTS, CalendarSetEncoder.TEMPLATE_ID, 0, CalendarSetEncoder.BLOCK_LENGTH, groupLength);
+        CalendarSetEncoder.StepsEncoder group = new CalendarSetEncoder()
+                .wrap(buffer, body)
+                .calendar(calendar)
+                .fromTime(fromTimeNs)
+                .stepsCount(steps.size());
+        for (Step step : steps) {
+            group.next()
+                    .stepTime(step.timeNs())
+                    .randomEndSeconds(step.randomEndSeconds())
+                    .phase(step.phase());
+        }
+    }
+
+    @Override
+    public void scheduleSet(Instrument instrument, String calendar) {
+        begin(Topic.INSTRUMENTS, new ScheduleSetEncoder())
+                .instrumentId(instrument.id())
+                .calendar(calendar);
+    }
+
+    @Override
+    public void stepOverridden(Instrument instrument, Step step, long movedToNs) {
+        begin(Topic.INSTRUMENTS, new StepOverriddenEncoder())
+                .instrumentId(instrument.id())
+                .stepTime(step.timeNs())
+                .movedTo(movedToNs)
+                .phase(step.phase());
+    }
+
+    @Override
+    public void nextPhaseSet(Instrument instrument, NextPhase next) {
+        begin(Topic.INSTRUMENTS, nextPhaseSet)
+                .instrumentId(instrument.id())
+                .nextTime(next.timeNs())
+                .latestTime(next.latestNs())
+                .nextPhase(next.phase())
+                .phaseReason(next.reason());
+    }
+
+    @Override
+    public void limitChanged(LimitSetting limit) {
+        begin(Topic.ACCOUNTS, new LimitChangedEncoder())
+                .participantId(limit.owner().participantId())
+                .accountId(limit.owner().accountId())
+                .targetSessionId(limit.owner().sessionId())
+                .instrumentId(limit.instrumentId())
+                .limitKind(limit.kind())
+                .limitValue(limit.value())
+                .permission(limit.permission())
+                .dayStartHour(limit.dayStartHour());
+    }
+
+    @Override
+    public void traderStatusChanged(Owner owner, TraderStatus status) {
+        begin(Topic.ACCOUNTS, new TraderStatusChangedEncoder())
+                .participantId(owner.participantId())
+                .accountId(owner.accountId())
+                .targetSessionId(owner.sessionId())
+                .status(status);
+    }
+
+    @Override
+    public void sharesSet(long reservePercent, long guaranteedPercent) {
+        begin(Topic.CONTROLS, new SharesSetEncoder())
+                .reservePercent(reservePercent)
+                .guaranteedPercent(guaranteedPercent);
+    }
+}

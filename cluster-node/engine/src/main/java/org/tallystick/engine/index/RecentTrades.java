@@ -1,0 +1,155 @@
+package org.tallystick.engine.index;
+
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.agrona.collections.MutableLong;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.book.Rows;
+import org.tallystick.engine.book.SideTable;
+import org.tallystick.engine.request.RecentTrade;
+
+/** The newest trades, in a ring of rows, so that an operator can bust one by its id alone. */
+public final class RecentTrades {
+    private static final int PRICE = 0;
+
+    /** Negative once it is busted. */
+    private static final int QUANTITY = 1;
+
+    // Of the buy, and behind it of the sell.
+    private static final int ORDER_ID = 2;
+    private static final int CL_ORD_ID = 4;
+
+    /** The sell's in the high half. */
+    private static final int SESSIONS = 6;
+
+    /** Account of the buy, account of the sell, and instrument. */
+    private static final int IDS = 7;
+
+    private static final int ID_BITS = 21;
+    private static final int ID_MASK = (1 << ID_BITS) - 1;
+
+    /** A market with more trades than these takes the whole ring at once, and allocates nothing afterwards. */
+    private static final int FIRST_ROWS = 1 << 10;
+
+    public static final int ROW_LENGTH = (IDS + 1) * Long.BYTES;
+
+    private final SideTable table = new SideTable(IDS + 1);
+    private final int capacity;
+    private int rows;
+    private int count;
+    private int nextRow;
+    private long lastId;
+
+    /** The capacity is a power of two, and 1,024 or more. */
+    public RecentTrades(int capacity) {
+        this.capacity = capacity;
+    }
+
+    public int count() {
+        return count;
+    }
+
+    /** Id of the oldest; meaningful where there is one. */
+    public long firstId() {
+        return lastId - count + 1;
+    }
+
+    public void add(long tradeId, long price, long quantity, Orders orders, int buy, int sell) {
+        int row = claim(tradeId, price, quantity);
+        table.set(row, ORDER_ID, orders.orderId(buy));
+        table.set(row, ORDER_ID + 1, orders.orderId(sell));
+        table.set(row, CL_ORD_ID, orders.clOrdId(buy));
+        table.set(row, CL_ORD_ID + 1, orders.clOrdId(sell));
+        table.set(row, SESSIONS, sessions(orders.sessionId(buy), orders.sessionId(sell)));
+        table.set(row, IDS, ids(orders.accountId(buy), orders.accountId(sell), orders.instrumentId(buy)));
+    }
+
+    /** As a snapshot says. */
+    public void add(RecentTrade trade) {
+        int row = claim(trade.tradeId, trade.price, trade.isBusted ? -trade.quantity : trade.quantity);
+        for (int side = 0; side < 2; side++) {
+            table.set(row, ORDER_ID + side, trade.orderIds[side]);
+            table.set(row, CL_ORD_ID + side, trade.clOrdIds[side]);
+        }
+        table.set(row, SESSIONS, sessions(trade.sessionIds[0], trade.sessionIds[1]));
+        table.set(row, IDS, ids(trade.accountIds[0], trade.accountIds[1], trade.instrumentId));
+    }
+
+    private static long sessions(int buy, int sell) {
+        return Integer.toUnsignedLong(buy) | (long) sell << Integer.SIZE;
+    }
+
+    private static long ids(int buyAccountId, int sellAccountId, int instrumentId) {
+        return buyAccountId & ID_MASK
+                | (long) (sellAccountId & ID_MASK) << ID_BITS
+                | (long) instrumentId << 2 * ID_BITS;
+    }
+
+    private int claim(long tradeId, long price, long quantity) {
+        int row = nextRow;
+        if (row == rows) {
+            grow();
+        }
+        nextRow = row + 1 & capacity - 1;
+        count = Math.min(count + 1, capacity);
+        lastId = tradeId;
+        table.set(row, PRICE, price);
+        table.set(row, QUANTITY, quantity);
+        return row;
+    }
+
+    private void grow() {
+        for (int wanted = rows == 0 ? FIRST_ROWS : capacity; rows < wanted; rows++) {
+            table.allocate();
+        }
+    }
+
+    private int rowOf(long tradeId) {
+        return nextRow - 1 - (int) (lastId - tradeId) & capacity - 1;
+    }
+
+    /** False where the trade is not among them. */
+    public boolean find(long tradeId, RecentTrade into) {
+        boolean isThere = tradeId >= firstId() && tradeId <= lastId;
+        if (isThere) {
+            read(table, rowOf(tradeId), tradeId, into);
+        }
+        return isThere;
+    }
+
+    /** Marks a trade that was found. */
+    public void bust(long tradeId) {
+        table.set(rowOf(tradeId), QUANTITY, -table.get(rowOf(tradeId), QUANTITY));
+    }
+
+    /** Fills in the trades one by one, oldest first, and answers false after the last. It reads the rows that it is given. */
+    public Predicate<RecentTrade> cursor(Function<SideTable, Rows> copier) {
+        Rows copied = copier.apply(table);
+        long first = firstId();
+        long last = lastId;
+        int firstRow = rowOf(first);
+        MutableLong next = new MutableLong(first);
+        return into -> {
+            long tradeId = next.getAndIncrement();
+            if (tradeId <= last) {
+                read(copied, firstRow + (int) (tradeId - first) & capacity - 1, tradeId, into);
+            }
+            return tradeId <= last;
+        };
+    }
+
+    private static void read(Rows from, int row, long tradeId, RecentTrade into) {
+        long ids = from.get(row, IDS);
+        into.tradeId = tradeId;
+        into.price = from.get(row, PRICE);
+        into.quantity = Math.abs(from.get(row, QUANTITY));
+        into.isBusted = from.get(row, QUANTITY) < 0;
+        into.instrumentId = (int) (ids >>> 2 * ID_BITS);
+        for (int side = 0; side < 2; side++) {
+            into.orderIds[side] = from.get(row, ORDER_ID + side);
+            into.clOrdIds[side] = from.get(row, CL_ORD_ID + side);
+            into.sessionIds[side] = (int) (from.get(row, SESSIONS) >>> side * Integer.SIZE);
+            into.accountIds[side] = (int) (ids >>> side * ID_BITS) & ID_MASK;
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package org.tallystick.engine.market;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntArrayList;
+import org.agrona.collections.LongArrayList;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrderIdKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.request.OrderFilter;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.risk.AccountOwners;
+
+/**
+ * Mass cancels by conditions, and kills. Unlike {@link PendingWork}, each begins at once and they take turns, so that
+ * nobody's job waits for the end of another.
+ */
+public final class CancelJobs {
+    private final LiveOrders live;
+    private final Orders orders;
+    private final Cancellations cancellations;
+    private final MarketEvents events;
+    private final Deque<CancelJob> turns = new ArrayDeque<>();
+
+    /** By {@link CancelJob#target}; looked up, and never walked through. */
+    private final Int2ObjectHashMap<List<CancelJob>> byTarget = new Int2ObjectHashMap<>();
+
+    private final Int2IntCounterMap massCancelsByAsker = new Int2IntCounterMap(0);
+    private final IntArrayList listed = new IntArrayList();
+    private CancelJob running;
+    private int count;
+    private long stepBudget;
+
+    CancelJobs(LiveOrders live, Cancellations cancellations, MarketEvents events) {
+        this.live = live;
+        this.orders = live.orders();
+        this.cancellations = cancellations;
+        this.events = events;
+        live.jobs(this);
+    }
+
+    void bound(long budget) {
+        stepBudget = budget;
+    }
+
+    public int count() {
+        return count;
+    }
+
+    /** In the order of their turns. */
+    public Collection<CancelJob> all() {
+        return turns;
+    }
+
+    /** Cancels the orders that match; answers why not, or {@code NONE}. The filter is the job's from now on. */
+    public RejectReason start(OrderFilter filter) {
+        if (filter.reason == CancelReason.MASS_CANCEL
+                && massCancelsByAsker.get(filter.askerId) == MessageLimits.MAX_PENDING_MASS_CANCELS) {
+            return RejectReason.WORK_PENDING;
+        }
+        CancelJob job = new CancelJob(filter, live.ids().next(), Math.max(AccountOwners.ANY, filter.accountId));
+        if (job.walksSession()) {
+            job.next = live.sessions().first(filter.targetSessionId);
+        } else if (filter.accountId != Owner.NO_ID) {
+            job.next = live.accounts().first(filter.accountId);
+        }
+        enlist(job, 1);
+        run(job, stepBudget);
+        return RejectReason.NONE;
+    }
+
+    /** Cancels those of the listed orders that match. Client order ids are those of the filter's account. */
+    public void cancel(OrderFilter filter, OrderIdKind kind, LongArrayList ids) {
+        listed.clear();
+        for (int i = 0; i < ids.size(); i++) {
+            int order = kind == OrderIdKind.ORDER_ID
+                    ? live.find(ids.getLong(i))
+                    : live.names().find(filter.accountId, ids.getLong(i));
+            boolean isOwn = order != Orders.NONE
+                    && (filter.participantId == Owner.NO_ID || filter.participantId == live.participantOf(order));
+            if (!isOwn || listed.containsInt(order)) {
+                filter.tooLate++;
+            } else if (filter.matches(orders, order)) {
+                listed.addInt(order);
+            }
+        }
+        filter.cancelled = listed.size();
+        for (int i = 0; i < listed.size(); i++) {
+            if (orders.isLive(listed.getInt(i))) {
+                cancellations.withdraw(listed.getInt(i), filter.reason);
+            }
+        }
+        events.massCancelEnded(filter);
+    }
+
+    public boolean isKilling(Owner owner) {
+        for (CancelJob job : byTarget.getOrDefault(owner.participantId(), List.of())) {
+            if (job.filter.kills(owner)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean involves(int sessionId) {
+        for (CancelJob job : turns) {
+            if (job.filter.sessionId == sessionId || job.filter.targetSessionId == sessionId) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Continues the jobs in turn, and answers how many orders they visited. */
+    long step(long budget) {
+        long left = budget;
+        while (left > 0 && !turns.isEmpty()) {
+            left = run(turns.remove(), left);
+        }
+        return budget - left;
+    }
+
+    private long run(CancelJob job, long budget) {
+        long left = budget;
+        running = job;
+        for (seek(job); job.next != Orders.NONE && left > 0; seek(job)) {
+            left--;
+            if (job.filter.matches(orders, job.next)) {
+                cancellations.withdraw(job.next, job.filter.reason);
+            } else {
+                job.next = after(job, job.next);
+            }
+        }
+        running = null;
+        if (job.next == Orders.NONE) {
+            enlist(job, -1);
+            events.massCancelEnded(job.filter);
+        } else {
+            turns.add(job);
+        }
+        return left;
+    }
+
+    /** Goes on to the next account that has orders to visit. */
+    private void seek(CancelJob job) {
+        while (job.next == Orders.NONE && !job.walksSession() && job.filter.accountId == Owner.NO_ID) {
+            int accountId = live.owners().nextAccount(job.target(), job.accountId);
+            if (accountId == AccountOwners.ANY) {
+                return;
+            }
+            job.accountId = accountId;
+            job.next = withinReach(job, live.accounts().first(accountId));
+        }
+    }
+
+    private int after(CancelJob job, int order) {
+        return withinReach(job, (job.walksSession() ? live.sessions() : live.accounts()).next(order));
+    }
+
+    private int withinReach(CancelJob job, int order) {
+        return order != Orders.NONE && orders.orderId(order) < job.endOrderId ? order : Orders.NONE;
+    }
+
+    private void enlist(CancelJob job, int change) {
+        count += change;
+        if (job.filter.reason == CancelReason.MASS_CANCEL) {
+            massCancelsByAsker.addAndGet(job.filter.askerId, change);
+        }
+        List<CancelJob> jobs = byTarget.computeIfAbsent(job.target(), target -> new ArrayList<>());
+        if (change > 0) {
+            jobs.add(job);
+        } else {
+            jobs.remove(job);
+        }
+    }
+
+    /** Called before an order that was live is freed. */
+    void onRetire(int order) {
+        if (count > 0) {
+            countEnd(byTarget.get(live.participantOf(order)), order);
+            countEnd(byTarget.get(AccountOwners.ANY), order);
+        }
+    }
+
+    private void countEnd(List<CancelJob> jobs, int order) {
+        for (int i = 0; jobs != null && i < jobs.size(); i++) {
+            CancelJob job = jobs.get(i);
+            if (orders.orderId(order) < job.endOrderId && job.filter.matches(orders, order)) {
+                job.filter.cancelled += job.equals(running) ? 1 : 0;
+                job.filter.tooLate += job.equals(running) ? 0 : 1;
+            }
+            if (job.next == order) {
+                job.next = after(job, order);
+            }
+        }
+    }
+
+    /** As a snapshot says, after the orders; the order id is 0 where there is none. */
+    public void restore(CancelJob job, long nextOrderId) {
+        job.next = nextOrderId == 0 ? Orders.NONE : live.find(nextOrderId);
+        boolean isGood = job.next == Orders.NONE
+                ? nextOrderId == 0
+                : job.target() == AccountOwners.ANY || job.target() == live.participantOf(job.next);
+        if (!isGood || job.accountId < 0 || job.accountId > MessageLimits.MAX_ACCOUNTS) {
+            throw new IllegalStateException("bad mass cancel at order " + nextOrderId);
+        }
+        enlist(job, 1);
+        turns.add(job);
+    }
+}

@@ -1,0 +1,46 @@
+package org.tallystick.engine.market;
+
+import java.util.List;
+import org.tallystick.codecs.PriceProtection;
+import org.tallystick.engine.request.MassQuote;
+import org.tallystick.engine.request.OrderFilter;
+import org.tallystick.engine.request.RecentTrade;
+import org.tallystick.engine.request.Step;
+
+/** What the rules of {@code docs/protection.md} and mass quotes cause in the market, beside the events of orders. */
+public interface ControlEvents {
+    /** Number of the last event. A scheduled step costs as much work as it causes events. */
+    default long eventSeq() {
+        return 0;
+    }
+
+    /** Hash over the earlier events, which decides a random end. */
+    default long runningHash() {
+        return 0;
+    }
+
+    /** Until {@link #quoteApplied}, the sender gets no reports. */
+    default void quoteBegins(MassQuote quote) {}
+
+    /** All sides were kept, accepted or refused; their trades follow. */
+    default void quoteApplied(MassQuote quote) {}
+
+    default void massCancelEnded(OrderFilter filter) {}
+
+    default void tradeBusted(RecentTrade trade) {}
+
+    /** The protection is null where there is none any more. */
+    default void protectionSet(Instrument instrument, PriceProtection protection) {}
+
+    default void referencePriceSet(Instrument instrument, long price) {}
+
+    default void calendarSet(String calendar, long fromTimeNs, List<Step> steps) {}
+
+    /** The name is empty where it follows no calendar. */
+    default void scheduleSet(Instrument instrument, String calendar) {}
+
+    /** The time is absent where the step is skipped. */
+    default void stepOverridden(Instrument instrument, Step step, long movedToNs) {}
+
+    default void nextPhaseSet(Instrument instrument, NextPhase next) {}
+}

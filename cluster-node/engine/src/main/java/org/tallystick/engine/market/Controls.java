@@ -1,0 +1,99 @@
+package org.tallystick.engine.market;
+
+import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TraderStatus;
+import org.tallystick.engine.request.LimitSetting;
+import org.tallystick.engine.request.OrderFilter;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.request.Problem;
+import org.tallystick.engine.request.RecentTrade;
+import org.tallystick.engine.risk.TraderBlocks;
+
+/** What an operator does to protect the market. A method that refuses answers the problem, otherwise null. */
+public final class Controls {
+    private final LiveOrders live;
+    private final TraderBlocks blocks;
+    private final CancelJobs jobs;
+    private final PostTradeEffects effects;
+    private final MarketEvents events;
+
+    Controls(LiveOrders live, TraderBlocks blocks, CancelJobs jobs, PostTradeEffects effects, MarketEvents events) {
+        this.live = live;
+        this.blocks = blocks;
+        this.jobs = jobs;
+        this.effects = effects;
+        this.events = events;
+    }
+
+    public Problem setShares(long reservePercent, long guaranteedPercent) {
+        Problem problem = live.shares().shares().set(reservePercent, guaranteedPercent);
+        live.shares().update();
+        return problem;
+    }
+
+    public Problem setLimit(LimitSetting limit) {
+        return live.limits().set(limit, effects.tradeIds().next());
+    }
+
+    /** Blocks an owner, or kills it, and answers its status. The cancels of a kill are left to {@link #cancelAllOf}. */
+    public TraderStatus block(Owner owner, TraderStatus status) {
+        if (blocks.statusOf(owner.scope(), owner.id()) != TraderStatus.KILLED) {
+            blocks.set(owner, status);
+        }
+        return blocks.statusOf(owner.scope(), owner.id());
+    }
+
+    public void cancelAllOf(Owner owner, int sessionId, int askerId) {
+        if (!jobs.isKilling(owner)) {
+            OrderFilter filter = new OrderFilter();
+            filter.sessionId = sessionId;
+            filter.askerId = askerId;
+            filter.reason = CancelReason.KILLED;
+            filter.participantId = owner.participantId();
+            filter.accountId = owner.accountId();
+            filter.targetSessionId = owner.sessionId();
+            jobs.start(filter);
+        }
+    }
+
+    public Problem release(Owner owner) {
+        if (jobs.isKilling(owner)) {
+            return Problem.of(RejectReason.WORK_PENDING);
+        }
+        blocks.set(owner, TraderStatus.ACTIVE);
+        return null;
+    }
+
+    public void protect(Instrument instrument, PriceProtection.Settings settings) {
+        if (settings.equals(PriceProtection.Settings.NONE)) {
+            instrument.unprotect();
+        } else {
+            instrument.openProtection().set(settings);
+        }
+        events.protectionSet(instrument, instrument.protection());
+    }
+
+    public Problem setReferencePrice(Instrument instrument, long price) {
+        RejectReason reason = instrument.checkPrice(price);
+        if (reason != RejectReason.NONE) {
+            return new Problem(reason, "price");
+        }
+        instrument.openProtection().references(price, price);
+        events.referencePriceSet(instrument, price);
+        return null;
+    }
+
+    public Problem bust(Instrument instrument, long tradeId) {
+        RecentTrade trade = new RecentTrade();
+        boolean isKnown = effects.recent().find(tradeId, trade) && trade.instrumentId == instrument.id();
+        if (!isKnown || trade.isBusted) {
+            return new Problem(isKnown ? RejectReason.ALREADY_BUSTED : RejectReason.UNKNOWN_TRADE, "tradeId");
+        }
+        effects.recent().bust(tradeId);
+        live.limits().busted(trade);
+        events.tradeBusted(trade);
+        return null;
+    }
+}

@@ -1,0 +1,82 @@
+package org.tallystick.engine.market;
+
+import static org.tallystick.engine.request.NewOrder.ABSENT;
+
+import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.types.PhaseReason;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.request.Step;
+
+/** What one instrument has ahead: the steps of its calendar, and the end of its auction. {@code ScheduleRecord} says more. */
+public final class Schedule {
+    /** Null where it follows none. */
+    public TradingCalendar calendar;
+
+    public long doneNs = ABSENT;
+    public long movedStepNs = ABSENT;
+    public long movedToNs = ABSENT;
+    public long auctionEndNs = ABSENT;
+    public int randomEndSeconds = Owner.NO_ID;
+    public boolean isProlonged;
+    public boolean isHeld;
+
+    /** Follows from the above and the phase. */
+    NextPhase next = NextPhase.NONE;
+
+    NextPhase published = NextPhase.NONE;
+
+    /** Whether it differs from a new one. */
+    public boolean isUsed() {
+        return calendar != null || endsAuction();
+    }
+
+    /** What the events have told last. */
+    public NextPhase published() {
+        return published;
+    }
+
+    boolean endsAuction() {
+        return auctionEndNs != ABSENT;
+    }
+
+    void cancelAuctionEnd() {
+        auctionEndNs = ABSENT;
+        randomEndSeconds = Owner.NO_ID;
+        isProlonged = false;
+    }
+
+    /** Null where none is left. */
+    Step nextStep() {
+        return calendar == null ? null : calendar.after(doneNs);
+    }
+
+    void pass(Step step) {
+        doneNs = step.timeNs();
+        movedStepNs = ABSENT;
+        movedToNs = ABSENT;
+    }
+
+    /** The time of a step for this instrument. */
+    public long timeOf(Step step) {
+        return step.timeNs() == movedStepNs ? movedToNs : step.timeNs();
+    }
+
+    NextPhase findNext(boolean isInCall) {
+        Step step = nextStep();
+        long stepNs = step == null ? Long.MAX_VALUE : timeOf(step);
+        if (endsAuction() && auctionEndNs <= stepNs) {
+            return new NextPhase(
+                    auctionEndNs,
+                    Math.min(Step.after(auctionEndNs, randomEndSeconds), stepNs),
+                    TradingPhase.CONTINUOUS,
+                    isProlonged ? PhaseReason.PROLONGED_AUCTION_END : PhaseReason.AUCTION_END);
+        }
+        if (step == null) {
+            return NextPhase.NONE;
+        }
+        boolean endsCall = isInCall && !CallPhases.include(step.phase());
+        long latestNs = endsCall ? Step.after(stepNs, step.randomEndSeconds()) : stepNs;
+        return new NextPhase(stepNs, latestNs, step.phase(), PhaseReason.SCHEDULE);
+    }
+}

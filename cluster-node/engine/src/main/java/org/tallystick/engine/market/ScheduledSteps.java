@@ -1,0 +1,126 @@
+package org.tallystick.engine.market;
+
+import org.tallystick.codecs.types.PhaseReason;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.request.Step;
+
+/** Takes the scheduled steps and the ends of auctions that are due, in order and within the step's budget. */
+final class ScheduledSteps {
+    private final Timetable timetable;
+    private final TradingPhases phases;
+    private final Cascades cascades;
+    private final Expiries expiries;
+    private final PendingWork work;
+    private final MarketEvents events;
+    private long budget;
+    private long left;
+
+    ScheduledSteps(
+            Timetable timetable,
+            TradingPhases phases,
+            Cascades cascades,
+            Expiries expiries,
+            PendingWork work,
+            MarketEvents events) {
+        this.timetable = timetable;
+        this.phases = phases;
+        this.cascades = cascades;
+        this.expiries = expiries;
+        this.work = work;
+        this.events = events;
+    }
+
+    void bound(long stepBudget) {
+        budget = stepBudget;
+    }
+
+    void takeDue() {
+        left = budget;
+        takeOverdue();
+    }
+
+    /** The hash is that of the events before this transaction. */
+    void onTimer(long hash) {
+        timetable.resume();
+        takeDue();
+        Instrument drawn = timetable.drawAbove(0, hash);
+        while (drawn != null) {
+            if (mayStep(drawn)) {
+                take(drawn);
+            }
+            drawn = timetable.drawAbove(drawn.id(), hash);
+        }
+        takeOverdue();
+    }
+
+    private void takeOverdue() {
+        while (timetable.isDue()) {
+            Instrument instrument = timetable.first();
+            if (mayStep(instrument)) {
+                take(instrument);
+            } else {
+                timetable.setAside(instrument);
+                // It must not trade in a phase that is over.
+                if (!instrument.hasDueOrders()) {
+                    expiries.postpone(instrument);
+                }
+            }
+        }
+    }
+
+    private boolean mayStep(Instrument instrument) {
+        return left > 0 && !instrument.isExpiring() && !instrument.hasDueOrders();
+    }
+
+    private void take(Instrument instrument) {
+        long before = events.eventSeq();
+        Schedule schedule = instrument.schedule();
+        if (schedule.next.reason() == PhaseReason.SCHEDULE) {
+            Step step = schedule.nextStep();
+            schedule.pass(step);
+            follow(instrument, step.phase());
+        } else {
+            endAuction(instrument);
+        }
+        timetable.update(instrument);
+        cascades.afterCommand();
+        left -= 1 + events.eventSeq() - before;
+    }
+
+    private void follow(Instrument instrument, TradingPhase phase) {
+        Schedule schedule = instrument.schedule();
+        boolean opens = phase == TradingPhase.CONTINUOUS;
+        if (schedule.isHeld) {
+            if (phase == TradingPhase.CLOSED) {
+                work.expire(instrument);
+            }
+        } else if (phase != instrument.phase() && !(opens && schedule.endsAuction())) {
+            if (instrument.isCall() && (opens || phase == TradingPhase.CLOSED)
+                    || opens && instrument.book().isCrossedOrLocked()) {
+                phases.uncrossWhole(instrument);
+            }
+            phases.enter(instrument, phase, PhaseReason.SCHEDULE);
+        }
+    }
+
+    private void endAuction(Instrument instrument) {
+        Schedule schedule = instrument.schedule();
+        if (instrument.phase() == TradingPhase.VOLATILITY_AUCTION
+                && !schedule.isProlonged
+                && isFarOutside(instrument)) {
+            timetable.timeAuction(instrument, instrument.settings().auctionSeconds());
+            schedule.isProlonged = true;
+        } else {
+            PhaseReason reason = schedule.next.reason();
+            phases.uncrossWhole(instrument);
+            phases.enter(instrument, TradingPhase.CONTINUOUS, reason);
+        }
+    }
+
+    private boolean isFarOutside(Instrument instrument) {
+        long price = phases.auctionPrice(instrument);
+        return instrument.hasVolatilityAuctions()
+                && price != Instrument.NO_PRICE
+                && instrument.protection().isFarOutside(price);
+    }
+}

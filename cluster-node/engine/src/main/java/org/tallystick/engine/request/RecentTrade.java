@@ -1,0 +1,16 @@
+package org.tallystick.engine.request;
+
+/** A trade that an operator can bust; an entry of {@code TradeChunk} in the schema has the same fields. */
+public final class RecentTrade {
+    public long tradeId;
+    public long price;
+    public long quantity;
+    public boolean isBusted;
+    public int instrumentId;
+
+    // The buy first, then the sell.
+    public final long[] orderIds = new long[2];
+    public final long[] clOrdIds = new long[2];
+    public final int[] accountIds = new int[2];
+    public final int[] sessionIds = new int[2];
+}

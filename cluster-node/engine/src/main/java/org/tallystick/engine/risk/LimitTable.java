@@ -1,0 +1,148 @@
+package org.tallystick.engine.risk;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.codecs.types.Scope;
+import org.tallystick.engine.request.Owner;
+
+/** Finds the {@link LimitSet}s of participants, accounts and sessions. */
+final class LimitTable {
+    private static final int INSTRUMENT_BITS = 20;
+
+    /** The sets of one owner. */
+    static final class Sets {
+        /** For all instruments; may be null. */
+        LimitSet general;
+
+        /** Null while it has none. */
+        private Int2ObjectHashMap<LimitSet> byInstrument;
+
+        /** Of a participant: its own sets and those of its accounts and sessions, by {@link #key}. */
+        private NavigableMap<Long, LimitSet> all;
+
+        LimitSet of(int instrumentId) {
+            return byInstrument == null ? null : byInstrument.get(instrumentId);
+        }
+
+        private boolean isEmpty() {
+            return general == null && byInstrument == null;
+        }
+    }
+
+    private Sets[] participants = {};
+    private Sets[] accounts = {};
+    private final Int2ObjectHashMap<Sets> sessions = new Int2ObjectHashMap<>();
+    private int count;
+
+    /** Orders the sets of one participant by scope, owner and instrument. */
+    static long key(Owner owner, int instrumentId) {
+        return Owner.key(owner.scope(), owner.id()) << INSTRUMENT_BITS | Math.max(0, instrumentId);
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Null unless the participant, or one of its accounts or sessions, has a limit. */
+    Sets participant(int id) {
+        return id < participants.length ? participants[id] : null;
+    }
+
+    Sets account(int id) {
+        return id < accounts.length ? accounts[id] : null;
+    }
+
+    Sets session(int id) {
+        return sessions.isEmpty() ? null : sessions.get(id);
+    }
+
+    NavigableMap<Long, LimitSet> allOf(int participantId) {
+        Sets sets = participant(participantId);
+        return sets == null ? Collections.emptyNavigableMap() : sets.all;
+    }
+
+    LimitSet add(Owner owner, int instrumentId) {
+        LimitSet set = new LimitSet(owner, instrumentId);
+        int participantId = owner.participantId();
+        if (participant(participantId) == null) {
+            participants = put(participants, participantId, new Sets());
+            participants[participantId].all = new TreeMap<>();
+        }
+        participants[participantId].all.put(key(owner, instrumentId), set);
+        if (setsOf(owner) == null) {
+            put(owner, new Sets());
+        }
+        Sets sets = setsOf(owner);
+        if (instrumentId == Owner.NO_ID) {
+            sets.general = set;
+        } else {
+            sets.byInstrument = sets.byInstrument == null ? new Int2ObjectHashMap<>() : sets.byInstrument;
+            sets.byInstrument.put(instrumentId, set);
+        }
+        count++;
+        return set;
+    }
+
+    void remove(LimitSet set) {
+        Owner owner = set.owner();
+        Sets sets = setsOf(owner);
+        if (set.instrumentId() == Owner.NO_ID) {
+            sets.general = null;
+        } else {
+            sets.byInstrument.remove(set.instrumentId());
+            sets.byInstrument.compact();
+            sets.byInstrument = sets.byInstrument.isEmpty() ? null : sets.byInstrument;
+        }
+        if (sets.isEmpty() && owner.scope() != Scope.PARTICIPANT) {
+            put(owner, null);
+        }
+        NavigableMap<Long, LimitSet> all = allOf(owner.participantId());
+        all.remove(key(owner, set.instrumentId()));
+        if (all.isEmpty()) {
+            participants[owner.participantId()] = null;
+        }
+        count--;
+    }
+
+    /** The sets of one session. */
+    List<LimitSet> ofSession(int sessionId) {
+        List<LimitSet> found = new ArrayList<>();
+        Sets sets = session(sessionId);
+        if (sets != null && sets.general != null) {
+            found.add(sets.general);
+        }
+        if (sets != null && sets.byInstrument != null) {
+            sets.byInstrument.values().forEach(found::add);
+        }
+        return found;
+    }
+
+    private Sets setsOf(Owner owner) {
+        return switch (owner.scope()) {
+            case ACCOUNT -> account(owner.id());
+            case SESSION -> session(owner.id());
+            default -> participant(owner.id());
+        };
+    }
+
+    private void put(Owner owner, Sets sets) {
+        if (owner.scope() == Scope.ACCOUNT) {
+            accounts = put(accounts, owner.id(), sets);
+        } else if (sets == null) {
+            sessions.remove(owner.id());
+        } else {
+            sessions.put(owner.id(), sets);
+        }
+    }
+
+    private static Sets[] put(Sets[] table, int id, Sets sets) {
+        Sets[] roomy = id < table.length ? table : Arrays.copyOf(table, Math.max(id + 1, table.length * 2));
+        roomy[id] = sets;
+        return roomy;
+    }
+}

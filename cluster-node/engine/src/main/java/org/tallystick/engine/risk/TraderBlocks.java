@@ -1,0 +1,91 @@
+package org.tallystick.engine.risk;
+
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Scope;
+import org.tallystick.codecs.types.TraderStatus;
+import org.tallystick.engine.request.Owner;
+
+/** Who is blocked or killed, and the check that follows from it. */
+public final class TraderBlocks implements OrderCheck {
+    private static final Refusal BLOCKED = new Refusal(RejectReason.BLOCKED, CancelReason.KILLED);
+    private static final int OWNER_BITS = 33;
+
+    public record Block(Owner owner, TraderStatus status) {}
+
+    /** By participant, then by {@link Owner#key}. */
+    private final NavigableMap<Long, Block> inOrder = new TreeMap<>();
+
+    /** By {@link Owner#key}; looked up, and never walked through. */
+    private final Long2ObjectHashMap<Block> byOwner = new Long2ObjectHashMap<>();
+
+    /** The participants that have any, so that the orders of all others pass at once. */
+    private final BitSet participants = new BitSet();
+
+    public int count() {
+        return byOwner.size();
+    }
+
+    public TraderStatus statusOf(Scope scope, int id) {
+        Block block = byOwner.get(Owner.key(scope, id));
+        return block == null ? TraderStatus.ACTIVE : block.status;
+    }
+
+    public void set(Owner owner, TraderStatus status) {
+        long key = Owner.key(owner.scope(), owner.id());
+        long place = placeOf(owner.participantId()) + key;
+        if (status == TraderStatus.ACTIVE) {
+            byOwner.remove(key);
+            inOrder.remove(place);
+        } else {
+            Block block = new Block(owner, status);
+            byOwner.put(key, block);
+            inOrder.put(place, block);
+        }
+        participants.set(
+                owner.participantId(), from(owner.participantId(), 0).iterator().hasNext());
+    }
+
+    private static long placeOf(int participantId) {
+        return (long) participantId << OWNER_BITS;
+    }
+
+    /** The blocks of a participant, its accounts and its sessions, from an {@link Owner#key} on. */
+    public Collection<Block> from(int participantId, long key) {
+        long first = placeOf(participantId) + Math.min(key, placeOf(1));
+        return inOrder.subMap(first, placeOf(participantId + 1)).values();
+    }
+
+    public Collection<Block> all() {
+        return inOrder.values();
+    }
+
+    public void forgetSession(int sessionId) {
+        Block block = byOwner.get(Owner.key(Scope.SESSION, sessionId));
+        if (block != null) {
+            set(block.owner, TraderStatus.ACTIVE);
+        }
+    }
+
+    /** A request is refused by any block. An order that the exchange moves is cancelled only by a kill. */
+    @Override
+    public Refusal check(OrderCandidate order) {
+        boolean isRefused = participants.get(order.participantId)
+                && (refuses(Scope.PARTICIPANT, order.participantId, order)
+                        || refuses(Scope.ACCOUNT, order.accountId, order)
+                        || refuses(Scope.SESSION, order.sessionId, order)
+                        || refuses(Scope.SESSION, order.senderId, order));
+        return isRefused ? BLOCKED : null;
+    }
+
+    private boolean refuses(Scope scope, int id, OrderCandidate order) {
+        TraderStatus status = statusOf(scope, id);
+        order.breach.clear().scope = scope;
+        return status == TraderStatus.KILLED || status == TraderStatus.BLOCKED && order.way.isRequest();
+    }
+}

@@ -1,0 +1,119 @@
+package org.tallystick.engine.snapshot;
+
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
+import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
+import org.tallystick.codecs.snapshot.TradeChunkDecoder;
+import org.tallystick.codecs.snapshot.TradeChunkEncoder;
+import org.tallystick.engine.SnapshotSink;
+import org.tallystick.engine.TradingVenue;
+import org.tallystick.engine.book.Rows;
+import org.tallystick.engine.book.SideTable;
+import org.tallystick.engine.index.RecentTrades;
+import org.tallystick.engine.request.RecentTrade;
+
+/** The trades that can be busted, oldest first. There are many, so the pause only copies their table. */
+final class TradeRecords implements SnapshotPart {
+    private static final int TRADES_PER_CHUNK = 64;
+
+    private final TradingVenue venue;
+    private final RecentTrades recent;
+    private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final TradeChunkEncoder chunk = new TradeChunkEncoder();
+    private final RecentTrade trade = new RecentTrade();
+    private int unwritten;
+
+    TradeRecords(TradingVenue venue) {
+        this.venue = venue;
+        recent = venue.exchange().effects().recent();
+    }
+
+    @Override
+    public void write(SnapshotSink sink) {
+        Remainder chunks = chunksOf(table -> table);
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = chunks.writeNext(sink);
+        }
+    }
+
+    @Override
+    public Remainder copy(StateCopy copy) {
+        return chunksOf(copy::keepRows);
+    }
+
+    private Remainder chunksOf(Function<SideTable, Rows> copier) {
+        Predicate<RecentTrade> cursor = recent.cursor(copier);
+        unwritten = recent.count();
+        return sink -> {
+            int count = Math.min(unwritten, TRADES_PER_CHUNK);
+            if (count > 0) {
+                write(cursor, count, sink);
+            }
+            unwritten -= count;
+            return count > 0;
+        };
+    }
+
+    private void write(Predicate<RecentTrade> cursor, int count, SnapshotSink sink) {
+        TradeChunkEncoder.TradesEncoder group =
+                chunk.wrapAndApplyHeader(buffer, 0, header).tradesCount(count);
+        for (int i = 0; i < count && cursor.test(trade); i++) {
+            group.next()
+                    .price(trade.price)
+                    .quantity(trade.isBusted ? -trade.quantity : trade.quantity)
+                    .buyOrderId(trade.orderIds[0])
+                    .sellOrderId(trade.orderIds[1])
+                    .buyClOrdId(trade.clOrdIds[0])
+                    .sellClOrdId(trade.clOrdIds[1])
+                    .buyAccountId(trade.accountIds[0])
+                    .sellAccountId(trade.accountIds[1])
+                    .buySessionId(trade.sessionIds[0])
+                    .sellSessionId(trade.sessionIds[1])
+                    .instrumentId(trade.instrumentId);
+        }
+        SnapshotParts.emit(chunk.firstTradeId(trade.tradeId - count + 1), sink);
+    }
+
+    @Override
+    public boolean read(int templateId, DirectBuffer from, int offset, int length) {
+        if (templateId != TradeChunkDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        TradeChunkDecoder record = new TradeChunkDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder());
+        trade.tradeId = record.firstTradeId();
+        for (TradeChunkDecoder.TradesDecoder each : record.trades()) {
+            trade.price = each.price();
+            trade.quantity = Math.abs(each.quantity());
+            trade.isBusted = each.quantity() < 0;
+            trade.orderIds[0] = each.buyOrderId();
+            trade.orderIds[1] = each.sellOrderId();
+            trade.clOrdIds[0] = each.buyClOrdId();
+            trade.clOrdIds[1] = each.sellClOrdId();
+            trade.accountIds[0] = each.buyAccountId();
+            trade.accountIds[1] = each.sellAccountId();
+            trade.sessionIds[0] = each.buySessionId();
+            trade.sessionIds[1] = each.sellSessionId();
+            trade.instrumentId = each.instrumentId();
+            if (trade.quantity <= 0 || venue.exchange().instruments().get(trade.instrumentId) == null) {
+                throw new SnapshotException("bad trade " + trade.tradeId);
+            }
+            recent.add(trade);
+            trade.tradeId++;
+        }
+        return true;
+    }
+
+    @Override
+    public void finish() {
+        if (recent.count() > 0
+                && recent.firstId() + recent.count() != venue.exchange().nextTradeId()) {
+            throw new SnapshotException("the recent trades do not end with the newest");
+        }
+    }
+}
