@@ -275,7 +275,7 @@
         <validValue name="UNKNOWN_CALENDAR" description="No calendar has this name" sinceVersion="2">136</validValue>
         <validValue name="STEPS_OVERLAP" description="A step does not come after the one before it and its random end" sinceVersion="2">137</validValue>
         <validValue name="NO_NEXT_STEP" description="The instrument has no scheduled step left" sinceVersion="2">138</validValue>
-        <validValue name="SESSION_IN_USE" description="The session is attached, has live orders, or is part of unfinished work" sinceVersion="2">139</validValue>
+        <validValue name="SESSION_IN_USE" description="The session is attached, has live orders or alerts, or is part of unfinished work" sinceVersion="2">139</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -358,6 +358,7 @@
         <validValue name="BLOCKS" description="Who of these is blocked or killed" sinceVersion="2">9</validValue>
         <validValue name="PROTECTIONS" description="Collar, bands and next phase of the instruments that have any" sinceVersion="2">10</validValue>
         <validValue name="SCHEDULE" description="The steps that one instrument has ahead" sinceVersion="2">11</validValue>
+        <validValue name="SESSIONS" description="Sessions of its participant, or of all whom it may see" sinceVersion="2">12</validValue>
     </enum>
     <composite name="alertState" description="A price alert">
         <ref name="alertId" type="Sequence" description="Given by the exchange"/>

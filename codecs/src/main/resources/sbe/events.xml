@@ -395,6 +395,10 @@
     <sbe:message name="CancelWindowsRestarted" id="69" description="A new term of leadership began: every window that was running begins anew">
         <field name="count" id="5011" type="Count" description="Windows running"/>
     </sbe:message>
+    <sbe:message name="SessionRemoved" id="160" sinceVersion="2" description="A session was removed, with its numbers and reports. Its name may begin anew, under another id">
+        <field name="sessionId" id="5005" type="Id"/>
+        <field name="participantId" id="453" type="Id"/>
+    </sbe:message>
 
     <!-- Topic CONTROLS -->
     <sbe:message name="GenesisApplied" id="70">

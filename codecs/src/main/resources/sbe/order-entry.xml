@@ -488,6 +488,11 @@
         <field name="reservePercent" id="5642" type="Decimal" description="Percent of each common bound that is kept in reserve, 0 to 50; at first 10"/>
         <field name="guaranteedPercent" id="5643" type="Decimal" description="Percent of the reserve that one participant may have and still draw on it, 0 to 100; at first 1"/>
     </sbe:message>
+    <sbe:message name="SessionRemovalRequest" id="114" sinceVersion="2" description="Operator, or the participant itself: remove a session that is not in use">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="targetSessionId" id="5621" type="Id" description="The number of its session"/>
+    </sbe:message>
 
     <!-- Reports: sequenced, kept in the session's ring. -->
     <sbe:message name="ExecutionReport" id="60" description="What happened to an order (FIX 8)" semanticType="8">
@@ -737,5 +742,14 @@
         <field name="stepTime" id="5635" type="TimeNs"/>
         <field name="randomEndSeconds" id="5631" type="OptionalSeconds"/>
         <field name="phase" id="625" type="TradingPhase"/>
+    </sbe:message>
+    <sbe:message name="ListedSessionState" id="82" sinceVersion="2" description="An entry of the list SESSIONS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="targetSessionId" id="5621" type="Id"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="name" id="49" type="Name"/>
+        <field name="attached" id="5750" type="uint8" description="1 if it is attached to a connection, or negotiated on one"/>
+        <field name="hasOrders" id="5751" type="uint8" description="1 if it has live orders"/>
+        <field name="inUse" id="5752" type="uint8" description="1 if it cannot be removed: for one of these reasons, or for a cancel window, an alert or unfinished work"/>
     </sbe:message>
 </sbe:messageSchema>

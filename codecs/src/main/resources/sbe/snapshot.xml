@@ -108,6 +108,9 @@
         <field name="token" id="5002" type="Hash64"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
     </sbe:message>
+    <sbe:message name="SessionCounterRecord" id="42" sinceVersion="2" description="Before the sessions, unless their ids run from 1 to the last given without a gap">
+        <field name="lastSessionId" id="1" type="Id" description="The id that was given last"/>
+    </sbe:message>
     <sbe:message name="InstrumentRecord" id="7" description="In order of instrument id">
         <field name="tickSize" id="1" type="Price"/>
         <field name="lotSize" id="2" type="Quantity"/>

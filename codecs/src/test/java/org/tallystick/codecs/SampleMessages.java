@@ -44,6 +44,7 @@ import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
+import org.tallystick.codecs.entry.SessionRemovalRequestEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
@@ -287,6 +288,10 @@ final class SampleMessages {
                         "HashRequest",
                         new HashRequestEncoder(),
                         (m, b) -> header(m.wrapAndApplyHeader(b, 0, HEADER).header())),
+                sample("SessionRemovalRequest", new SessionRemovalRequestEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.participantId(2).targetSessionId(3);
+                }),
                 sample("SelfTradeDefaultRequest", new SelfTradeDefaultRequestEncoder(), (m, b) -> {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
                     m.participantId(2).selfTradePrevention(SelfTradePrevention.DECREMENT);

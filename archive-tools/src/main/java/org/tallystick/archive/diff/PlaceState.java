@@ -72,9 +72,8 @@ final class PlaceState {
                 copy(engine, instrument);
             }
         }
-        for (int id = 1; id <= engine.venue().sessions().count(); id++) {
-            Session session = engine.venue().sessions().get(id);
-            put("session " + names.sessionName(id), Kind.SESSION, 0, "", text(session));
+        for (Session session : engine.venue().sessions().all()) {
+            put("session " + names.sessionName(session.id()), Kind.SESSION, 0, "", text(session));
         }
     }
 

@@ -147,11 +147,10 @@ public record BookAt(
 
     private static List<Attachment> sessions(ExchangeEngine engine, Names names) {
         List<Attachment> found = new ArrayList<>();
-        for (int id = 1; id <= engine.venue().sessions().count(); id++) {
-            Session session = engine.venue().sessions().get(id);
+        for (Session session : engine.venue().sessions().all()) {
             found.add(new Attachment(
-                    id,
-                    names.sessionName(id),
+                    session.id(),
+                    names.sessionName(session.id()),
                     session.isAttached() ? session.connectionId() : null,
                     session.nextClientSeq(),
                     session.nextReportSeq(),

@@ -60,6 +60,10 @@ final class EventScan implements EventHandler {
         return scan;
     }
 
+    long logPosition() {
+        return header.logPosition();
+    }
+
     FoundEvent copy() {
         if (++found > MAX_FOUND) {
             throw new StorageException(Text.of("more than %,d events were found", MAX_FOUND));

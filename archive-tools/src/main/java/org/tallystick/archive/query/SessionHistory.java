@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -65,20 +67,24 @@ public final class SessionHistory {
     /** Finds the session {@code PARTICIPANT/SESSION}, or {@code SESSION} if only one is called so. */
     public SessionHistory(Past past, String name, JobProgress progress) {
         this.past = past;
-        List<Long> positions = new ArrayList<>();
+        Map<Integer, Long> positions = new HashMap<>();
         EventScan scan = EventScan.of(
                 past.node(),
                 SESSIONS,
                 event -> {
                     if (event.templateId == SessionCreatedDecoder.TEMPLATE_ID) {
-                        positions.add(event.copy().at().logPosition());
+                        SessionCreatedDecoder created = new SessionCreatedDecoder()
+                                .wrapAndApplyHeader(
+                                        event.buffer,
+                                        event.offset,
+                                        new org.tallystick.codecs.events.MessageHeaderDecoder());
+                        positions.put(created.sessionId(), event.logPosition());
                     }
                 },
                 progress);
         sessionId = scan.names.one(FieldKind.SESSION, name);
         sessionName = scan.names.sessionName(sessionId);
-        // Sessions are numbered from 1 in the order of their creation.
-        createdAt = positions.get(sessionId - 1);
+        createdAt = positions.get(sessionId);
     }
 
     /** Prints the history as it is found: for people, or as a JSON object a line. */
@@ -148,7 +154,7 @@ public final class SessionHistory {
     }
 
     private String outcome(long nextCommand) {
-        if (session().nextClientSeq() > nextCommand) {
+        if (session() != null && session().nextClientSeq() > nextCommand) {
             return "applied";
         }
         List<String> answers = found.stream().map(SessionLine::name).toList();
@@ -171,7 +177,9 @@ public final class SessionHistory {
             return false;
         }
         negotiate.wrapAndApplyHeader(next.bytes(), 0, header);
-        return sessionName.equals(negotiate.participant() + '/' + negotiate.session());
+        // After its removal the name is another session's.
+        boolean isRemoved = session() == null && next.position() > createdAt;
+        return !isRemoved && sessionName.equals(negotiate.participant() + '/' + negotiate.session());
     }
 
     private Session session() {

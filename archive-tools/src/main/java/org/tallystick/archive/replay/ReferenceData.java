@@ -44,9 +44,7 @@ public final class ReferenceData {
                 encoder.accountDefined(venue.accounts().get(id));
             }
         }
-        for (int id = 1; id <= venue.sessions().count(); id++) {
-            encoder.sessionCreated(venue.sessions().get(id));
-        }
+        venue.sessions().all().forEach(encoder::sessionCreated);
         instruments(engine).forEach(encoder::instrumentDefined);
         encoder.end();
     }

@@ -211,4 +211,24 @@ class SessionHistoryTest {
         String told = text(Past.withoutIndex(node), "BOB/a1", ALL);
         assertTrue(told.startsWith("session BOB/a1, number 4"), told);
     }
+
+    @Test
+    void shouldTellARemovedSessionApartFromTheNextOfItsName() {
+        Scenario newer = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
+        ScenarioClient main = newer.client(Scenario.OPERATOR, "main");
+        main.removeSession(
+                1, newer.client(Scenario.OPERATOR, "desk").terminate().sessionId());
+        newer.client(Scenario.OPERATOR, "desk").instrument(ABC, "ABC");
+        Past past = Past.withoutIndex(newer);
+
+        String first = text(past, "2", ALL);
+        String second = text(past, "3", ALL);
+
+        assertTrue(first.contains("SESSION_REMOVED") && !first.contains("ABC"), first);
+        assertEquals(first.indexOf("NEGOTIATE "), first.lastIndexOf("NEGOTIATE "), first);
+        assertTrue(second.contains("ABC") && !second.contains("SESSION_REMOVED"), second);
+        String problem = assertThrows(IllegalArgumentException.class, () -> text(past, "desk", ALL))
+                .getMessage();
+        assertTrue(problem.endsWith("give one of their numbers: 2, 3"), problem);
+    }
 }

@@ -13,12 +13,14 @@ import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.engine.session.Session;
 
 /** A client in a {@link Scenario}: writes messages into the log as a client library would, or as none would. */
 public final class ScenarioClient extends ExchangeCommands {
@@ -50,9 +52,8 @@ public final class ScenarioClient extends ExchangeCommands {
     public ScenarioClient attach() {
         negotiate(participant, session, ++attachId);
         sessionId = scenario.engine().venue().sessions().count();
-        for (int id = 1; id <= scenario.engine().venue().sessions().count(); id++) {
-            boolean isOwn = scenario.engine().venue().sessions().get(id).name().equals(session);
-            sessionId = isOwn ? id : sessionId;
+        for (Session each : scenario.engine().venue().sessions().all()) {
+            sessionId = each.name().equals(session) ? each.id() : sessionId;
         }
         return establish(attachId, 1);
     }
@@ -163,6 +164,13 @@ public final class ScenarioClient extends ExchangeCommands {
     }
 
     /** An instrument with two decimals of the price, whole quantities, a tick of 0.01 and a lot of 1. */
+    public ScenarioClient removeSession(int participantId, int targetSessionId) {
+        command(OperatorCommand.of("SessionRemovalRequest")
+                .set("participantId", participantId)
+                .set("targetSessionId", targetSessionId));
+        return this;
+    }
+
     public ScenarioClient instrument(int id, String symbol) {
         return instrument(id, symbol, 1, 1, 1, 1_000_000);
     }

@@ -86,6 +86,22 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
+     * Ends the attachment of a session, and waits until the exchange has done so. If it is the newest session, there is
+     * none for requests until the next is attached.
+     *
+     * @param session one that {@link #attach} gave
+     * @throws E where that does not happen in time
+     */
+    public final void detach(ExchangeSession session) throws E {
+        sessions.remove(session);
+        if (session.equals(session())) {
+            requests = null;
+        }
+        session.terminate();
+        await("a session is detached", session::isEnded);
+    }
+
+    /**
      * {@return the outcome of a request on the newest session}
      *
      * @param writer sends one message; called again after a negative result

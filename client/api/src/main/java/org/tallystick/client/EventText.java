@@ -66,7 +66,7 @@ public final class EventText {
         }
         line.clear();
         try {
-            names.learn(templateId, buffer, offset);
+            names.follow(templateId, buffer, offset);
             lines.append(line, message, buffer, offset);
         } catch (IndexOutOfBoundsException | IllegalArgumentException | IllegalStateException e) {
             EventStreamException failure =

@@ -16,6 +16,7 @@ import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.entry.ListedSessionDecoder;
+import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.entry.ListedStepDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
@@ -171,6 +172,9 @@ final class IncomingReports {
                 listener.onListedBlock(new ListedBlockDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedProtectionDecoder.TEMPLATE_ID ->
                 listener.onListedProtection(new ListedProtectionDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedSessionStateDecoder.TEMPLATE_ID ->
+                listener.onListedSessionState(
+                        new ListedSessionStateDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedStepDecoder.TEMPLATE_ID ->
                 listener.onListedStep(new ListedStepDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {

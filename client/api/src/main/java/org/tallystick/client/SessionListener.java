@@ -19,6 +19,7 @@ import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.entry.ListedSessionDecoder;
+import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.entry.ListedStepDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
@@ -240,6 +241,13 @@ public interface SessionListener {
      * @param report see {@link ScheduledStep#of}
      */
     default void onListedStep(ListedStepDecoder report) {}
+
+    /**
+     * An entry of the list of sessions.
+     *
+     * @param report the session, and whether it is in use
+     */
+    default void onListedSessionState(ListedSessionStateDecoder report) {}
 
     /**
      * A message was refused before it reached the session's sequence. After {@code UNSUPPORTED_RULES}, for a message that

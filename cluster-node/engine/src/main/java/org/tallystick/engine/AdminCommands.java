@@ -11,6 +11,7 @@ import org.tallystick.codecs.entry.KeyRegistrationDecoder;
 import org.tallystick.codecs.entry.KeyRevocationDecoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestDecoder;
+import org.tallystick.codecs.entry.SessionRemovalRequestDecoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestDecoder;
 import org.tallystick.codecs.entry.UncrossRequestDecoder;
 import org.tallystick.codecs.types.RejectReason;
@@ -30,6 +31,7 @@ final class AdminCommands {
     private final Participants participants;
     private final Accounts accounts;
     private final KeyCommands keys;
+    private final SessionRemovals removals;
     private final EventSink events;
 
     private final ParticipantDefinitionDecoder participantDefinition = new ParticipantDefinitionDecoder();
@@ -44,6 +46,7 @@ final class AdminCommands {
     AdminCommands(ExchangeEngine engine, TradingVenue venue, KeyCommands keys, EventSink events) {
         this.engine = engine;
         this.keys = keys;
+        this.removals = new SessionRemovals(venue);
         this.exchange = venue.exchange();
         this.participants = venue.participants();
         this.accounts = venue.accounts();
@@ -106,6 +109,12 @@ final class AdminCommands {
                     events.hashReported(session.id(), engine.marketHash(), engine.stateHash(), engine.eventSeq());
                     return;
                 }
+            }
+            case SessionRemovalRequestDecoder.TEMPLATE_ID -> {
+                SessionRemovalRequestDecoder removal =
+                        new SessionRemovalRequestDecoder().wrap(buffer, body, blockLength, version);
+                entityId = removal.targetSessionId();
+                reason = removals.remove(session, removal.participantId(), entityId);
             }
             case SelfTradeDefaultRequestDecoder.TEMPLATE_ID -> {
                 selfTradeDefault.wrap(buffer, body, blockLength, version);

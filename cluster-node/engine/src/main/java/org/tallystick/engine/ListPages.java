@@ -11,6 +11,7 @@ import org.tallystick.codecs.entry.ListedAccountEncoder;
 import org.tallystick.codecs.entry.ListedInstrumentEncoder;
 import org.tallystick.codecs.entry.ListedParticipantEncoder;
 import org.tallystick.codecs.entry.ListedSessionEncoder;
+import org.tallystick.codecs.entry.ListedSessionStateEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.ListKind;
@@ -53,6 +54,7 @@ final class ListPages implements ControlLists.Page {
     private final ListedAccountEncoder listedAccount = new ListedAccountEncoder();
     private final ListedSessionEncoder listedSession = new ListedSessionEncoder();
     private final ControlLists controls;
+    private final ListedSessionStateEncoder listedState = new ListedSessionStateEncoder();
     private final ListEndEncoder end = new ListEndEncoder();
 
     // The page that is being made.
@@ -109,7 +111,7 @@ final class ListPages implements ControlLists.Page {
                     case PARTICIPANTS -> listIds(1, venue.participants().lastId());
                     case ACCOUNTS -> listIds(1, venue.accounts().lastId());
                     case SESSION_ORDERS -> listIds(session.id(), session.id());
-                    case PARTICIPANT_ORDERS -> listIds(1, venue.sessions().count());
+                    case PARTICIPANT_ORDERS, SESSIONS -> listSessions();
                     case ALERTS -> listAlerts();
                     case LIMITS, BLOCKS -> listIds(1, venue.participants().lastId());
                     case PROTECTIONS, SCHEDULE ->
@@ -131,8 +133,26 @@ final class ListPages implements ControlLists.Page {
         return true;
     }
 
+    private boolean listSessions() {
+        for (Session next = venue.sessions().from(fromId);
+                next != null;
+                next = venue.sessions().from(++fromId)) {
+            if (next.id() != fromId) {
+                // The cursor's place among orders may be that of a session that was removed.
+                fromId = next.id();
+                fromOrderId = 0;
+                seekOrderId = 0;
+            }
+            if (--visitsLeft < 0 || !listId(next.id())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private boolean listId(int id) {
         return switch (request.list()) {
+            case SESSIONS -> list(venue.sessions().get(id));
             case INSTRUMENTS ->
                 venue.exchange().instruments().get(id) == null
                         || list(venue.exchange().instruments().get(id));
@@ -231,6 +251,11 @@ final class ListPages implements ControlLists.Page {
                 .accountId(account.id())
                 .participantId(account.participantId())
                 .name(account.name()));
+    }
+
+    private boolean list(Session session) {
+        return !maySee(session.participantId())
+                || offer(new SessionRemovals(venue).describe(session, reports.wrap(listedState)));
     }
 
     private boolean isWanted(int accountId, int instrumentId) {

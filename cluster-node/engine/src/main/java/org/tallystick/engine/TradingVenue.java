@@ -63,7 +63,12 @@ public record TradingVenue(
         Participants participants = new Participants(genesis.maxParticipants());
         Sessions sessions = new Sessions(
                 genesis.maxSessions(),
-                new RingBudget(genesis.ringBytesPerSession(), genesis.ringBytesTotal(), genesis.maxSessions()),
+                new RingBudget(
+                        genesis.ringBytesPerSession(),
+                        genesis.ringBytesTotal(),
+                        genesis.maxSessions(),
+                        exchange.shares()),
+                exchange.shares(),
                 participants,
                 connections,
                 events,
@@ -71,10 +76,12 @@ public record TradingVenue(
                 egress,
                 new PatienceClock(genesis.clockMode(), engineTimeNs),
                 new Cancels(exchange));
+        connections.share(exchange.shares(), participants);
+        exchange.orderIds().sessions().slotMask(sessions.slotMask());
         Accounts accounts = new Accounts(genesis.maxAccounts(), participants);
         exchange.follow(genesis.rulesVersion(), new Owners(accounts));
         long stepBudget = genesis.clockMode() == ClockMode.FLOW ? Long.MAX_VALUE : genesis.maxWorkPerStep();
-        Alerts alerts = new Alerts(exchange.instruments(), stepBudget, events::alert);
+        Alerts alerts = new Alerts(exchange.instruments(), exchange.shares(), stepBudget, events::alert);
         RequestWindow requests = new RequestWindow(
                 MessageLimits.MAX_REQUEST_KEYS_PER_PARTICIPANT,
                 MessageLimits.MAX_REQUEST_KEYS,

@@ -37,6 +37,7 @@ import org.tallystick.codecs.entry.RequestKeyEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
+import org.tallystick.codecs.entry.SessionRemovalRequestEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
@@ -359,6 +360,13 @@ final class EngineFixture {
         KeyListRequestEncoder message = new KeyListRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
         return send(message.fromKeyId(fromKeyId).encodedLength());
+    }
+
+    EngineFixture removeSession(int participantId, int sessionId) {
+        SessionRemovalRequestEncoder message = new SessionRemovalRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        return send(
+                message.participantId(participantId).targetSessionId(sessionId).encodedLength());
     }
 
     EngineFixture hash() {

@@ -7,11 +7,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntArrayQueue;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.types.ClockMode;
 
 /** What the numbers in commands and events stand for, as events or a snapshot define it. For one thread. */
 public final class Names {
+    /** So many removed sessions keep their names in {@link #follow}. */
+    public static final int MOST_REMOVED_SESSIONS = 1 << 16;
+
     private static final String CLOCK = "clockMode";
     private static final int MOST_LISTED = 20;
 
@@ -28,6 +33,9 @@ public final class Names {
     private static final boolean[] IS_DEFINITION = definitions();
 
     private final Map<FieldKind, Int2ObjectHashMap<Name>> names = new EnumMap<>(FieldKind.class);
+    /** Sessions that were removed and are still known, the oldest first. */
+    private final IntArrayQueue removedSessions = new IntArrayQueue();
+
     private boolean isLogClock;
     private long clusterId;
 
@@ -52,6 +60,19 @@ public final class Names {
     public void learn(int templateId, DirectBuffer buffer, int offset) {
         if (isDefinition(templateId)) {
             learn(WireSchema.events().message(templateId), buffer, offset);
+        }
+    }
+
+    /** As {@link #learn}, for a reader that follows a live exchange: it forgets sessions that were removed long ago. */
+    public void follow(int templateId, DirectBuffer buffer, int offset) {
+        learn(templateId, buffer, offset);
+        if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {
+            removedSessions.addInt(new SessionRemovedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .sessionId());
+            if (removedSessions.size() > MOST_REMOVED_SESSIONS) {
+                names.get(FieldKind.SESSION).remove(removedSessions.pollInt());
+            }
         }
     }
 
@@ -178,7 +199,17 @@ public final class Names {
         throw new IllegalArgumentException(
                 found.isEmpty()
                         ? "there is no " + what + " " + text + "; there are: " + list(kind, all(kind))
-                        : "there are several " + what + "s " + text + ": " + list(kind, found));
+                        : "there are several " + what + "s " + text + ": " + list(kind, found) + numbers(kind, found));
+    }
+
+    /** The name of a removed session may have begun anew, and then only the numbers differ. */
+    private String numbers(FieldKind kind, List<Integer> ids) {
+        boolean isNameRepeated = kind == FieldKind.SESSION
+                && ids.stream().map(this::sessionName).distinct().count() < ids.size();
+        return isNameRepeated
+                ? "; give one of their numbers: "
+                        + ids.stream().limit(MOST_LISTED).map(String::valueOf).collect(Collectors.joining(", "))
+                : "";
     }
 
     private List<Integer> all(FieldKind kind) {

@@ -3,6 +3,7 @@ package org.tallystick.archive.replay.live;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,6 +48,10 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     private final EventFrame frame = new EventFrame();
     private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
     private final Long2LongHashMap nextSeqs = new Long2LongHashMap(1);
+
+    /** By the id that the session has in the original. */
+    private final Int2ObjectHashMap<PlayedSession> sessions = new Int2ObjectHashMap<>();
+
     private CommandValidator validator = new CommandValidator();
 
     /** In force in both exchanges; 0 before the genesis. */
@@ -156,20 +161,30 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         WireField target =
                 WireSchema.orderEntry().message(validator.templateId()).field("targetSessionId");
         if (isStated(target)) {
-            Session named = engine.venue().sessions().get((int) target.number(sent, BODY));
-            target.put(
-                    sent,
-                    BODY,
-                    named == null
-                            ? Integer.MAX_VALUE
-                            : played(engine, named).session.sessionId());
+            target.put(sent, BODY, playedId(engine, (int) target.number(sent, BODY)));
         }
         send(message, played(engine, session), isFlow ? engine.engineTimeNs() : entry.timeNs(), isFlow);
     }
 
+    private int playedId(ExchangeEngine engine, int originalId) {
+        Session original = engine.venue().sessions().get(originalId);
+        if (original != null) {
+            return played(engine, original).session.sessionId();
+        }
+        PlayedSession removed = sessions.remove(originalId);
+        if (removed == null) {
+            return Integer.MAX_VALUE;
+        }
+        // The original has just removed it, which the play can only do once it is detached.
+        exchange.detach(removed);
+        return removed.session.sessionId();
+    }
+
     private PlayedSession played(ExchangeEngine engine, Session original) {
-        return exchange.session(
+        PlayedSession session = exchange.session(
                 engine.venue().participants().get(original.participantId()).name(), original.name());
+        sessions.put(original.id(), session);
+        return session;
     }
 
     /** Gives a mass cancel's list of order ids those of the play. */

@@ -28,7 +28,9 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
     private static final long RING_BYTES_A_MESSAGE = 512;
 
     final Map<String, BlockingClient<StorageException>> connections = new HashMap<>();
-    final Map<String, PlayedSession> sessions = new HashMap<>();
+    int sessionCount;
+
+    private final Map<String, PlayedSession> sessions = new HashMap<>();
     private final EmbeddedExchange exchange;
     private final IdleStrategy idle;
     private final PlayedIds ids;
@@ -77,12 +79,20 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
                     SessionConfig.of(participant, name).maxUnacknowledged(mostUnanswered),
                     ids);
             sessions.put(participant + '/' + name, session);
+            sessionCount++;
         }
         if (last != session.client) {
             drain();
         }
         last = session.client;
         return session;
+    }
+
+    /** Ends the attachment of a session and forgets it, so that its name can begin anew. */
+    void detach(PlayedSession played) {
+        drain();
+        played.client.detach(played.session);
+        sessions.values().remove(played);
     }
 
     void drain() {

@@ -251,4 +251,25 @@ class LivePlayTest {
         PlayResult result = new LivePlay(node, ReplayPlan.all(), Speed.MAX, null, JobProgress.NONE).run();
         assertTrue(result.isSame() && result.notPlayed().notApplied() > 0, result::toString);
     }
+
+    @Test
+    void shouldPlayASessionWhoseNameBeganAnew() throws IOException {
+        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
+        node.client(Scenario.OPERATOR, "silent");
+        ScenarioClient main = node.client(Scenario.OPERATOR, "main").instrument(1, "ABC");
+        main.defineAccount(1, 1, "");
+        main.tradingPhase(1, TradingPhase.CONTINUOUS);
+        for (int id = 1; id <= 2; id++) {
+            ScenarioClient desk = node.client(Scenario.OPERATOR, "desk")
+                    .limit(1, id, 1, Side.BUY, 900, 5)
+                    .terminate();
+            main.limit(1, 10 + id, 1, Side.SELL, 900, 5).removeSession(1, desk.sessionId());
+        }
+
+        PlayResult result = new LivePlay(node, ReplayPlan.all(), Speed.MAX, null, JobProgress.NONE).run();
+
+        assertEquals(2, node.engine().venue().sessions().count());
+        assertEquals(2, result.original().trades());
+        assertTrue(result.isSame(), result::toString);
+    }
 }

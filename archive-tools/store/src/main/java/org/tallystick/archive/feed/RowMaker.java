@@ -71,7 +71,7 @@ final class RowMaker implements EventHandler {
         if (books != null) {
             books.onEvent(templateId, buffer, offset);
         }
-        names.learn(templateId, buffer, offset);
+        names.follow(templateId, buffer, offset);
         ExportTable table = templateId < TEMPLATES ? tables[templateId] : null;
         if (table == null) {
             throw new ExportException("event " + number + " is of template " + templateId

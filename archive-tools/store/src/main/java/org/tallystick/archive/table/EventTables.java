@@ -34,7 +34,7 @@ final class EventTables {
             Map.entry("sessions", "SessionCreated"),
             Map.entry(
                     "session_events",
-                    "Session(At|De)tached|Sequence(Gap|Filled)|CancelWindow(Started|Ended|sRestarted)"),
+                    "Session(Attached|Detached|Removed)|Sequence(Gap|Filled)|CancelWindow(Started|Ended|sRestarted)"),
             Map.entry("blocks", "Block(Ended|Disputed)|Node(Diverged|Agreed)"));
 
     private EventTables() {}

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 
 /**
- * A session's name that one client has for a while. An exchange never deletes a session, so short-lived programs must use
+ * A session's name that one client has for a while. An exchange keeps a session until somebody removes it, so short-lived programs must use
  * names again; and two that use one name at once supersede each other. A lease locks the first free file of its prefix in
  * the temporary folder. The file keeps a random tag, so other machines and users have other names.
  */

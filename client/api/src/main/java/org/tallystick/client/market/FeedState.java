@@ -19,9 +19,14 @@ import org.tallystick.codecs.events.NextPhaseSetDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetDecoder;
+import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.Side;
 
 /** What a feed knows, and how a transaction changes it. Events wait for their commit, so nobody sees half of one. */
@@ -58,6 +63,8 @@ final class FeedState implements EventHandler {
 
     /** The events that defined names and instruments, which a saved state repeats. */
     final List<byte[]> definitions = new ArrayList<>();
+
+    private int removals;
 
     long seq;
     long runningHash;
@@ -167,11 +174,15 @@ final class FeedState implements EventHandler {
             applyTrade(buffer, offset);
             return templateId;
         }
-        if (Names.isDefinition(templateId)) {
+        boolean isRemoval = templateId == SessionRemovedDecoder.TEMPLATE_ID;
+        if (isRemoval || Names.isDefinition(templateId)) {
             byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
             definitions.add(bytes);
-            names.learn(templateId, buffer, offset);
+            names.follow(templateId, buffer, offset);
+        }
+        if (isRemoval && ++removals % Names.MOST_REMOVED_SESSIONS == 0) {
+            definitions.removeIf(this::isOfForgottenSession);
         }
         market.onEvent(templateId, buffer, offset);
         switch (templateId) {
@@ -207,6 +218,15 @@ final class FeedState implements EventHandler {
             default -> dropCopy.onEvent(templateId, buffer, offset);
         }
         return templateId;
+    }
+
+    private boolean isOfForgottenSession(byte[] definition) {
+        DirectBuffer event = new UnsafeBuffer(definition);
+        WireMessage message = WireSchema.events()
+                .message(new MessageHeaderDecoder().wrap(event, 0).templateId());
+        WireField session = message.field("sessionId");
+        return session != null
+                && names.session((int) session.number(event, MessageHeaderDecoder.ENCODED_LENGTH)) == Name.UNKNOWN;
     }
 
     private void applyTrade(DirectBuffer buffer, int offset) {

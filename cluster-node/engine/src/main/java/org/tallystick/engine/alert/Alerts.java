@@ -13,6 +13,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.market.ListedInstruments;
+import org.tallystick.engine.risk.Shares;
 
 /**
  * All alerts. One waits in a heap of its instrument until a trade reaches its price. Then it queues for its event, so
@@ -22,6 +23,7 @@ public final class Alerts {
     private final ListedInstruments instruments;
     private final BiConsumer<Alert, AlertStatus> events;
     private final long stepBudget;
+    private final Shares shares;
     private final List<Alert> pool = new ArrayList<>();
     private final IntArrayList free = new IntArrayList();
     private final DueHeap.Places places = new DueHeap.Places();
@@ -34,8 +36,10 @@ public final class Alerts {
     private long lastId;
 
     /** One transaction tells of at most {@code stepBudget} triggered alerts. */
-    public Alerts(ListedInstruments instruments, long stepBudget, BiConsumer<Alert, AlertStatus> events) {
+    public Alerts(
+            ListedInstruments instruments, Shares shares, long stepBudget, BiConsumer<Alert, AlertStatus> events) {
         this.instruments = instruments;
+        this.shares = shares;
         this.stepBudget = stepBudget;
         this.events = events;
     }
@@ -68,6 +72,13 @@ public final class Alerts {
         RejectReason reason = check(request);
         if (reason != RejectReason.NONE) {
             return reason;
+        }
+        if (!shares.allows(
+                MessageLimits.MAX_ALERTS,
+                pool.size() - free.size(),
+                of(request.participantId).size(),
+                1)) {
+            return RejectReason.BOUND_REACHED;
         }
         long lastPrice = instruments.get(request.instrumentId).lastPrice();
         if (request.condition == PriceCondition.FROM_LAST_PRICE) {
@@ -157,6 +168,17 @@ public final class Alerts {
     /** The alerts of a participant, by id. For reading only. */
     public List<Alert> of(int participantId) {
         return byParticipant.getOrDefault(participantId, List.of());
+    }
+
+    /** Whether an alert of a participant has yet to report to this session. */
+    public boolean reportsTo(int participantId, int sessionId) {
+        List<Alert> owned = of(participantId);
+        for (int i = 0; i < owned.size(); i++) {
+            if (owned.get(i).sessionId == sessionId) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Id of the newest alert, 0 before the first. */

@@ -34,6 +34,7 @@ import org.tallystick.codecs.events.SequenceGapEncoder;
 import org.tallystick.codecs.events.SessionAttachedEncoder;
 import org.tallystick.codecs.events.SessionCreatedEncoder;
 import org.tallystick.codecs.events.SessionDetachedEncoder;
+import org.tallystick.codecs.events.SessionRemovedEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.PhaseReason;
@@ -261,6 +262,13 @@ public final class FrameEncoder extends ControlEventEncoder {
                 .sessionId(session.id())
                 .participantId(session.participantId())
                 .name(session.name());
+    }
+
+    @Override
+    public void sessionRemoved(Session session) {
+        begin(Topic.SESSIONS, new SessionRemovedEncoder())
+                .sessionId(session.id())
+                .participantId(session.participantId());
     }
 
     @Override

@@ -38,6 +38,7 @@ public final class OwnedOrders {
         private final int nextAt;
         private int[] heads = new int[16];
         private int[] tails = new int[16];
+        private int slotMask = -1;
 
         private Owners(int at) {
             previousAt = at;
@@ -46,31 +47,37 @@ public final class OwnedOrders {
             Arrays.fill(tails, Orders.NONE);
         }
 
+        /** Owners differ in these bits of their ids, so no more room is kept for them. Comes before the first order. */
+        public void slotMask(int mask) {
+            slotMask = mask;
+        }
+
         /** Adds an order that is younger than all of its owner. */
         void append(int ownerId, int order) {
             ensureLinks(order);
-            ensureOwner(ownerId);
-            int tail = tails[ownerId];
+            int slot = ownerId & slotMask;
+            ensureOwner(slot);
+            int tail = tails[slot];
             links[LINKS_OF_AN_ORDER * order + previousAt] = tail;
             links[LINKS_OF_AN_ORDER * order + nextAt] = Orders.NONE;
             if (tail == Orders.NONE) {
-                heads[ownerId] = order;
+                heads[slot] = order;
             } else {
                 links[LINKS_OF_AN_ORDER * tail + nextAt] = order;
             }
-            tails[ownerId] = order;
+            tails[slot] = order;
         }
 
         void remove(int ownerId, int order) {
             int before = links[LINKS_OF_AN_ORDER * order + previousAt];
             int after = links[LINKS_OF_AN_ORDER * order + nextAt];
             if (before == Orders.NONE) {
-                heads[ownerId] = after;
+                heads[ownerId & slotMask] = after;
             } else {
                 links[LINKS_OF_AN_ORDER * before + nextAt] = after;
             }
             if (after == Orders.NONE) {
-                tails[ownerId] = before;
+                tails[ownerId & slotMask] = before;
             } else {
                 links[LINKS_OF_AN_ORDER * after + previousAt] = before;
             }
@@ -78,7 +85,8 @@ public final class OwnedOrders {
 
         /** Oldest resting order of an owner, or {@link Orders#NONE}. */
         public int first(int ownerId) {
-            return ownerId < heads.length ? heads[ownerId] : Orders.NONE;
+            int slot = ownerId & slotMask;
+            return slot < heads.length ? heads[slot] : Orders.NONE;
         }
 
         /** Next younger resting order of the same owner, or {@link Orders#NONE}. */
@@ -86,9 +94,9 @@ public final class OwnedOrders {
             return links[LINKS_OF_AN_ORDER * order + nextAt];
         }
 
-        private void ensureOwner(int ownerId) {
-            if (ownerId >= heads.length) {
-                int capacity = Math.max(ownerId + 1, heads.length * 2);
+        private void ensureOwner(int slot) {
+            if (slot >= heads.length) {
+                int capacity = Math.max(slot + 1, heads.length * 2);
                 heads = grown(heads, capacity);
                 tails = grown(tails, capacity);
             }

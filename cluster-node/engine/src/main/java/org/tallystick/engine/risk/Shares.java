@@ -36,6 +36,10 @@ public final class Shares {
         return null;
     }
 
+    public boolean isInForce() {
+        return isInForce;
+    }
+
     public long reservePercent() {
         return reservePercent;
     }

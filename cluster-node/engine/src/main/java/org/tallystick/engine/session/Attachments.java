@@ -26,10 +26,13 @@ record Attachments(
         RejectReason reason = checkNegotiate(connection, attachId, token, participantName, sessionName);
         Session session = null;
         if (reason == RejectReason.NONE) {
-            int participantId = participants.byName(participantName).id();
+            Participant owner = participants.byName(participantName);
+            int participantId = owner.id();
             session = table.byName(participantId, sessionName);
             if (session == null) {
-                reason = table.isFull() ? RejectReason.BOUND_REACHED : RejectReason.NONE;
+                boolean isByGateway =
+                        !connection.isOperatorAdmin && !connection.principal().equals(participantName);
+                reason = table.hasRoomFor(owner, isByGateway) ? RejectReason.NONE : RejectReason.BOUND_REACHED;
             } else if (!mayNegotiate(session, connectionId, attachId, token)) {
                 reason = RejectReason.STALE_ATTACH_ID;
             } else if (!mayTake(connection, session, CancelOnDisconnect.NEVER)) {

@@ -67,9 +67,9 @@ final class CancelWindows {
 
     /** Walks the sessions once at most, however many windows this input has ended. */
     private void cancelParticipants() {
-        for (int id = 1; !participants.isEmpty() && id <= table.count(); id++) {
-            if (participants.get(table.get(id).participantId())) {
-                orders.cancelOrdersOf(id);
+        for (int i = 0; !participants.isEmpty() && i < table.count(); i++) {
+            if (participants.get(table.at(i).participantId())) {
+                orders.cancelOrdersOf(table.at(i).id());
             }
         }
         participants.clear();

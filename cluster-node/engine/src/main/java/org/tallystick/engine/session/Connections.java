@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.engine.risk.Shares;
 
 /**
  * The open connections, in order of their id, which is never given twice. One that opens while the bound is reached
@@ -20,7 +21,12 @@ public final class Connections {
      */
     public static final int BOUND_OF_NODES = 2 * (MessageLimits.MAX_MEMBER_ID + 1);
 
+    /** Connections that operators may have beyond the bound, under rules with shares. */
+    static final int ROOM_FOR_OPERATORS = 8;
+
     private final KeyRing keys = new KeyRing();
+    private Shares shares = new Shares();
+    private Participants participants = new Participants(0);
     private int bound = BOUND_BEFORE_GENESIS;
     private Connection[] inOrder = new Connection[16];
     private int count;
@@ -41,6 +47,16 @@ public final class Connections {
         this.bound = maxConnections;
     }
 
+    /** From now on the bound, and that of the keys, is shared among these participants. */
+    public void share(Shares reserve, Participants among) {
+        shares = reserve;
+        participants = among;
+    }
+
+    Shares shares() {
+        return shares;
+    }
+
     /** A connection was opened; a principal that is no name may attach nothing. False where the bound keeps it out. */
     public boolean open(long connectionId, DirectBuffer principal, int offset, int length) {
         return open(connectionId, NameRules.read(principal, offset, length));
@@ -48,11 +64,33 @@ public final class Connections {
 
     boolean open(long connectionId, String name) {
         boolean isOfANode = NodePrincipal.memberIdOf(name) != NodePrincipal.NOT_A_NODE;
-        if (isOfANode ? nodeCount >= BOUND_OF_NODES : count - nodeCount >= bound) {
+        if (isOfANode ? nodeCount >= BOUND_OF_NODES : !hasRoomFor(name)) {
             return false;
         }
         add(connectionId, name);
         return true;
+    }
+
+    /** Names that are no participant's have one share together, for there is no end of them. */
+    private boolean hasRoomFor(String name) {
+        int used = count - nodeCount;
+        if (used < shares.common(bound)) {
+            return true;
+        }
+        Participant owner = participants.byName(name);
+        if (NodePrincipal.isReserved(name) || owner != null && (owner.roles() & Participant.OPERATOR) != 0) {
+            return used < bound + roomForOperators();
+        }
+        int own = count(owner == null ? this::isStranger : name::equals);
+        return shares.allows(bound, used, own, 1);
+    }
+
+    private boolean isStranger(String name) {
+        return participants.byName(name) == null && !NodePrincipal.isReserved(name);
+    }
+
+    private int roomForOperators() {
+        return shares.isInForce() ? ROOM_FOR_OPERATORS : 0;
     }
 
     void add(long connectionId, String principal) {
@@ -161,6 +199,6 @@ public final class Connections {
 
     /** Most connections that can be open, whenever they were opened. */
     int greatestCount() {
-        return Math.max(bound, BOUND_BEFORE_GENESIS) + BOUND_OF_NODES;
+        return Math.max(bound + roomForOperators(), BOUND_BEFORE_GENESIS) + BOUND_OF_NODES;
     }
 }

@@ -90,13 +90,19 @@ public record KeyCommands(
         if (known != null) {
             return known.equals(key) ? RejectReason.NONE : RejectReason.DUPLICATE_ID;
         }
-        if (!sender.isOperatorAdmin && keys().countOf(key.ownerName()) >= MessageLimits.MAX_OWN_KEYS) {
+        if (!sender.isOperatorAdmin && !hasRoomFor(key.ownerName())) {
             return RejectReason.BOUND_REACHED;
         }
         int live = keys().count(other -> !other.isRevoked()
                 && other.owner() == key.owner()
                 && other.client().equals(key.client()));
         return live < MessageLimits.MAX_LIVE_KEYS_PER_CLIENT ? RejectReason.NONE : RejectReason.TOO_MANY_KEYS;
+    }
+
+    private boolean hasRoomFor(String owner) {
+        int own = keys().countOf(owner);
+        return own < MessageLimits.MAX_OWN_KEYS
+                && connections.shares().allows(MessageLimits.MAX_KEYS, keys().count(), own, 1);
     }
 
     /** A key that the state does not have, such as a bootstrap key, enters it as revoked. */

@@ -22,6 +22,8 @@ public final class ReportRing {
     private static final int FIRST_OVERHANG = 512;
 
     private final RingBudget budget;
+    private final int ownerId;
+    private final int greatestCapacity;
 
     /** A record that wraps around lies in one piece all the same, and ends behind the capacity. */
     private byte[] bytes = {};
@@ -32,14 +34,23 @@ public final class ReportRing {
     /** Of each report held, its length in the high half and where it begins in the low, at its number modulo the array's length. */
     private long[] positions = {};
 
-    /** The oldest report until one is evicted; from then on the ring cannot grow. */
-    private long firstSeq = 1;
-
     private long oldestSeq = 1;
     private long nextSeq = 1;
 
+    /** A ring of no participant. */
     public ReportRing(RingBudget budget) {
+        this(budget, 0);
+    }
+
+    ReportRing(RingBudget budget, int ownerId) {
         this.budget = budget;
+        this.ownerId = ownerId;
+        this.greatestCapacity = budget.greatestCapacity();
+    }
+
+    /** Gives its room back. The ring is not used again. */
+    void release() {
+        budget.resize(ownerId, capacity, 0);
     }
 
     public long nextSeq() {
@@ -52,7 +63,7 @@ public final class ReportRing {
     }
 
     int reach() {
-        return budget.reach(capacity);
+        return budget.reach(ownerId, capacity);
     }
 
     int capacity() {
@@ -74,7 +85,7 @@ public final class ReportRing {
             throw new IllegalArgumentException("report of " + length + " bytes");
         }
         int size = RingBudget.sizeOf(length);
-        if (oldestSeq == firstSeq) {
+        if (capacity < greatestCapacity) {
             grow(size);
         }
         evict(size);
@@ -88,7 +99,7 @@ public final class ReportRing {
 
     private void grow(int size) {
         while (used + size > capacity) {
-            int grown = budget.grow(capacity);
+            int grown = budget.grow(ownerId, capacity);
             if (grown == capacity) {
                 break;
             }
@@ -103,14 +114,18 @@ public final class ReportRing {
         }
     }
 
-    /** A ring that may still grow has never evicted, so its records lie in order from the beginning. */
+    /** Lays the records out from the beginning: a ring that had to evict grows again once others have given room back. */
     private void resize(int grown) {
-        if (used > 0 && position(oldestSeq) != 0) {
-            throw new IllegalStateException("a ring grows after it evicted");
-        }
-        bytes = Arrays.copyOf(bytes, grown + FIRST_OVERHANG);
+        byte[] old = bytes;
+        bytes = new byte[grown + FIRST_OVERHANG];
         capacity = grown;
-        tail = used;
+        tail = 0;
+        for (long seq = oldestSeq; seq < nextSeq; seq++) {
+            int length = length(seq);
+            System.arraycopy(old, position(seq), bytes, tail, length);
+            positions[slot(seq)] = (long) length << Integer.SIZE | tail;
+            tail += RingBudget.sizeOf(length);
+        }
     }
 
     private int take(int length) {
@@ -167,11 +182,11 @@ public final class ReportRing {
         if (savedCapacity == 0) {
             return savedOldestSeq == 1 && savedNextSeq == 1;
         }
-        if (savedOldestSeq < 1 || savedNextSeq <= savedOldestSeq || !budget.claim(savedCapacity)) {
+        if (savedOldestSeq < 1 || savedNextSeq <= savedOldestSeq || !budget.claim(ownerId, savedCapacity)) {
             return false;
         }
         resize((int) savedCapacity);
-        firstSeq = savedOldestSeq;
+
         oldestSeq = savedOldestSeq;
         nextSeq = savedOldestSeq;
         return true;

@@ -1,10 +1,12 @@
 package org.tallystick.engine.session;
 
 import org.agrona.BitUtil;
+import org.agrona.collections.Long2LongCounterMap;
+import org.tallystick.engine.risk.Shares;
 
 /**
  * The room that all report rings share: {@value #MIN_CAPACITY} bytes for every session that can exist, and what the
- * total leaves beyond that for the rings that ask first. A ring never shrinks.
+ * total leaves beyond that for the rings that ask first, within their participants' shares. A ring never shrinks.
  */
 public final class RingBudget {
     /** Capacity in bytes of a ring that holds its first report; the least bound of one session's ring. */
@@ -14,17 +16,29 @@ public final class RingBudget {
 
     private final int capacityPerSession;
 
-    private long growthLeft;
+    private final Shares shares;
+    private final long growthBound;
+
+    /** What the rings of each participant have beyond their first capacity; looked up, and never walked through. */
+    private final Long2LongCounterMap growthByOwner = new Long2LongCounterMap(0);
+
+    private long growth;
     private long bytes;
 
-    /** Takes the bounds of the genesis, for which {@link #isSufficient} says yes. */
+    /** A budget without a reserve. */
     public RingBudget(long bytesPerSession, long bytesTotal, int maxSessions) {
+        this(bytesPerSession, bytesTotal, maxSessions, new Shares());
+    }
+
+    /** Takes the bounds of the genesis, for which {@link #isSufficient} says yes. */
+    public RingBudget(long bytesPerSession, long bytesTotal, int maxSessions, Shares shares) {
         if (!isSufficient(bytesPerSession, bytesTotal, maxSessions)) {
             throw new IllegalArgumentException("ring bytes " + bytesPerSession + " a session and " + bytesTotal
                     + " in all do not serve " + maxSessions + " sessions");
         }
         this.capacityPerSession = (int) bytesPerSession & -ReportRing.ALIGNMENT;
-        this.growthLeft = bytesTotal - (long) maxSessions * MIN_CAPACITY;
+        this.shares = shares;
+        this.growthBound = bytesTotal - (long) maxSessions * MIN_CAPACITY;
     }
 
     /** Whether these bounds can be: {@value #MIN_CAPACITY} bytes or more for each session, in one ring and in all. */
@@ -36,22 +50,43 @@ public final class RingBudget {
     }
 
     /** Takes room for a ring that is full: answers its new capacity, or the present one where it cannot grow. */
-    int grow(int capacity) {
+    int grow(int ownerId, int capacity) {
         int next = next(capacity);
-        long cost = next - Math.max(capacity, MIN_CAPACITY);
-        if (cost > growthLeft) {
+        if (!allows(ownerId, growthOf(next) - growthOf(capacity))) {
             return capacity;
         }
-        growthLeft -= cost;
-        bytes += next - capacity;
+        resize(ownerId, capacity, next);
         return next;
     }
 
+    private boolean allows(int ownerId, long more) {
+        return more == 0 || shares.allows(growthBound, growth, growthByOwner.get(ownerId), more);
+    }
+
+    private static long growthOf(int capacity) {
+        return Math.max(0, capacity - MIN_CAPACITY);
+    }
+
+    /** Books another capacity of a ring; 0 stands for no ring. */
+    void resize(int ownerId, int from, int to) {
+        long more = growthOf(to) - growthOf(from);
+        if (more != 0) {
+            growth += more;
+            growthByOwner.addAndGet(ownerId, more);
+        }
+        bytes += to - from;
+    }
+
+    /** The capacity beyond which no ring grows. */
+    int greatestCapacity() {
+        return capacityPerSession;
+    }
+
     /** The capacity that a ring could grow to now. */
-    int reach(int capacity) {
+    int reach(int ownerId, int capacity) {
         int present = Math.max(capacity, MIN_CAPACITY);
         int reach = present;
-        while (reach < capacityPerSession && next(reach) - present <= growthLeft) {
+        while (reach < capacityPerSession && allows(ownerId, next(reach) - present)) {
             reach = next(reach);
         }
         return reach;
@@ -62,17 +97,15 @@ public final class RingBudget {
     }
 
     /** Takes the room that a restored ring had; false where no ring can have it or it is not there. */
-    boolean claim(long capacity) {
+    boolean claim(int ownerId, long capacity) {
         int reachable = MIN_CAPACITY;
         while (reachable < capacity && reachable < capacityPerSession) {
             reachable = next(reachable);
         }
-        long cost = capacity - MIN_CAPACITY;
-        if (reachable != capacity || cost > growthLeft) {
+        if (reachable != capacity || growthOf(reachable) > growthBound - growth) {
             return false;
         }
-        growthLeft -= cost;
-        bytes += capacity;
+        resize(ownerId, 0, reachable);
         return true;
     }
 

@@ -4,7 +4,7 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 
 /**
- * A session of a participant, whose numbers run on for as long as the log does, whichever connections carry it. At most
+ * A session of a participant, whose numbers run on until it is removed, whichever connections carry it. At most
  * one has it at a time: its <em>attachment</em>, which is negotiated, then established.
  */
 public final class Session {
@@ -52,10 +52,10 @@ public final class Session {
         this.id = id;
         this.participantId = participantId;
         this.name = name;
-        this.reports = new ReportRing(budget);
+        this.reports = new ReportRing(budget, participantId);
     }
 
-    /** Number of the session, from 1, given by the exchange in order of creation. */
+    /** Number of the session, from 1, given by the exchange in order of creation. Some numbers are left out. */
     public int id() {
         return id;
     }
@@ -102,6 +102,11 @@ public final class Session {
 
     public boolean isAttached() {
         return connectionId != NO_CONNECTION;
+    }
+
+    /** Whether it is attached, or a client has negotiated it and may still establish it. */
+    public boolean hasConnection() {
+        return isAttached() || negotiatedConnectionId != NO_CONNECTION;
     }
 
     /** When its orders are to be cancelled for it, as established last. */

@@ -17,6 +17,8 @@ public interface SessionEvents {
 
     default void sessionCreated(Session session) {}
 
+    default void sessionRemoved(Session session) {}
+
     default void sessionAttached(Session session) {}
 
     default void sessionDetached(Session session, long connectionId, TerminationReason reason) {}

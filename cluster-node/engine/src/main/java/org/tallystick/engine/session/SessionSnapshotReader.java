@@ -9,6 +9,7 @@ import org.tallystick.codecs.snapshot.ConnectionRecordDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.ParticipantRecordDecoder;
 import org.tallystick.codecs.snapshot.ReportChunkDecoder;
+import org.tallystick.codecs.snapshot.SessionCounterRecordDecoder;
 import org.tallystick.codecs.snapshot.SessionRecordDecoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.RejectReason;
@@ -43,6 +44,7 @@ public final class SessionSnapshotReader {
     private int lastParticipantId;
     private int lastAccountId;
     private long lastConnectionId = Session.NO_CONNECTION;
+    private boolean hasCounter;
     private Session session;
     /** The next report number that the last session read must have once its reports are read. */
     private long awaitedReportSeq;
@@ -61,13 +63,16 @@ public final class SessionSnapshotReader {
 
     /** Reads the next message; false for a template that is not of the session layer. Throws where it is wrong. */
     public boolean onRecord(int templateId, DirectBuffer buffer, int offset, int length) {
-        if (templateId < ParticipantRecordDecoder.TEMPLATE_ID || templateId > ReportChunkDecoder.TEMPLATE_ID) {
+        boolean isCounter = templateId == SessionCounterRecordDecoder.TEMPLATE_ID;
+        if (!isCounter
+                && (templateId < ParticipantRecordDecoder.TEMPLATE_ID || templateId > ReportChunkDecoder.TEMPLATE_ID)) {
             return false;
         }
         require(length >= HEADER && length <= buffer.capacity() - offset, "a record of %d bytes", length);
         message.wrap(buffer, offset, length);
-        beginTemplate(templateId);
+        beginTemplate(isCounter ? SessionRecordDecoder.TEMPLATE_ID : templateId);
         switch (templateId) {
+            case SessionCounterRecordDecoder.TEMPLATE_ID -> readCounter();
             case ParticipantRecordDecoder.TEMPLATE_ID -> readParticipant();
             case AccountRecordDecoder.TEMPLATE_ID -> readAccount();
             case ConnectionRecordDecoder.TEMPLATE_ID -> readConnection();
@@ -181,6 +186,15 @@ public final class SessionSnapshotReader {
         connections.add(id, principal);
     }
 
+    private void readCounter() {
+        SessionCounterRecordDecoder record = new SessionCounterRecordDecoder();
+        checkBlock(record, false);
+        int lastId = record.wrapAndApplyHeader(message, 0, header).lastSessionId();
+        require(lastId > 0 && sessions.lastId() == 0, "the last session id %d cannot be", lastId);
+        sessions.restoreLastId(lastId);
+        hasCounter = true;
+    }
+
     private void readSession() {
         checkBlock(sessionRecord, false);
         checkReportsRead();
@@ -188,12 +202,16 @@ public final class SessionSnapshotReader {
         int id = record.sessionId();
         int participantId = record.participantId();
         String name = record.name();
-        require(id == sessions.count() + 1, "session %d is out of order", id);
+        int previousId = session == null ? 0 : session.id();
+        require(
+                hasCounter ? id > previousId && sessions.isFree(id) : id == previousId + 1,
+                "session %d is out of order",
+                id);
         require(!sessions.isFull(), "session %d is beyond the bound", id);
         require(participants.get(participantId) != null, "session %d: unknown participant", id);
         require(NameRules.isName(name), "session %d: its name is none", id);
         require(sessions.byName(participantId, name) == null, "session %d: its name is taken", id);
-        session = sessions.create(participantId, name);
+        session = hasCounter ? sessions.add(id, participantId, name) : sessions.create(participantId, name);
         readNumbers(record);
         readAttachment(record);
         require(

@@ -6,6 +6,7 @@ import org.tallystick.codecs.snapshot.ConnectionRecordEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.ParticipantRecordEncoder;
 import org.tallystick.codecs.snapshot.ReportChunkEncoder;
+import org.tallystick.codecs.snapshot.SessionCounterRecordEncoder;
 import org.tallystick.codecs.snapshot.SessionRecordEncoder;
 import org.tallystick.engine.SnapshotSink;
 
@@ -44,8 +45,13 @@ public final class SessionSnapshotWriter {
             write(connections.at(i), sink);
         }
         long reports = 0;
-        for (int id = 1; id <= sessions.count(); id++) {
-            Session session = sessions.get(id);
+        if (!sessions.table().isUnbroken()) {
+            new SessionCounterRecordEncoder()
+                    .wrapAndApplyHeader(buffer, 0, header)
+                    .lastSessionId(sessions.table().lastId());
+            sink.onMessage(buffer, 0, HEADER + SessionCounterRecordEncoder.BLOCK_LENGTH);
+        }
+        for (Session session : sessions.all()) {
             write(session, sink);
             writeReports(session, sink);
             reports += session.nextReportSeq() - session.oldestReportSeq();

@@ -1,45 +1,156 @@
 package org.tallystick.engine.session;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import org.agrona.collections.Object2IntHashMap;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.collections.Int2IntCounterMap;
+import org.tallystick.engine.risk.Shares;
 
-/** All sessions, by number and by name. */
+/**
+ * All sessions, by id and by name. Ids rise, so the record never confuses a removed session with a later one. Only after
+ * 2^31 - 1 do they begin anew. The low bits of an id are its slot in an array, and an id whose slot is taken is passed
+ * over. So arrays by session follow the bound and not the history.
+ */
 final class SessionTable {
-    private final int bound;
-    private final RingBudget budget;
-    private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
-    private Session[] byId = new Session[16];
-    private int count;
+    /** Sessions that operators may have beyond the bound: they need one to remove others. */
+    static final int ROOM_FOR_OPERATORS = 64;
 
-    SessionTable(int bound, RingBudget budget) {
+    private static final int MOST_SLOTS = 1 << 20;
+
+    private final int bound;
+    private final int slotMask;
+    private final RingBudget budget;
+    private final Shares shares;
+    private final Map<String, Session> byName = new HashMap<>();
+    private final Int2IntCounterMap countByParticipant = new Int2IntCounterMap(0);
+    private final List<Session> inOrder = new ArrayList<>();
+    private Session[] bySlot = new Session[16];
+    private int lastId;
+
+    SessionTable(int bound, RingBudget budget, Shares shares) {
         this.bound = bound;
         this.budget = budget;
+        this.shares = shares;
+        // At least half of the slots stay free, where the format allows it, so that few ids are passed over.
+        slotMask = Math.min(MOST_SLOTS, Integer.highestOneBit(bound + ROOM_FOR_OPERATORS) * 4) - 1;
+    }
+
+    int slotMask() {
+        return slotMask;
     }
 
     Session get(int id) {
-        return id > 0 && id <= count ? byId[id] : null;
+        Session session = inSlotOf(id);
+        return session != null && session.id() == id ? session : null;
+    }
+
+    private Session inSlotOf(int id) {
+        int slot = id & slotMask;
+        return slot < bySlot.length ? bySlot[slot] : null;
+    }
+
+    /** Whether this id names no session, but lies among those that were given. */
+    boolean wasRemoved(int id) {
+        return id > 0 && id <= lastId && get(id) == null;
     }
 
     Session byName(int participantId, String name) {
-        return get(idByName.getValue(Accounts.key(participantId, name)));
+        return byName.get(Accounts.key(participantId, name));
     }
 
+    /**
+     * Whether a participant may get one more session. A gateway has only half of the reserve: it could fill all of it with
+     * the guaranteed shares of those whom it represents.
+     */
+    boolean hasRoomFor(Participant owner, boolean isByGateway) {
+        if ((owner.roles() & Participant.OPERATOR) != 0) {
+            return !isFull();
+        }
+        return shares.allows(bound, count(), countByParticipant.get(owner.id()), 1)
+                && (!isByGateway || 2L * count() < bound + shares.common(bound));
+    }
+
+    /** Whether not even an operator can get one more. */
     boolean isFull() {
-        return count >= bound;
+        return count() >= bound + (shares.isInForce() ? ROOM_FOR_OPERATORS : 0);
     }
 
     Session create(int participantId, String name) {
-        int id = ++count;
-        if (id == byId.length) {
-            byId = Arrays.copyOf(byId, (int) Math.min(id * 2L, bound + 1L));
+        do {
+            lastId = lastId == Integer.MAX_VALUE ? 1 : lastId + 1;
+        } while (!isFree(lastId));
+        return add(lastId, participantId, name);
+    }
+
+    /** Slot 0 stands for no session in the lists of orders. */
+    boolean isFree(int id) {
+        return (id & slotMask) != 0 && inSlotOf(id) == null;
+    }
+
+    /** Adds a session under an id that {@link #isFree}. */
+    Session add(int id, int participantId, String name) {
+        int slot = id & slotMask;
+        if (slot >= bySlot.length) {
+            bySlot = Arrays.copyOf(bySlot, Integer.highestOneBit(slot) * 2);
         }
         Session session = new Session(id, participantId, name, budget);
-        byId[id] = session;
-        idByName.put(Accounts.key(participantId, name), id);
+        bySlot[slot] = session;
+        inOrder.add(placeOf(id), session);
+        byName.put(Accounts.key(participantId, name), session);
+        countByParticipant.incrementAndGet(participantId);
         return session;
     }
 
+    void remove(Session session) {
+        bySlot[session.id() & slotMask] = null;
+        inOrder.remove(placeOf(session.id()));
+        byName.remove(Accounts.key(session.participantId(), session.name()));
+        countByParticipant.decrementAndGet(session.participantId());
+        session.reports.release();
+    }
+
+    /** The place of the first session whose id is this one or greater; {@link #count} where there is none. */
+    int placeOf(long id) {
+        int low = 0;
+        int high = count();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (at(middle).id() < id) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** A session by its place in the order of ids, from 0. */
+    Session at(int place) {
+        return inOrder.get(place);
+    }
+
+    List<Session> all() {
+        return Collections.unmodifiableList(inOrder);
+    }
+
     int count() {
-        return count;
+        return inOrder.size();
+    }
+
+    /** The id that was given last, 0 before the first. */
+    int lastId() {
+        return lastId;
+    }
+
+    void restoreLastId(int id) {
+        lastId = id;
+    }
+
+    /** Whether the ids run from 1 to the last without a gap, as they do until a session is removed. */
+    boolean isUnbroken() {
+        return lastId == count() && placeOf(lastId + 1L) == count();
     }
 }

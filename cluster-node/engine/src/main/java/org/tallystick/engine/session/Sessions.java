@@ -1,5 +1,6 @@
 package org.tallystick.engine.session;
 
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.RetransmitRequestDecoder;
 import org.tallystick.codecs.entry.SequenceDecoder;
@@ -9,6 +10,7 @@ import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.Transaction;
+import org.tallystick.engine.risk.Shares;
 
 /**
  * The session protocol of {@code docs/protocol.md}: every message of a client is applied once, in the order of its
@@ -25,9 +27,14 @@ public final class Sessions {
     private final CancelWindows windows;
     private final RingBudget budget;
 
+    /** Takes the reports of sessions that were removed, such as that of a trade bust. Nobody reads it. */
+    private final ReportRing discarded =
+            new ReportRing(new RingBudget(RingBudget.MIN_CAPACITY, RingBudget.MIN_CAPACITY, 1));
+
     public Sessions(
             int maxSessions,
             RingBudget budget,
+            Shares shares,
             Participants participants,
             Connections connections,
             SessionEvents events,
@@ -36,7 +43,7 @@ public final class Sessions {
             PatienceClock clock,
             SessionOrders orders) {
         this.connections = connections;
-        this.table = new SessionTable(maxSessions, budget);
+        this.table = new SessionTable(maxSessions, budget, shares);
         this.events = events;
         this.replies = replies;
         this.egress = egress;
@@ -67,7 +74,7 @@ public final class Sessions {
     /** Decides about a sequenced message before all else in it is looked at. {@code APPLY} uses its number up. */
     public Admission accept(long connectionId, int sessionId, long token, long clientSeq, int templateId) {
         Session session = table.get(sessionId);
-        RejectReason reason = check(session, connectionId, token);
+        RejectReason reason = check(sessionId, session, connectionId, token);
         if (reason == RejectReason.NONE && (clientSeq < 1 || clientSeq >= Session.MAX_NEXT_SEQUENCE)) {
             reason = RejectReason.BAD_SEQUENCE;
         }
@@ -92,7 +99,7 @@ public final class Sessions {
         return Admission.NOT_APPLIED;
     }
 
-    private RejectReason check(Session session, long connectionId, long token) {
+    private RejectReason check(int sessionId, Session session, long connectionId, long token) {
         if (session != null && session.connectionId == connectionId && session.isAttached()) {
             return session.token == token ? RejectReason.NONE : RejectReason.BAD_TOKEN;
         }
@@ -100,7 +107,8 @@ public final class Sessions {
             return RejectReason.UNKNOWN_CONNECTION;
         }
         if (session == null) {
-            return RejectReason.UNKNOWN_SESSION;
+            // On NOT_ATTACHED every client library stops sending, and tells its user.
+            return table.wasRemoved(sessionId) ? RejectReason.NOT_ATTACHED : RejectReason.UNKNOWN_SESSION;
         }
         return session.isAttached() && session.supersededConnectionId == connectionId
                 ? RejectReason.SUPERSEDED
@@ -114,7 +122,7 @@ public final class Sessions {
 
     private Session attached(long connectionId, int sessionId, long token, int templateId) {
         Session session = table.get(sessionId);
-        RejectReason reason = check(session, connectionId, token);
+        RejectReason reason = check(sessionId, session, connectionId, token);
         if (reason != RejectReason.NONE) {
             refuse(connectionId, sessionId, Transaction.NO_SEQUENCE, templateId, reason);
             return null;
@@ -223,12 +231,21 @@ public final class Sessions {
     }
 
     public ReportRing ringOf(int sessionId) {
-        return require(sessionId).reports;
+        Session session = table.get(sessionId);
+        return session == null ? discardedRing() : session.reports;
+    }
+
+    private ReportRing discardedRing() {
+        if (table.isUnbroken()) {
+            throw new IllegalArgumentException("a report for a session that there never was");
+        }
+        return discarded;
     }
 
     /** The ring of a session has a new report. */
     public void onReport(int sessionId) {
-        if (require(sessionId).isAttached()) {
+        Session session = table.get(sessionId);
+        if (session != null && session.isAttached()) {
             egress.onReportsReady(sessionId);
         }
     }
@@ -258,16 +275,40 @@ public final class Sessions {
 
     /** Lets sending go on, after a snapshot was read, from the next report of every attached session. */
     public void resumeEgress() {
-        for (int id = 1; id <= table.count(); id++) {
-            Session session = table.get(id);
+        for (Session session : table.all()) {
             if (session.isAttached()) {
-                egress.onSendFrom(id, session.connectionId(), session.nextReportSeq());
+                egress.onSendFrom(session.id(), session.connectionId(), session.nextReportSeq());
             }
         }
     }
 
     public Session get(int sessionId) {
         return table.get(sessionId);
+    }
+
+    /** The session with the least id that is this one or greater, or null. */
+    public Session from(long sessionId) {
+        int place = table.placeOf(sessionId);
+        return place < table.count() ? table.at(place) : null;
+    }
+
+    /** All sessions, by id. */
+    public List<Session> all() {
+        return table.all();
+    }
+
+    /** The bits of an id in which any two sessions differ. They are never all 0. */
+    public int slotMask() {
+        return table.slotMask();
+    }
+
+    /** Removes a session that has no connection and no cancel window, and to which nothing else in the state refers. */
+    public void remove(Session session) {
+        if (session.hasConnection() || session.hasCancelWindow()) {
+            throw new IllegalStateException("session " + session.id() + " is in use");
+        }
+        table.remove(session);
+        events.sessionRemoved(session);
     }
 
     public int count() {

@@ -18,6 +18,7 @@ import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.entry.ListedSessionDecoder;
+import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationResponseDecoder;
@@ -45,6 +46,7 @@ import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.KeyRegisteredDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
+import org.tallystick.codecs.events.LimitChangedDecoder;
 import org.tallystick.codecs.events.MassCancelCompletedDecoder;
 import org.tallystick.codecs.events.MassCancelRejectedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -66,7 +68,10 @@ import org.tallystick.codecs.events.SequenceGapDecoder;
 import org.tallystick.codecs.events.SessionAttachedDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionDetachedDecoder;
+import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.events.TraderStatusChangedDecoder;
 
 /** Events, reports and replies as text, read back with the generated decoders: name, then every field; "-" is an absent number. */
 public final class DecodedText {
@@ -118,6 +123,11 @@ public final class DecodedText {
                 new ParticipantDefinedDecoder().wrap(buffer, body, length, version);
             case AccountDefinedDecoder.TEMPLATE_ID -> new AccountDefinedDecoder().wrap(buffer, body, length, version);
             case SessionCreatedDecoder.TEMPLATE_ID -> new SessionCreatedDecoder().wrap(buffer, body, length, version);
+            case SessionRemovedDecoder.TEMPLATE_ID -> new SessionRemovedDecoder().wrap(buffer, body, length, version);
+            case TradeBustedDecoder.TEMPLATE_ID -> new TradeBustedDecoder().wrap(buffer, body, length, version);
+            case LimitChangedDecoder.TEMPLATE_ID -> new LimitChangedDecoder().wrap(buffer, body, length, version);
+            case TraderStatusChangedDecoder.TEMPLATE_ID ->
+                new TraderStatusChangedDecoder().wrap(buffer, body, length, version);
             case SessionAttachedDecoder.TEMPLATE_ID -> new SessionAttachedDecoder().wrap(buffer, body, length, version);
             case SessionDetachedDecoder.TEMPLATE_ID -> new SessionDetachedDecoder().wrap(buffer, body, length, version);
             case SequenceGapDecoder.TEMPLATE_ID -> new SequenceGapDecoder().wrap(buffer, body, length, version);
@@ -157,6 +167,8 @@ public final class DecodedText {
                 new ListedParticipantDecoder().wrap(buffer, body, length, version);
             case ListedAccountDecoder.TEMPLATE_ID -> new ListedAccountDecoder().wrap(buffer, body, length, version);
             case ListedSessionDecoder.TEMPLATE_ID -> new ListedSessionDecoder().wrap(buffer, body, length, version);
+            case ListedSessionStateDecoder.TEMPLATE_ID ->
+                new ListedSessionStateDecoder().wrap(buffer, body, length, version);
             case ListEndDecoder.TEMPLATE_ID -> new ListEndDecoder().wrap(buffer, body, length, version);
             case AlertReportDecoder.TEMPLATE_ID -> new AlertReportDecoder().wrap(buffer, body, length, version);
             case RequestRepeatedDecoder.TEMPLATE_ID -> new RequestRepeatedDecoder().wrap(buffer, body, length, version);

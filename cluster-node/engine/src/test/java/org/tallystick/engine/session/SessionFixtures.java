@@ -18,4 +18,11 @@ public final class SessionFixtures {
     public static Session session() {
         return new Session(7, 2, "DESK-1", new RingBudget(4096, 4096, 1));
     }
+
+    /** Adds keys that were revoked without being registered, until there are so many. */
+    public static void fillKeys(KeyRing keys, int count) {
+        for (int id = keys.count() + 1; id <= count; id++) {
+            keys.put(new RegisteredKey(id, null, "", "revoked" + id, 0, true));
+        }
+    }
 }

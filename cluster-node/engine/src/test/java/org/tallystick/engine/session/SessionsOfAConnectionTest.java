@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.engine.risk.Shares;
 
 /** A connection carries as many sessions as its bound says, and no more. */
 class SessionsOfAConnectionTest {
@@ -28,6 +29,7 @@ class SessionsOfAConnectionTest {
         return new Sessions(
                 most,
                 new RingBudget(4096, 4096L * most, most),
+                new Shares(),
                 participants,
                 connections,
                 journal,

@@ -118,6 +118,7 @@ public final class ExchangeService implements ClusteredService {
             engine.onConnectionOpen(session.id(), timestamp, cluster.logPosition(), principal, 0, name.length);
             gate.throttle().onConnection(engine, session.id());
             gate.sweepSoon();
+            RefusedConnections.closeOldest(cluster, engine);
             egress.drain();
             watch.onConnection();
         });
@@ -164,6 +165,7 @@ public final class ExchangeService implements ClusteredService {
             gate.throttle().onApplied(logPosition);
             egress.drainAll();
             gate.sweep(cluster);
+            RefusedConnections.closeOldest(cluster, engine);
 
             long recordingLag = events.position() - events.recordedPosition();
             marks.onTimer(logPosition);

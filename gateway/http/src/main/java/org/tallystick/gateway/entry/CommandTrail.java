@@ -1,18 +1,19 @@
 package org.tallystick.gateway.entry;
 
-import java.util.BitSet;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
+import org.tallystick.codecs.events.SessionRemovedDecoder;
 
 /** Leads from the log position in a report to the events of that command, for the last commands of all gateways. */
 public final class CommandTrail implements EventHandler {
     private static final int LENGTH = 1 << 16;
 
     private final EventHandler next;
-    private final BitSet ofGateways = new BitSet();
+    private final IntHashSet ofGateways = new IntHashSet();
     private final long[] positions = new long[LENGTH];
     private final long[] seqs = new long[LENGTH];
     private long count;
@@ -26,7 +27,7 @@ public final class CommandTrail implements EventHandler {
     @Override
     public void onBegin(FrameHeaderDecoder header) {
         engineTimeNs = header.engineTime();
-        if (header.causeSessionId() > 0 && ofGateways.get(header.causeSessionId())) {
+        if (header.causeSessionId() > 0 && ofGateways.contains(header.causeSessionId())) {
             add(header.logPosition(), header.firstSeq());
         }
     }
@@ -36,7 +37,13 @@ public final class CommandTrail implements EventHandler {
         if (templateId == SessionCreatedDecoder.TEMPLATE_ID) {
             SessionCreatedDecoder session =
                     new SessionCreatedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-            ofGateways.set(session.sessionId(), session.name().startsWith(ExchangeLink.SESSION_PREFIX));
+            if (session.name().startsWith(ExchangeLink.SESSION_PREFIX)) {
+                ofGateways.add(session.sessionId());
+            }
+        } else if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {
+            ofGateways.remove(new SessionRemovedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .sessionId());
         }
         next.onEvent(seq, topic, templateId, buffer, offset, length);
     }

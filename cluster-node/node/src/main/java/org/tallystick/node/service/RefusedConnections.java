@@ -1,0 +1,33 @@
+package org.tallystick.node.service;
+
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.Cluster;
+import java.util.Comparator;
+import java.util.List;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.session.Connections;
+
+/**
+ * Closes connections that the engine has kept out. Aeron counts them against the node's own bound, so one participant
+ * could take all its places with them. The newest stay open, so that their clients can learn of the refusal.
+ */
+final class RefusedConnections {
+    static final int MOST_OPEN = 8;
+
+    private RefusedConnections() {}
+
+    /** Only a leader acts; its closes reach the others through the log. A close that fails is tried with the next call. */
+    static void closeOldest(Cluster cluster, ExchangeEngine engine) {
+        Connections known = engine.connections();
+        if (cluster.clientSessions().size() - known.count() <= MOST_OPEN
+                || cluster.role() != Cluster.Role.LEADER
+                || !engine.venue().exchange().shares().isInForce()) {
+            return;
+        }
+        List<ClientSession> newestFirst = cluster.clientSessions().stream()
+                .filter(connection -> !known.isKnown(connection.id()) && !connection.isClosing())
+                .sorted(Comparator.comparingLong(ClientSession::id).reversed())
+                .toList();
+        newestFirst.stream().skip(MOST_OPEN).forEach(connection -> cluster.closeClientSession(connection.id()));
+    }
+}
