@@ -22,6 +22,7 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -90,6 +91,7 @@ public final class DeskDirectory {
                 page.all(ListedAccountDecoder::new).stream()
                         .map(each -> new FirmAccount(each.accountId(), each.participantId(), each.name()))
                         .toList();
+            case SESSIONS -> page.all(ListedSessionStateDecoder::new);
             case ALERTS -> page.all(AlertReportDecoder::new);
             default -> page.all(ExecutionReportDecoder::new);
         };

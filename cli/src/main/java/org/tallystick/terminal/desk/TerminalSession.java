@@ -10,6 +10,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
@@ -54,6 +55,7 @@ public final class TerminalSession implements AutoCloseable {
     private String participant;
     private Duration timeout;
     private boolean isClosed;
+    private int rulesVersion = 1;
     private long eventSeq;
     private long timeNs;
 
@@ -106,6 +108,12 @@ public final class TerminalSession implements AutoCloseable {
         if (reason == RejectReason.NO_GENESIS) {
             return new CommandFailure(reason, "The exchange is empty. Begin with 'tally instrument add ABC'.");
         }
+        if (reason == RejectReason.BOUND_REACHED) {
+            return new CommandFailure(
+                    reason,
+                    "The exchange refuses a session of " + name + ": " + reason
+                            + ". An operator finds those that take the room with 'tally participant sessions'.");
+        }
         if (reason != RejectReason.UNKNOWN_PARTICIPANT) {
             return new CommandFailure(reason, "The exchange refuses a session of " + name + ": " + reason + ".");
         }
@@ -148,6 +156,7 @@ public final class TerminalSession implements AutoCloseable {
     }
 
     private void learn(ListEndDecoder end) {
+        rulesVersion = end.rulesVersion();
         eventSeq = end.eventSeq();
         timeNs = end.header().transactTime();
         if (end.clockMode() == ClockMode.FLOW) {
@@ -224,6 +233,15 @@ public final class TerminalSession implements AutoCloseable {
             throw CommandFailure.outcomeUnknown("The session has lost its reports.", findOut.get(), participant);
         }
         return outcome;
+    }
+
+    /** As {@link #request} for several requests at once. Their reports must fit into the smallest ring together. */
+    public List<RequestOutcome> requestAll(List<LongSupplier> all, Supplier<String> findOut) {
+        desks.checkInterrupt();
+        List<CompletableFuture<RequestOutcome>> earlier =
+                all.subList(0, all.size() - 1).stream().map(requests::submit).toList();
+        RequestOutcome last = request(all.get(all.size() - 1), findOut);
+        return Stream.concat(earlier.stream().map(this::await), Stream.of(last)).toList();
     }
 
     private RequestOutcome await(CompletableFuture<RequestOutcome> pending) {
@@ -318,6 +336,18 @@ public final class TerminalSession implements AutoCloseable {
                 .with("participant.name", participant)
                 .with("session.participantId", participant)
                 .with("participant.roles", String.join(", ", directory.self().roleNames()));
+    }
+
+    /** Ends the command if the exchange follows older rules than these. */
+    public void requireRules(int version) {
+        if (rulesVersion < version) {
+            throw new CommandFailure(
+                    RejectReason.UNSUPPORTED_RULES,
+                    new ReasonFacts()
+                            .with(bounds)
+                            .needsRules(version)
+                            .sentence("CommandRejected", RejectReason.UNSUPPORTED_RULES));
+        }
     }
 
     public ExchangeSession session() {

@@ -19,7 +19,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "participant",
         description = "Adds and lists the firms and people who trade.",
-        subcommands = {ParticipantCommand.Add.class, ParticipantCommand.ListAll.class})
+        subcommands = {
+            ParticipantCommand.Add.class,
+            ParticipantCommand.ListAll.class,
+            SessionCommands.ListAll.class,
+            SessionCommands.Remove.class
+        })
 public final class ParticipantCommand extends CommandGroup {
     private static JsonFields json(DeskDirectory.Firm firm) {
         return new JsonFields()

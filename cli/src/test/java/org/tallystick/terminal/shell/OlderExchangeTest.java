@@ -69,6 +69,7 @@ final class OlderExchangeTest {
             begin(seat, 2);
             seat.type("instrument add ABC", "participant add ALICE").done();
             seat.type("buy 10 ABC at 10 algo-id 7").fails(1, "needs version 3");
+            seat.type("participant remove-session ALICE --idle").fails(1, "needs version 3");
             seat.type("buy 10 ABC at 10").says("order 1");
 
             Path data = dir.resolve("gateway");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jline.reader.Candidate;
@@ -23,7 +24,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -357,6 +364,36 @@ final class TradingCommandsTest {
             assertEquals(0, watch.waitFor());
         } finally {
             watch.destroy();
+        }
+    }
+
+    @Test
+    void shouldListAndRemoveTheSessionsThatATraderHasLeft() {
+        seat.type("participant add HOARDER").done();
+        try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
+                ExchangeConnection connection = exchange.connect("HOARDER", new ConnectionListener() {})) {
+            List<ExchangeSession> sessions = IntStream.range(0, 100)
+                    .mapToObj(i ->
+                            connection.openSession(SessionConfig.of("HOARDER", "left-" + i), new SessionListener() {}))
+                    .toList();
+            sessions.forEach(session -> assertTrue(connection.awaitEstablished(session)));
+            List<ExchangeSession> ending = sessions.subList(1, sessions.size());
+            ending.forEach(ExchangeSession::terminate);
+            Polling.await(() -> connection.poll() >= 0 && ending.stream().allMatch(ExchangeSession::isEnded));
+
+            assertEquals(
+                    "HOARDER", seat.type("participant sessions HOARDER --json").text("/sessions/99/participant"));
+            seat.type("participant sessions").says("HOARDER", "100", "99");
+            seat.type("participant sessions HOARDER").says("left-0   attached", "left-99  idle");
+            seat.type("participant remove-session HOARDER left-0").fails(1, "It is in use: attached");
+            seat.type("participant remove-session HOARDER right").fails(1, "HOARDER has no session 'right'");
+            seat.type("participant remove-session HOARDER left-1 --as BOB").fails(1, "no participant 'HOARDER'");
+            seat.type("participant remove-session --idle").fails(2, "needs a participant or --prefix");
+            seat.type("participant remove-session HOARDER left-1").says("removed HOARDER/left-1");
+            seat.type("participant remove-session HOARDER " + sessions.get(2).sessionId())
+                    .says("removed HOARDER/left-2");
+            seat.type("participant remove-session --idle --prefix left-9").says("removed: 11, kept: 0");
+            seat.type("participant remove-session HOARDER --idle").says("removed: 86, kept: 1");
         }
     }
 }
