@@ -68,6 +68,9 @@ public final class FlowRunCommand extends TallyCommand {
     @Mixin
     private FlowInstruments instruments;
 
+    @Mixin
+    private FlowProtectionOptions options;
+
     @Option(
             names = "--mode",
             paramLabel = "MODE",
@@ -114,10 +117,11 @@ public final class FlowRunCommand extends TallyCommand {
     @Override
     public Integer call() throws IOException {
         checkOptions();
-        FlowRun run = new FlowRun(flow, instruments.of(flow), out, depth);
+        FlowRun run = new FlowRun(flow, instruments.of(flow), out, depth, options.protection());
         warnOfPriceBands(run);
         RunSummary summary;
         List<String> ignored = new ArrayList<>();
+        List<String> idleAccounts = new ArrayList<>();
         try (Progress progress = progress("starting", "bytes")) {
             summary = run(run, new FlowRun.Listener() {
                 @Override
@@ -129,10 +133,18 @@ public final class FlowRunCommand extends TallyCommand {
                 public void onIgnoredColumns(List<String> names) {
                     ignored.addAll(names);
                 }
+
+                @Override
+                public void onAccountsWithoutOrders(List<String> names) {
+                    idleAccounts.addAll(names);
+                }
             });
         }
         if (!ignored.isEmpty()) {
             warn(flow + ": not a flow's columns, ignored: " + String.join(", ", ignored));
+        }
+        if (!idleAccounts.isEmpty()) {
+            warn(flow + ": accounts that only commands name, perhaps misspelt: " + String.join(", ", idleAccounts));
         }
         if (json != null) {
             JsonFile.write(json, summary);
@@ -160,8 +172,10 @@ public final class FlowRunCommand extends TallyCommand {
                 .filter(spec -> spec.priceBandPct() != FlowRow.ABSENT)
                 .map(InstrumentSpec::symbol)
                 .toList();
-        if (!banded.isEmpty()) {
-            warn(run.instruments() + ": price_band_pct is not enforced yet (" + banded.get(0)
+        if (banded.isEmpty() && run.protection().hasPriceBands()) {
+            warn(run.instruments() + ": no instrument has a price_band_pct, so --price-bands has no effect");
+        } else if (!banded.isEmpty() && !run.protection().hasPriceBands()) {
+            warn(run.instruments() + ": price_band_pct is enforced only with --price-bands (" + banded.get(0)
                     + (banded.size() == 1 ? "" : " and " + (banded.size() - 1) + " more") + ")");
         }
     }
@@ -190,6 +204,9 @@ public final class FlowRunCommand extends TallyCommand {
         if (summary.rejected() > 0) {
             say("rejected: %s", reasons(summary));
         }
+        if (summary.bustedTrades() > 0) {
+            say("busted: %,d of these trades", summary.bustedTrades());
+        }
         if (summary.log() != null && summary.log().earlier() != null) {
             report(summary.log().earlier());
         }
@@ -203,7 +220,9 @@ public final class FlowRunCommand extends TallyCommand {
         if (summary.log() != null) {
             report(summary.log());
         }
-        say("%s: trades.csv, book.csv, %ssummary.json", out, depth > 0 ? "depth.csv, " : "");
+        say(
+                "%s: trades.csv, book.csv, %s%ssummary.json",
+                out, depth > 0 ? "depth.csv, " : "", summary.bustedTrades() > 0 ? "busts.csv, " : "");
     }
 
     private void report(RunSummary.Earlier found) {

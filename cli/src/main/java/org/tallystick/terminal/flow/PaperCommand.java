@@ -64,6 +64,9 @@ public final class PaperCommand extends TallyCommand {
     @Mixin
     private FlowInstruments instruments;
 
+    @Mixin
+    private FlowProtectionOptions options;
+
     @Option(
             names = "--account",
             paramLabel = "NAME",
@@ -124,6 +127,7 @@ public final class PaperCommand extends TallyCommand {
             throw new NoSuchFileException(file.toString());
         }
         try (PaperFlow flow = PaperFlow.of(file, instruments.of(file))) {
+            flow.protect(options.protection());
             return untilCtrlC(() -> isStopped = true, LocalCluster.TIMEOUT, () -> run(flow));
         }
     }

@@ -127,7 +127,7 @@ final class FlowRunCommandTest {
         assertEquals(ExitCodes.DONE, run(flow, "--out", results), err::toString);
 
         assertEquals(
-                "tally: " + instruments + ": price_band_pct is not enforced yet (ABC and 1 more)",
+                "tally: " + instruments + ": price_band_pct is enforced only with --price-bands (ABC and 1 more)",
                 err.toString().strip());
     }
 

@@ -12,8 +12,11 @@ import org.tallystick.codecs.schema.OperatorCommand;
 
 /** The operator commands of the data dictionary in flow files: their actions, their columns, and their values as text. */
 public final class CommandColumns {
-    /** The only participant that a flow can name is its own. */
-    static final String OWN_PARTICIPANT = "FLOW";
+    /** The only participant and the only session that a flow can name are its own. */
+    static final String OWN = "FLOW";
+
+    /** The anonymous account, in rows where an empty field stands for all accounts. */
+    static final String ANONYMOUS = "(anonymous)";
 
     private static final Set<FieldKind> USER_TEXTS = Set.of(FieldKind.INSTRUMENT, FieldKind.ACCOUNT, FieldKind.TEXT);
     private static final List<CommandDefinition> COMMANDS = DataDictionary.operatorCommands().stream()
@@ -95,12 +98,16 @@ public final class CommandColumns {
         long number = command.number(parameter);
         return switch (parameter.kind()) {
             case INSTRUMENT -> instruments.get((int) number - 1).symbol();
-            case ACCOUNT -> accounts.name((int) number - 1);
-            case PARTICIPANT -> OWN_PARTICIPANT;
+            case ACCOUNT -> accountText((int) number - 1, accounts);
+            case PARTICIPANT, SESSION -> OWN;
             case PRICE, QUANTITY -> DecimalText.toString(number, decimals(command, parameter, instruments));
             case TIME -> Long.toString(number);
             default -> command.text(parameter);
         };
+    }
+
+    static String accountText(int account, NameTable accounts) {
+        return account == FlowRow.ANONYMOUS ? ANONYMOUS : accounts.name(account);
     }
 
     /** The decimals of a price or a quantity; negative where the command names no instrument. */

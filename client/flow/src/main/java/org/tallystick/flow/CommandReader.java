@@ -1,8 +1,8 @@
 package org.tallystick.flow;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Set;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
@@ -10,48 +10,30 @@ import org.tallystick.codecs.schema.OperatorCommand;
 
 /** Reads the rows of operator commands. Such a row fills only the time, the action and the columns of its parameters. */
 final class CommandReader {
-    /** Reads a symbol, an account, an amount or a time as those of orders are read; the first two as their indexes. */
-    @FunctionalInterface
-    interface Fields {
-        long read(FieldKind kind, int column, int decimals) throws FlowFormatException;
-    }
-
     private final CsvRows rows;
-    private final List<String> headers;
-    private final Instruments instruments;
-    private final Fields fields;
+    private final FieldReader fields;
 
-    /** {@code headers} are the columns that the rows know, by their numbers. */
-    CommandReader(CsvRows rows, List<String> headers, Instruments instruments, Fields fields) {
-        this.rows = rows;
-        this.headers = headers;
-        this.instruments = instruments;
+    CommandReader(FieldReader fields) {
+        this.rows = fields.rows;
         this.fields = fields;
     }
 
-    /** Reads the present row, whose action is none of {@link FlowAction#NAMED}. */
+    /** Reads the present row, whose action is none of {@link Words#ACTIONS}. */
     OperatorCommand read(int actionColumn) throws FlowFormatException {
         CommandDefinition definition = CommandColumns.find(rows.text(actionColumn));
         if (definition == null) {
-            throw rows.unexpected(
-                    actionColumn,
-                    Stream.concat(FlowAction.NAMED.stream().map(FlowAction::name), CommandColumns.actions().stream())
-                            .distinct()
-                            .collect(Collectors.joining(", ", "one of ", "")));
+            Set<String> actions = new LinkedHashSet<>();
+            Words.ACTIONS.forEach((word, action) -> actions.add(word));
+            actions.addAll(CommandColumns.actions());
+            throw rows.unexpected(actionColumn, "one of " + String.join(", ", actions));
         }
-        List<String> taken =
-                definition.parameters().stream().map(CommandParameter::flow).toList();
-        for (int column = actionColumn + 1; column < headers.size(); column++) {
-            if (!taken.contains(headers.get(column)) && !rows.isMissing(column)) {
-                throw rows.unexpected(
-                        column, "empty: " + definition.flow() + " takes only " + String.join(", ", taken));
-            }
-        }
+        fields.takeOnly(
+                definition.flow(),
+                definition.parameters().stream().map(CommandParameter::flow).toList());
         OperatorCommand command = new OperatorCommand(definition);
         for (CommandParameter parameter : definition.parameters()) {
-            int column = headers.indexOf(parameter.flow());
-            rows.checkSpelling(column);
-            if (parameter.isOptional() && rows.isEmpty(column)) {
+            int column = FieldReader.HEADERS.indexOf(parameter.flow());
+            if (parameter.isOptional() && isLeftOut(parameter, column)) {
                 continue;
             }
             read(command, parameter, column);
@@ -62,37 +44,60 @@ final class CommandReader {
         return command;
     }
 
+    /** {@code NONE} and the like mean no value, unless they are a value of the parameter. */
+    private boolean isLeftOut(CommandParameter parameter, int column) {
+        return fields.namesNothing(column)
+                && !parameter.words().contains(rows.text(column).toUpperCase(Locale.ROOT));
+    }
+
     private void read(OperatorCommand command, CommandParameter parameter, int column) throws FlowFormatException {
         switch (parameter.kind()) {
-            case INSTRUMENT, ACCOUNT -> command.set(parameter, fields.read(parameter.kind(), column, 0) + 1);
-            case PARTICIPANT -> {
-                if (!rows.isEmpty(column) && !CommandColumns.OWN_PARTICIPANT.equals(rows.text(column))) {
-                    throw rows.unexpected(column, CommandColumns.OWN_PARTICIPANT + ", the flow's own participant");
-                }
+            case INSTRUMENT -> command.set(parameter, fields.instrument(column) + 1L);
+            case ACCOUNT -> command.set(parameter, fields.namedAccount(column) + 1L);
+            case PARTICIPANT, SESSION -> {
+                fields.namesOwn(column);
                 command.set(parameter, 1);
             }
             case PRICE, QUANTITY -> {
-                int decimals = CommandColumns.decimals(command, parameter, instruments);
+                int decimals = CommandColumns.decimals(command, parameter, fields.instruments);
                 if (decimals < 0) {
                     throw rows.unexpected(column, "empty where the row has no symbol");
                 }
-                command.set(parameter, fields.read(parameter.kind(), column, decimals));
+                command.set(parameter, fields.number(column, decimals));
             }
-            case TIME -> command.set(parameter, fields.read(FieldKind.TIME, column, 0));
+            case TIME -> command.set(parameter, fields.time(column));
             default -> readPlain(command, parameter, column);
         }
     }
 
     private void readPlain(OperatorCommand command, CommandParameter parameter, int column) throws FlowFormatException {
-        String text = rows.userText(column);
         try {
-            command.set(
-                    parameter,
-                    parameter.kind() == FieldKind.TEXT ? text : text.strip().replace(' ', '_'));
+            switch (parameter.kind()) {
+                case TEXT -> command.set(parameter, rows.userText(column));
+                case ENUM, SET ->
+                    command.set(parameter, rows.text(column).strip().replace(' ', '_'));
+                default -> command.set(parameter, number(parameter, column));
+            }
         } catch (IllegalArgumentException e) {
             FlowFormatException fault = rows.unexpected(column, parameter.expected());
             fault.addSuppressed(e);
             throw fault;
         }
+    }
+
+    /** Numbers are read as all others of the file, with its decimal mark. */
+    private long number(CommandParameter parameter, int column) throws FlowFormatException {
+        long number;
+        if (parameter.kind() != FieldKind.DECIMAL) {
+            number = rows.wholeNumber(column);
+        } else if (parameter.wire().typeName().endsWith("Percent")) {
+            number = rows.percentage(column, FieldKind.DECIMALS);
+        } else {
+            number = rows.decimal(column, FieldKind.DECIMALS);
+        }
+        if (number < 0) {
+            throw rows.unexpected(column, parameter.expected());
+        }
+        return number;
     }
 }

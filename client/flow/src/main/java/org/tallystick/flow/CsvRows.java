@@ -304,6 +304,16 @@ public final class CsvRows implements AutoCloseable {
         return DecimalText.parse(plain, decimals);
     }
 
+    /** A number as {@link #decimal} gives it, which may have a percent sign behind it. */
+    long percentage(int column, int decimals) {
+        String text = text(column);
+        if (!text.endsWith("%")) {
+            return decimal(column, decimals);
+        }
+        String plain = numbers.plain(text.substring(0, text.length() - 1), decimals);
+        return plain == null ? DecimalText.NOT_A_NUMBER : DecimalText.parse(plain, decimals);
+    }
+
     /** A number as {@link #decimal} gives it, without the digits behind its last decimal. */
     public long cutDecimal(int column, int decimals) {
         long number = decimal(column, decimals);
@@ -371,9 +381,18 @@ public final class CsvRows implements AutoCloseable {
                 columns.get(column),
                 text,
                 expected
-                        + (TableStart.isName(text, columns)
+                        + (isHeaderRow(text)
                                 ? "; a second header row is here, with its columns in another order than the first"
                                 : numbers.hint(text)));
+    }
+
+    /** A value may be called like a column, as the order type LIMIT is. Only a header has several such fields. */
+    private boolean isHeaderRow(String text) {
+        return TableStart.isName(text, columns)
+                && IntStream.range(0, columns.size())
+                                .filter(column -> TableStart.isName(text(column), columns))
+                                .count()
+                        > 1;
     }
 
     /** Bytes of the file on disk up to the current row; of a compressed file in proportion. */

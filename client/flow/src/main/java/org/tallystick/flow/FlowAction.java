@@ -17,8 +17,16 @@ public enum FlowAction {
     PHASE,
     UNCROSS,
     /** Any other operator command of the data dictionary. A file has that command's own word. */
-    COMMAND;
+    COMMAND,
+    /** Replace the account's bid and ask in the symbol. Consecutive rows may form one mass quote. */
+    QUOTE,
+    /** Cancel the orders that meet all conditions of the row. */
+    CANCEL_ALL,
+    /** A step of a calendar. Consecutive rows form one request. */
+    CALENDAR,
+    /** Let time pass, so that the exchange does what is due. */
+    WAIT;
 
-    /** The actions that stand in a file by their names. */
+    /** The actions that all flows share, and that a summary always counts. Their rows have no {@link RowDetail}. */
     public static final List<FlowAction> NAMED = List.copyOf(EnumSet.range(NEW, UNCROSS));
 }

@@ -69,6 +69,7 @@ public final class FlowColumn {
     public static final FlowColumn PEG_OFFSET = of("peg_offset");
     public static final FlowColumn SELF_TRADE = of("self_trade");
     public static final FlowColumn SELF_TRADE_GROUP = of("self_trade_group");
+    public static final FlowColumn CONTINGENCY_TYPE = of("contingency_type");
 
     /** The columns that every flow file has. */
     public static final List<FlowColumn> REQUIRED = List.of(TIME_NS, ACTION, SYMBOL, CL_ORD_ID, SIDE, TYPE, PRICE, QTY);

@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.ValueRange;
+import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.TimeInForce;
 
@@ -38,32 +39,45 @@ public final class FlowReader implements AutoCloseable {
     private static final int CONTINGENCY = FlowColumn.CONTINGENCY.ordinal();
     private static final Long NO_WORD = FlowRow.ABSENT;
 
+    /** What stands behind row {@code after}: another row, the end of the file, or a fault. */
+    private record Ahead(long after, boolean isRow, FlowFormatException fault) {}
+
     /** A term that the file has, with the words or the range of its values. */
     private record Term(FlowColumn column, Words<Long> words, ValueRange range) {}
 
-    /** The columns of orders, and behind them those that only operator commands have. */
-    private static final List<String> HEADERS = Stream.concat(
-                    FlowColumn.headers(List.of(FlowColumn.values())).stream(), CommandColumns.headers().stream())
-            .distinct()
-            .toList();
-
+    private static final List<String> HEADERS = FieldReader.HEADERS;
     private static final int ORDER_COLUMNS = FlowColumn.values().length;
 
     private final CsvRows rows;
+    private final FieldReader fields;
     private final CommandReader commands;
+    private final DetailReader details;
     private final Instruments instruments;
-    private final NameTable accounts = NameTable.ofAccounts();
+
     private final boolean isExtended;
     private final Term[] terms;
+
+    /** The file's columns that no order has, and those of them that the row of an order has filled in all the same. */
+    private final int[] otherColumns;
+
+    private final Set<String> passedOver = new ConcurrentSkipListSet<>();
+
     private long timeNs;
 
-    /** The row before, if its pair or bracket goes on. */
+    /** The row before, if its message goes on. */
     private FlowRow unfinished;
+
+    /** Null, unless the row behind the last one that was given out has been split into fields. */
+    private Ahead ahead;
 
     private FlowReader(CsvRows rows, Instruments instruments) {
         this.rows = rows;
         this.instruments = instruments;
-        this.commands = new CommandReader(rows, HEADERS, instruments, this::commandField);
+        this.fields = new FieldReader(rows, instruments);
+        this.commands = new CommandReader(fields);
+        this.details = new DetailReader(fields);
+        this.otherColumns =
+                IntStream.range(ORDER_COLUMNS, HEADERS.size()).filter(rows::has).toArray();
         this.isExtended = Stream.of(columns()).anyMatch(FlowColumn::isExtended);
         this.terms = FlowColumn.TERMS.stream()
                 .filter(column -> rows.has(column.ordinal()))
@@ -91,7 +105,7 @@ public final class FlowReader implements AutoCloseable {
     public boolean read(FlowRow row) throws FlowFormatException {
         FlowRow before = unfinished;
         unfinished = null;
-        if (!rows.next()) {
+        if (!next()) {
             if (before != null) {
                 throw rows.fault("ends too early: " + rowsNeeded(before));
             }
@@ -107,28 +121,71 @@ public final class FlowReader implements AutoCloseable {
             link(row, before);
             return true;
         }
-        row.instrument = instrument(SYMBOL);
-        row.account = account(ACCOUNT);
-        row.clOrdId = whole(CL_ORD_ID, 1, Long.MAX_VALUE);
-        row.side = word(SIDE, Words.SIDES, null);
-        if (row.action == FlowAction.PHASE) {
-            row.phase = word(TYPE, Words.PHASES);
+        if (row.action.compareTo(FlowAction.COMMAND) > 0) {
+            readDetail(row, before);
         } else {
-            row.type = word(TYPE, Words.TYPES, OrdType.LIMIT);
+            readOrder(row, before);
         }
-        row.tif = word(TIF, Words.TIFS, TimeInForce.DAY);
+        return true;
+    }
+
+    private boolean next() throws FlowFormatException {
+        if (ahead == null) {
+            return rows.next();
+        }
+        Ahead found = ahead;
+        ahead = null;
+        if (found.fault != null) {
+            throw found.fault;
+        }
+        return found.isRow;
+    }
+
+    /** Only the next row tells whether a mass quote or a calendar goes on. */
+    private void readDetail(FlowRow row, FlowRow before) throws FlowFormatException {
+        if (before != null && before.contingency != null) {
+            throw rows.unexpected(ACTION, "NEW: " + rowsNeeded(before));
+        }
+        details.read(row, before);
+        if (row.action == FlowAction.QUOTE || row.action == FlowAction.CALENDAR) {
+            try {
+                ahead = new Ahead(row.number, rows.next(), null);
+            } catch (FlowFormatException e) {
+                ahead = new Ahead(row.number, false, e);
+            }
+            row.isContinued = ahead.isRow && details.continues(row);
+            unfinished = row.isContinued ? row.clone() : null;
+        }
+    }
+
+    /** Reads a row with one of the actions {@link FlowAction#NAMED}. */
+    private void readOrder(FlowRow row, FlowRow before) throws FlowFormatException {
+        row.instrument = fields.instrument(SYMBOL);
+        row.account = fields.tradingAccount(ACCOUNT);
+        row.clOrdId = fields.whole(CL_ORD_ID, 1, Long.MAX_VALUE);
+        row.side = fields.word(SIDE, Words.SIDES, null);
+        if (row.action == FlowAction.PHASE) {
+            row.phase = fields.word(TYPE, Words.PHASES);
+        } else {
+            row.type = fields.word(TYPE, Words.TYPES, OrdType.LIMIT);
+        }
+        row.tif = fields.word(TIF, Words.TIFS, TimeInForce.DAY);
         InstrumentSpec instrument = instruments.get(row.instrument);
-        row.price = number(PRICE, instrument.priceDecimals());
-        row.stopPrice = number(STOP_PRICE, instrument.priceDecimals());
-        row.qty = number(QTY, instrument.qtyDecimals());
-        row.displayQty = number(DISPLAY_QTY, instrument.qtyDecimals());
-        row.flags = rows.isEmpty(FLAGS) ? 0 : flags();
+        row.price = fields.number(PRICE, instrument.priceDecimals());
+        row.stopPrice = fields.number(STOP_PRICE, instrument.priceDecimals());
+        row.qty = fields.number(QTY, instrument.qtyDecimals());
+        row.displayQty = fields.number(DISPLAY_QTY, instrument.qtyDecimals());
+        row.flags = rows.isEmpty(FLAGS) ? 0 : fields.flags();
         if (isExtended) {
             readExtended(row, instrument);
             link(row, before);
         }
         checkComplete(row);
-        return true;
+        for (int column : otherColumns) {
+            if (!rows.isMissing(column)) {
+                passedOver.add(HEADERS.get(column));
+            }
+        }
     }
 
     /** The columns that show all of this file's rows: the usual ones, and the others as far as it has them. */
@@ -138,21 +195,18 @@ public final class FlowReader implements AutoCloseable {
                 .toArray(FlowColumn[]::new);
     }
 
-    /** The columns of this file that only operator commands have. */
+    /** The columns of this file that no order has. */
     public List<String> commandColumns() {
-        return IntStream.range(ORDER_COLUMNS, HEADERS.size())
-                .filter(rows::has)
-                .mapToObj(HEADERS::get)
-                .toList();
+        return IntStream.of(otherColumns).mapToObj(HEADERS::get).toList();
     }
 
     /** The accounts of the rows read so far, by the index that rows carry. */
     public NameTable accounts() {
-        return accounts;
+        return fields.accounts;
     }
 
     public long rowsRead() {
-        return rows.row();
+        return ahead == null ? rows.row() : ahead.after;
     }
 
     /** Bytes of the file on disk that the rows read so far take up; of a gzipped file in proportion. */
@@ -160,9 +214,14 @@ public final class FlowReader implements AutoCloseable {
         return rows.bytesRead();
     }
 
-    /** Columns that no flow has, and that were passed over. */
+    /** Columns that were passed over: those that no flow has, and those that an order so far filled in but cannot have. */
     public List<String> ignoredColumns() {
-        return rows.ignored();
+        return Stream.concat(rows.ignored().stream(), passedOver.stream()).toList();
+    }
+
+    /** The accounts that only commands have named so far. Each may be a misspelt one, whose limit or block has no effect. */
+    public List<String> accountsWithoutOrders() {
+        return fields.accountsWithoutOrders();
     }
 
     /** How the file is written: encoding, separator, numbers. */
@@ -185,18 +244,8 @@ public final class FlowReader implements AutoCloseable {
         rows.close();
     }
 
-    /** The time in a field, which is a date if its whole number is negative. */
-    private long instant(int column, long number) throws FlowFormatException {
-        long time = number < 0 ? rows.date(column) : number;
-        if (time < 0) {
-            throw rows.unexpected(
-                    column, "a whole number of nanoseconds since the Unix epoch or a date like 2024-06-10 13:30:00.5");
-        }
-        return time;
-    }
-
     private long time() throws FlowFormatException {
-        long time = instant(TIME_NS, rows.wholeNumber(TIME_NS));
+        long time = fields.instant(TIME_NS, rows.wholeNumber(TIME_NS));
         TimeUnit unit = rows.row() == 1 ? TimeText.unitOf(time) : TimeUnit.NANOSECONDS;
         if (unit != TimeUnit.NANOSECONDS) {
             throw rows.unexpected(
@@ -216,7 +265,13 @@ public final class FlowReader implements AutoCloseable {
         for (Term term : terms) {
             row.set(term.column, value(term, instrument));
         }
-        row.contingency = word(CONTINGENCY, Words.CONTINGENCIES, null);
+        row.contingency = fields.word(CONTINGENCY, Words.CONTINGENCIES, null);
+        ContingencyType link = row.contingency == null ? null : row.contingency.link;
+        long stated = row.get(FlowColumn.CONTINGENCY_TYPE);
+        if (link != null && stated != FlowRow.ABSENT && stated != link.value()) {
+            throw rows.unexpected(
+                    FlowColumn.CONTINGENCY_TYPE.ordinal(), "empty: " + row.contingency + " means " + link);
+        }
         row.clOrdText = rows.isEmpty(CL_ORD_TEXT) ? "" : rows.userText(CL_ORD_TEXT);
         if (row.clOrdText.length() > MessageLimits.MAX_CL_ORD_TEXT_LENGTH) {
             throw rows.unexpected(
@@ -227,14 +282,12 @@ public final class FlowReader implements AutoCloseable {
     private long value(Term term, InstrumentSpec instrument) throws FlowFormatException {
         int column = term.column.ordinal();
         return switch (term.column.term().kind()) {
-            case PRICE -> number(column, instrument.priceDecimals());
-            case QUANTITY -> number(column, instrument.qtyDecimals());
-            case ENUM -> word(column, term.words, NO_WORD);
-            case TIME -> {
-                long number = rows.wholeNumber(column);
-                yield rows.isEmpty(column) ? FlowRow.ABSENT : instant(column, number);
-            }
-            default -> term.range.isBounded() ? whole(column, term.range.min(), term.range.max()) : signed(term.column);
+            case PRICE -> fields.number(column, instrument.priceDecimals());
+            case QUANTITY -> fields.number(column, instrument.qtyDecimals());
+            case ENUM -> fields.word(column, term.words, NO_WORD);
+            case TIME -> fields.time(column);
+            default ->
+                term.range.isBounded() ? fields.whole(column, term.range.min(), term.range.max()) : signed(term.column);
         };
     }
 
@@ -262,7 +315,7 @@ public final class FlowReader implements AutoCloseable {
     }
 
     private long signed(FlowColumn term) throws FlowFormatException {
-        long number = number(term.ordinal(), 0);
+        long number = fields.number(term.ordinal(), 0);
         if (number == FlowRow.TOO_MANY_DECIMALS) {
             String unit = term == FlowColumn.TRAIL_OFFSET
                     ? " of ticks or basis points"
@@ -270,108 +323,6 @@ public final class FlowReader implements AutoCloseable {
             throw rows.unexpected(term.ordinal(), "a whole number" + unit);
         }
         return number;
-    }
-
-    private long commandField(FieldKind kind, int column, int decimals) throws FlowFormatException {
-        return switch (kind) {
-            case INSTRUMENT -> instrument(column);
-            case ACCOUNT -> account(column);
-            case TIME -> instant(column, rows.wholeNumber(column));
-            default -> number(column, decimals);
-        };
-    }
-
-    private int instrument(int column) throws FlowFormatException {
-        int index = instruments.find(rows.buffer(), rows.userTextStart(column), rows.end(column));
-        if (index < 0) {
-            throw rows.unexpected(column, "a symbol of the instruments file");
-        }
-        return index;
-    }
-
-    private int account(int column) throws FlowFormatException {
-        if (rows.isEmpty(column)) {
-            return FlowRow.ANONYMOUS;
-        }
-        byte[] bytes = rows.buffer();
-        int start = rows.userTextStart(column);
-        int end = rows.end(column);
-        int known = accounts.find(bytes, start, end);
-        if (known >= 0) {
-            return known;
-        }
-        if (!NameTable.isName(bytes, start, end)) {
-            throw rows.unexpected(
-                    column, "an account name of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
-        }
-        return accounts.add(bytes, start, end);
-    }
-
-    private long whole(int column, long least, long greatest) throws FlowFormatException {
-        long number = rows.wholeNumber(column);
-        if (rows.isEmpty(column)) {
-            return FlowRow.ABSENT;
-        }
-        if (number < least || number > greatest) {
-            throw rows.unexpected(column, "a whole number from " + least + " to " + greatest);
-        }
-        return number;
-    }
-
-    private <T> T word(int column, Words<T> words) throws FlowFormatException {
-        T value = words.find(rows.buffer(), rows.start(column), rows.end(column));
-        if (value == null) {
-            throw rows.unexpected(column, words.expected());
-        }
-        return value;
-    }
-
-    private <T> T word(int column, Words<T> words, T missing) throws FlowFormatException {
-        if (rows.isEmpty(column)) {
-            return missing;
-        }
-        T value = words.find(rows.buffer(), rows.start(column), rows.end(column));
-        return value == null && rows.isMissing(column) ? missing : value == null ? word(column, words) : value;
-    }
-
-    private long number(int column, int decimals) throws FlowFormatException {
-        if (rows.isEmpty(column)) {
-            return FlowRow.ABSENT;
-        }
-        long number = rows.decimal(column, decimals);
-        if (rows.isEmpty(column)) {
-            return FlowRow.ABSENT;
-        }
-        if (number == DecimalText.NOT_A_NUMBER) {
-            String example =
-                    decimals == 0 ? "1808" : "1808." + "08".repeat(decimals).substring(0, decimals);
-            throw rows.unexpected(column, "a decimal number like " + example);
-        }
-        if (number == DecimalText.TOO_LARGE) {
-            throw rows.unexpected(
-                    column,
-                    "a number that 64 bits can hold: with " + decimals + " decimals up to "
-                            + DecimalText.toString(DecimalText.MAX_VALUE, decimals));
-        }
-        return number;
-    }
-
-    private int flags() throws FlowFormatException {
-        byte[] bytes = rows.buffer();
-        int end = rows.end(FLAGS);
-        int flags = 0;
-        int start = rows.start(FLAGS);
-        for (int at = start; at <= end; at++) {
-            if (at == end || bytes[at] == '+') {
-                Integer flag = Words.FLAGS.find(bytes, start, at);
-                if (flag == null) {
-                    throw rows.unexpected(FLAGS, Words.FLAGS.expected() + ", or several with + between");
-                }
-                flags |= flag;
-                start = at + 1;
-            }
-        }
-        return flags;
     }
 
     private void checkComplete(FlowRow row) throws FlowFormatException {

@@ -1,5 +1,7 @@
 package org.tallystick.flow;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -58,9 +60,15 @@ public final class FlowRow implements Cloneable {
 
     /**
      * With {@link FlowAction#COMMAND} the command and all its values, else null. Its instrument and its account are their
-     * indexes plus 1, and its participant is 1.
+     * indexes plus 1, and its participant and its session are 1.
      */
     public OperatorCommand command;
+
+    /** Of a quote, a mass cancel by conditions or a step of a calendar, else null. */
+    public RowDetail detail;
+
+    /** Whether the next row continues this mass quote or calendar. */
+    public boolean isContinued;
 
     public long price;
     public long stopPrice;
@@ -76,7 +84,7 @@ public final class FlowRow implements Cloneable {
     /** Null unless the row is an order of a pair or bracket. */
     public Contingency contingency;
 
-    /** A copy of the row before in the same pair or bracket, or null. So the last row has the whole message. */
+    /** A copy of the row before in the same message, or null. So the last row has the whole message. */
     public FlowRow linked;
 
     /** The values of the {@link FlowColumn#TERMS}; null until the row first has one, since most rows never do. */
@@ -102,7 +110,6 @@ public final class FlowRow implements Cloneable {
         type = OrdType.LIMIT;
         tif = TimeInForce.DAY;
         phase = null;
-        command = null;
         price = ABSENT;
         stopPrice = ABSENT;
         qty = ABSENT;
@@ -115,14 +122,17 @@ public final class FlowRow implements Cloneable {
 
     private void clearExtended() {
         statedTerms = 0;
+        command = null;
+        detail = null;
+        isContinued = false;
         clOrdText = "";
         contingency = null;
         linked = null;
     }
 
-    /** Whether it has a term, a text id or a contingency. */
+    /** Whether it has a term, a text id, a contingency, a command or a detail. */
     public boolean isExtended() {
-        return statedTerms != 0 || !clOrdText.isEmpty() || contingency != null;
+        return statedTerms != 0 || !clOrdText.isEmpty() || contingency != null || command != null || detail != null;
     }
 
     /** The value of one of the {@link FlowColumn#TERMS}, or {@link #ABSENT}. That of an enumeration is its {@code value()}. */
@@ -155,18 +165,28 @@ public final class FlowRow implements Cloneable {
         return null;
     }
 
-    /** False if further rows of its pair or bracket follow. */
+    /** False if further rows of its message follow. */
     public boolean endsMessage() {
-        return contingency == null || position() == contingency.rows;
+        return contingency == null ? !isContinued : position() == contingency.rows;
     }
 
-    /** Its place in its pair or bracket, from 1. */
+    /** Its place in its message, from 1. */
     public int position() {
         return linked == null ? 1 : linked.position() + 1;
     }
 
+    /** The rows of its message up to this one, the first in front. */
+    public List<FlowRow> message() {
+        List<FlowRow> rows = new ArrayList<>();
+        for (FlowRow row = this; row != null; row = row.linked) {
+            rows.add(0, row);
+        }
+        return rows;
+    }
+
     public boolean hasTooManyDecimals() {
-        return command != null && CommandColumns.tooFine(command) != null
+        return detail instanceof RowDetail.Quote quote && (quote.hasTooFinePrice() || quote.hasTooFineQty())
+                || command != null && CommandColumns.tooFine(command) != null
                 || price == TOO_MANY_DECIMALS
                 || stopPrice == TOO_MANY_DECIMALS
                 || qty == TOO_MANY_DECIMALS

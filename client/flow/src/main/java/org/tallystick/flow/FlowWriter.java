@@ -47,7 +47,7 @@ public final class FlowWriter implements AutoCloseable {
         return create(file, instruments, accounts, List.of(), optional);
     }
 
-    /** The same with columns that only operator commands have, which come last. */
+    /** The same with columns that no order has, which come last. */
     public static FlowWriter create(
             Path file, Instruments instruments, NameTable accounts, List<String> commandColumns, FlowColumn... optional)
             throws IOException {
@@ -62,7 +62,9 @@ public final class FlowWriter implements AutoCloseable {
     /** Writes one row without its number; refuses a field without a column, and numbers of too many decimals. */
     public void write(FlowRow row) {
         check(row);
-        if (row.command == null) {
+        if (row.detail != null || row.action == FlowAction.WAIT) {
+            DetailColumns.write(row, headers, instruments, accounts, csv);
+        } else if (row.command == null) {
             for (FlowColumn column : columns) {
                 put(column, row);
             }
@@ -89,7 +91,7 @@ public final class FlowWriter implements AutoCloseable {
             case "symbol" -> csv.userText(instrument.symbol());
             case "account" -> text(accounts.name(row.account));
             case "cl_ord_id" -> number(row.clOrdId, 0);
-            case "side" -> csv.text(row.side == null ? "" : row.side == Side.BUY ? "B" : "S");
+            case "side" -> csv.text(side(row.side));
             case "type" -> csv.text(isNew ? row.type.name() : row.phase == null ? "" : row.phase.name());
             case "tif" -> csv.text(isNew && row.tif != TimeInForce.DAY ? row.tif.name() : "");
             case "price" -> number(row.price, instrument.priceDecimals());
@@ -126,7 +128,11 @@ public final class FlowWriter implements AutoCloseable {
         }
     }
 
-    private static String flags(int flags) {
+    static String side(Side side) {
+        return side == null ? "" : side == Side.BUY ? "B" : "S";
+    }
+
+    static String flags(int flags) {
         StringJoiner words = new StringJoiner("+");
         Words.FLAGS.forEach((word, flag) -> {
             if ((flags & flag) != 0) {

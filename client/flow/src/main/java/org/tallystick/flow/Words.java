@@ -2,9 +2,11 @@ package org.tallystick.flow;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
@@ -13,7 +15,7 @@ import org.tallystick.codecs.types.TradingPhase;
 
 /** The words that a column of a flow may hold, the frequent ones first, and their values. */
 final class Words<T> {
-    static final Words<FlowAction> ACTIONS = ofNames(FlowAction.NAMED);
+    static final Words<FlowAction> ACTIONS = ofNames(List.copyOf(EnumSet.complementOf(EnumSet.of(FlowAction.COMMAND))));
     static final Words<Side> SIDES = new Words<>(
             List.of("B", "S", "BUY", "SELL", "BID", "ASK"),
             List.of(Side.BUY, Side.SELL, Side.BUY, Side.SELL, Side.BUY, Side.SELL));
@@ -42,11 +44,16 @@ final class Words<T> {
             TradingPhase.CONTINUOUS,
             TradingPhase.CLOSING_AUCTION,
             TradingPhase.HALTED,
-            TradingPhase.CLOSED));
+            TradingPhase.CLOSED,
+            TradingPhase.VOLATILITY_AUCTION,
+            TradingPhase.REOPENING_AUCTION));
     static final Words<Integer> FLAGS = new Words<>(
             List.of("POST_ONLY", "REDUCE_ONLY", "SHORT"),
             List.of(FlowRow.POST_ONLY, FlowRow.REDUCE_ONLY, FlowRow.SHORT));
-    static final Words<Contingency> CONTINGENCIES = ofNames(List.of(Contingency.values()));
+    static final Words<Contingency> CONTINGENCIES = ofNames(List.of(Contingency.values()))
+            .with("ONE_CANCELS_OTHER", Contingency.OCO)
+            .with("ONE_REDUCES_OTHER", Contingency.ORO)
+            .with("ONE_TRIGGERS_OTHER", Contingency.OTO);
 
     private final List<String> words;
     private final byte[][] bytes;
@@ -62,6 +69,13 @@ final class Words<T> {
 
     private static <E extends Enum<E>> Words<E> ofNames(List<E> values) {
         return new Words<>(values.stream().map(Enum::name).toList(), values);
+    }
+
+    /** Adds another word for one of the values. */
+    private Words<T> with(String word, T value) {
+        return new Words<>(
+                Stream.concat(words.stream(), Stream.of(word)).toList(),
+                Stream.concat(values.stream(), Stream.of(value)).toList());
     }
 
     /** The values of a field that is an enumeration. */

@@ -233,8 +233,8 @@ final class FlowReaderTest {
                     -1,NEW,ABC,1,B,LIMIT,1,1           | time_ns: "-1" is not a whole number of nanoseconds since the Unix epoch or a date like 2024-06-10 13:30:00.5
                     ,NEW,ABC,1,B,LIMIT,1,1             | time_ns: empty, must be a whole number of nanoseconds since the Unix epoch or a date like 2024-06-10 13:30:00.5
                     4,NEW,ABC,1,B,LIMIT,1,1            | time_ns: "4" is not a time at or after the row before, 5
-                    5,BUY,ABC,1,B,LIMIT,1,1            | action: "BUY" is not one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, SELF_TRADE_DEFAULT
-                    5,,ABC,1,B,LIMIT,1,1               | action: empty, must be one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, SELF_TRADE_DEFAULT
+                    5,BUY,ABC,1,B,LIMIT,1,1            | action: "BUY" is not one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES
+                    5,,ABC,1,B,LIMIT,1,1               | action: empty, must be one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES
                     5,NEW,ABD,1,B,LIMIT,1,1            | symbol: "ABD" is not a symbol of the instruments file
                     5,NEW,,1,B,LIMIT,1,1               | symbol: empty, must be a symbol of the instruments file
                     5,NEW,ABC,0,B,LIMIT,1,1            | cl_ord_id: "0" is not a whole number from 1 to 9223372036854775807
@@ -246,8 +246,8 @@ final class FlowReaderTest {
                     5,NEW,ABC,1,X,LIMIT,1,1            | side: "X" is not one of B, S
                     5,NEW,ABC,1,,LIMIT,1,1             | side: empty, must be B or S
                     5,NEW,ABC,1,B,CONTINUOUS,1,1       | type: "CONTINUOUS" is not one of LIMIT, MARKET, STOP, STOP_LIMIT, TRAILING_STOP, MARKET_TO_LIMIT, PEGGED, DARK, DARK_ABOVE, DARK_BELOW
-                    5,PHASE,ABC,,,LIMIT,,              | type: "LIMIT" is not one of PRE_OPEN, OPENING_AUCTION, CONTINUOUS, CLOSING_AUCTION, HALTED, CLOSED
-                    5,PHASE,ABC,,,,,                   | type: empty, must be one of PRE_OPEN, OPENING_AUCTION, CONTINUOUS, CLOSING_AUCTION, HALTED, CLOSED
+                    5,PHASE,ABC,,,LIMIT,,              | type: "LIMIT" is not one of PRE_OPEN, OPENING_AUCTION, CONTINUOUS, CLOSING_AUCTION, HALTED, CLOSED, VOLATILITY_AUCTION, REOPENING_AUCTION
+                    5,PHASE,ABC,,,,,                   | type: empty, must be one of PRE_OPEN, OPENING_AUCTION, CONTINUOUS, CLOSING_AUCTION, HALTED, CLOSED, VOLATILITY_AUCTION, REOPENING_AUCTION
                     5,NEW,ABC,1,B,LIMIT,1 2,1          | price: "1 2" is not a decimal number like 1808.08
                     5,NEW,ABC,1,B,LIMIT,92233720368547758.08,1 | price: "92233720368547758.08" is not a number that 64 bits can hold: with 2 decimals up to 92233720368547758.07
                     5,NEW,ABC,1,B,LIMIT,1,ten          | qty: "ten" is not a decimal number like 1808

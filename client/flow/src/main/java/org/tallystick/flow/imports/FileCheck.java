@@ -177,6 +177,9 @@ public final class FileCheck {
                     }
                 }
             }
+            reader.accountsWithoutOrders()
+                    .forEach(account ->
+                            problem(file + ": only commands name the account " + account + "; is it misspelt?"));
             return new Finding(
                     "a flow" + (beside == null ? "" : "; its instruments are in " + beside),
                     null,

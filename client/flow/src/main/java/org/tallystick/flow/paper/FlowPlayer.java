@@ -21,9 +21,10 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
-import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.run.FlowGenesis;
+import org.tallystick.flow.run.FlowProtection;
+import org.tallystick.flow.run.ImpliedRows;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.flow.run.RowSender;
 
@@ -46,6 +47,7 @@ public final class FlowPlayer implements AutoCloseable {
     private final MarketClient client;
     private ExchangeSession session;
     private RowSender sender;
+    private ImpliedRows implied;
     private boolean hasNext;
     private int lastAccount;
     private int lastParticipant = OPERATOR_ID;
@@ -75,6 +77,10 @@ public final class FlowPlayer implements AutoCloseable {
     }
 
     private void begin() throws IOException {
+        implied = flow.implied == null ? new ImpliedRows(flow.instruments, FlowProtection.NONE) : flow.implied;
+        if (clock == ClockMode.LOG) {
+            implied.keepReserve();
+        }
         hasNext = flow.rows.read(next);
         long startNs = hasNext ? next.timeNs : 0;
         client.begin(
@@ -88,6 +94,11 @@ public final class FlowPlayer implements AutoCloseable {
             @Override
             protected int accountId(int index) {
                 return flowAccounts.getInt(index);
+            }
+
+            @Override
+            protected long exchangeTime(long timeNs) {
+                return clock == ClockMode.LOG && timeNs != FlowRow.ABSENT ? timeOfDay(timeNs) : timeNs;
             }
         };
         for (int i = 0; i < flow.instruments.count(); i++) {
@@ -173,12 +184,16 @@ public final class FlowPlayer implements AutoCloseable {
     }
 
     private void sendNext() throws IOException {
-        session.transactTimeNs(next.timeNs);
+
         while (flowAccounts.size() <= (next.command == null ? next.account : flow.accounts.count() - 1)) {
             flowAccounts.addInt(defineAccount(OPERATOR_ID, flow.accounts.name(flowAccounts.size())));
         }
+        for (FlowRow row : implied.before(next)) {
+            require("calendar or the price bands", ask(() -> sender.sendTimed(row)));
+        }
+        session.transactTimeNs(next.timeNs);
         if (RowSender.isSent(next)) {
-            moveExpiries();
+
             if (next.action != FlowAction.PHASE) {
                 client.send(() -> sender.sendTimed(next));
             } else if (ask(() -> sender.sendTimed(next)) == RejectReason.BOOK_CROSSED) {
@@ -193,16 +208,10 @@ public final class FlowPlayer implements AutoCloseable {
         hasNext = flow.rows.read(next);
     }
 
-    /** Under the time of day, an order gets its recorded lifetime at the present speed. */
-    private void moveExpiries() {
-        for (FlowRow row = next; clock == ClockMode.LOG && row != null; row = row.linked) {
-            long expireNs = row.get(FlowColumn.EXPIRE_NS);
-            if (expireNs != FlowRow.ABSENT) {
-                double speed = pace.speed() > 0 && Double.isFinite(pace.speed()) ? pace.speed() : 1;
-                row.set(FlowColumn.EXPIRE_NS, (long)
-                        (System.currentTimeMillis() * 1e6 + (expireNs - row.timeNs) / speed));
-            }
-        }
+    /** Under the time of day, an expiry or a step is as far away as recorded, at the present speed. */
+    private long timeOfDay(long timeNs) {
+        double speed = pace.speed() > 0 && Double.isFinite(pace.speed()) ? pace.speed() : 1;
+        return (long) (System.currentTimeMillis() * 1e6 + (timeNs - next.timeNs) / speed);
     }
 
     /** Waits until the exchange has applied all rows sent, and returns the number of its last event. */

@@ -14,6 +14,8 @@ import org.tallystick.flow.NameTable;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.imports.FlowImport;
 import org.tallystick.flow.imports.Importer;
+import org.tallystick.flow.run.FlowProtection;
+import org.tallystick.flow.run.ImpliedRows;
 
 /** The rows that make the other side of a paper market: of a file, an importer or a generator. It is played once. */
 public final class PaperFlow implements Closeable {
@@ -25,6 +27,7 @@ public final class PaperFlow implements Closeable {
     final NameTable accounts;
     final Rows rows;
     private final Closeable source;
+    ImpliedRows implied;
 
     private PaperFlow(Instruments instruments, NameTable accounts, Rows rows, Closeable source) {
         this.instruments = instruments;
@@ -64,6 +67,12 @@ public final class PaperFlow implements Closeable {
             IoUtil.delete(folder.toFile(), true);
             throw e;
         }
+    }
+
+    /** Lets the market follow a calendar file, or keep the price bands of its instruments. Call it before the flow is played. */
+    public PaperFlow protect(FlowProtection protection) throws IOException {
+        implied = new ImpliedRows(instruments, protection);
+        return this;
     }
 
     /** The instruments; the exchange numbers them from 1, in this order. */

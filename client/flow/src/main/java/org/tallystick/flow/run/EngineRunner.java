@@ -12,6 +12,7 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.FrameReader;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.Instruments;
@@ -33,14 +34,21 @@ public final class EngineRunner {
     public RunSummary run() throws IOException {
         long beganNs = System.nanoTime();
         Instruments instruments = InstrumentsFile.read(run.instruments());
+        ImpliedRows implied = new ImpliedRows(instruments, run.protection());
         FlowReader reader = FlowReader.open(run.flow(), instruments);
-        listener.onIgnoredColumns(reader.ignoredColumns());
+
         RowLedger ledger = new RowLedger();
         try (RowBatches batches = new RowBatches(reader);
                 RunFiles files = new RunFiles(run, ledger, SESSION, 0);
                 FrameRelay relay = new FrameRelay(files)) {
             EngineSession session = new EngineSession(relay);
-            RowFeed feed = new RowFeed(session, FlowNumbers.FIRST, ledger, LongSupplier::getAsLong);
+            RowFeed feed = new RowFeed(
+                    session,
+                    FlowNumbers.FIRST,
+                    ledger,
+                    implied,
+                    MessageLimits.MAX_RULES_VERSION,
+                    LongSupplier::getAsLong);
             RowBatches.Batch batch = batches.next();
             session.open(FlowGenesis.parameters(batch.startNs()));
             session.transactTimeNs(batch.startNs());
@@ -48,12 +56,15 @@ public final class EngineRunner {
             for (; batch != null; batch = batches.next()) {
                 feed.defineAccounts(batch.newAccounts);
                 for (int i = 0; i < batch.count; i++) {
+                    feed.prepare(batch.rows[i]);
                     if (feed.count(batch.rows[i])) {
                         feed.send(batch.rows[i]);
                     }
                 }
                 listener.onProgress("running", batch.bytesRead, reader.fileLength());
             }
+            listener.onIgnoredColumns(reader.ignoredColumns());
+            listener.onAccountsWithoutOrders(reader.accountsWithoutOrders());
             relay.drain();
             long marketHash = session.engine().marketHash();
             long stateHash = session.engine().stateHash();

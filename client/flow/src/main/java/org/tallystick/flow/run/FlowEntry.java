@@ -15,6 +15,7 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -22,6 +23,8 @@ import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
@@ -45,6 +48,7 @@ final class FlowEntry implements AutoCloseable {
     private ExchangeSession session;
     private String participant = FlowGenesis.OPERATOR;
     private FlowNumbers numbers = FlowNumbers.FIRST;
+    private int rulesVersion = MessageLimits.MAX_RULES_VERSION;
 
     /** Null for the first flow. */
     private EarlierFlows earlier;
@@ -100,6 +104,7 @@ final class FlowEntry implements AutoCloseable {
             }
             readTo(hashes.eventSeq() + 1, events);
             numbers = earlier.numbersFor(instruments, startNs);
+            rulesVersion = earlier.rulesVersion;
             if (numbers.participantId() == FlowNumbers.FIRST.participantId()) {
                 earlier = null;
             } else {
@@ -134,8 +139,20 @@ final class FlowEntry implements AutoCloseable {
         return session;
     }
 
+    String participant() {
+        return participant;
+    }
+
     FlowNumbers numbers() {
         return numbers;
+    }
+
+    int rulesVersion() {
+        return rulesVersion;
+    }
+
+    long earlierOpenOrders() {
+        return earlier == null ? 0 : earlier.market.openOrders();
     }
 
     /** Number of the last event before the flow. */
@@ -145,9 +162,7 @@ final class FlowEntry implements AutoCloseable {
 
     /** What the flow found, null for the first one. */
     RunSummary.Earlier earlier() {
-        return earlier == null
-                ? null
-                : new RunSummary.Earlier(participant, earlier.market.openOrders(), numbers.timeShiftNs());
+        return earlier == null ? null : new RunSummary.Earlier(participant, earlierOpenOrders(), numbers.timeShiftNs());
     }
 
     @Override
@@ -171,6 +186,7 @@ final class FlowEntry implements AutoCloseable {
         private final AccountDefinedDecoder account = new AccountDefinedDecoder();
         private final InstrumentDefinedDecoder instrument = new InstrumentDefinedDecoder();
 
+        private final TradeDecoder trade = new TradeDecoder();
         private final MarketReplica market = new MarketReplica(false);
         private final Map<String, InstrumentSpec> specBySymbol = new HashMap<>();
         private final Map<String, Integer> idBySymbol = new HashMap<>();
@@ -181,6 +197,8 @@ final class FlowEntry implements AutoCloseable {
         private int lastInstrument;
         private long timeNs;
         private long lastSeq;
+        private long lastTrade;
+        private int rulesVersion;
 
         @Override
         public void onBegin(FrameHeaderDecoder frame) {
@@ -196,7 +214,14 @@ final class FlowEntry implements AutoCloseable {
                     genesis.wrapAndApplyHeader(buffer, offset, header);
                     clockMode = genesis.clockMode();
                     operator = genesis.operator();
+                    rulesVersion = genesis.rulesVersion();
                 }
+                case RulesUpgradedDecoder.TEMPLATE_ID ->
+                    rulesVersion = new RulesUpgradedDecoder()
+                            .wrapAndApplyHeader(buffer, offset, header)
+                            .rulesVersion();
+                case TradeDecoder.TEMPLATE_ID ->
+                    lastTrade = trade.wrapAndApplyHeader(buffer, offset, header).tradeId();
                 case ParticipantDefinedDecoder.TEMPLATE_ID -> {
                     participant.wrapAndApplyHeader(buffer, offset, header);
                     lastParticipant = Math.max(lastParticipant, participant.participantId());
@@ -250,9 +275,10 @@ final class FlowEntry implements AutoCloseable {
             if (lastInstrument == 0 && lastParticipant == FlowNumbers.FIRST.participantId()) {
                 // Nothing but the genesis: this flow's own, of which the answer was lost, or that of one that went no
                 // further.
-                return new FlowNumbers(lastParticipant, lastAccount, null, 0, daysAfter(startNs));
+                return new FlowNumbers(lastParticipant, lastAccount, null, 0, daysAfter(startNs), 0);
             }
-            return new FlowNumbers(lastParticipant + 1, lastAccount, ids, lastInstrument, daysAfter(startNs));
+            return new FlowNumbers(
+                    lastParticipant + 1, lastAccount, ids, lastInstrument, daysAfter(startNs), lastTrade);
         }
 
         private static InstrumentSpec spec(InstrumentDefinedDecoder event) {

@@ -2,9 +2,14 @@ package org.tallystick.flow.run;
 
 /** The numbers and times that a flow has behind those of others; null ids of instruments stand for 1, 2 and so on. */
 record FlowNumbers(
-        int participantId, int accountsBefore, int[] instrumentIds, int instrumentsBefore, long timeShiftNs) {
+        int participantId,
+        int accountsBefore,
+        int[] instrumentIds,
+        int instrumentsBefore,
+        long timeShiftNs,
+        long tradesBefore) {
     /** Those of the first flow of an exchange. */
-    static final FlowNumbers FIRST = new FlowNumbers(1, 0, null, 0, 0);
+    static final FlowNumbers FIRST = new FlowNumbers(1, 0, null, 0, 0, 0);
 
     int instrumentId(int index) {
         return instrumentIds == null ? index + 1 : instrumentIds[index];

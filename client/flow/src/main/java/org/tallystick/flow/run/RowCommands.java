@@ -1,6 +1,9 @@
 package org.tallystick.flow.run;
 
-import java.util.function.IntUnaryOperator;
+import java.util.List;
+import org.tallystick.client.order.MassCancelBuilder;
+import org.tallystick.client.order.QuoteBuilder;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -8,15 +11,16 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.CommandColumns;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.RowDetail;
 
-/** Turns a row into an operator command that has the exchange's numbers and times. */
+/** Sends the rows that are no single orders, with the exchange's numbers and times. */
 final class RowCommands {
     private RowCommands() {}
 
-    /** {@code accountIds} gives the number of an account by its index in the flow. */
-    static OperatorCommand of(FlowRow row, FlowNumbers numbers, IntUnaryOperator accountIds) {
+    static long command(FlowRow row, RowSender to) {
+        FlowNumbers numbers = to.numbers;
         OperatorCommand command = row.command == null ? ofFields(row) : row.command.copy();
-        long shiftNs = numbers.timeShiftNs();
+
         for (CommandParameter parameter : command.definition().parameters()) {
             long value = command.number(parameter);
             if (value != OperatorCommand.ABSENT) {
@@ -24,14 +28,77 @@ final class RowCommands {
                         parameter,
                         switch (parameter.kind()) {
                             case INSTRUMENT -> numbers.instrumentId((int) value - 1);
-                            case ACCOUNT -> accountIds.applyAsInt((int) value - 1);
+                            case ACCOUNT -> to.accountId((int) value - 1);
                             case PARTICIPANT -> numbers.participantId();
-                            case TIME -> Math.min(value, Long.MAX_VALUE - shiftNs) + shiftNs;
-                            default -> value;
+                            case SESSION -> to.sessionId();
+                            case TIME -> to.exchangeTime(value);
+                            default ->
+                                "tradeId".equals(parameter.wire().name())
+                                        ? Math.min(value, Long.MAX_VALUE - numbers.tradesBefore())
+                                                + numbers.tradesBefore()
+                                        : value;
                         });
             }
         }
-        return command;
+        return to.session.command(command);
+    }
+
+    static long quote(FlowRow last, RowSender to) {
+        List<FlowRow> rows = last.message();
+        FlowRow first = rows.get(0);
+        QuoteBuilder message = to.session
+                .quote(to.numbers.instrumentId(first.instrument))
+                .account(to.accountId(first.account))
+                .id(first.clOrdId);
+        if ((first.flags & FlowRow.POST_ONLY) != 0) {
+            message.postOnly();
+        }
+        if ((first.flags & FlowRow.SHORT) != 0) {
+            message.shortSale();
+        }
+        for (FlowRow row : rows) {
+            if (row.linked != null) {
+                message.and(to.numbers.instrumentId(row.instrument));
+            }
+            RowDetail.Quote quote = (RowDetail.Quote) row.detail;
+            message.bid(quote.bidQty(), quote.bidPrice()).ask(quote.askQty(), quote.askPrice());
+        }
+        return message.send();
+    }
+
+    static long cancelAll(FlowRow row, RowSender to) {
+        RowDetail.Conditions conditions = (RowDetail.Conditions) row.detail;
+        MassCancelBuilder request =
+                to.session.cancelWhere().id(Math.max(1, row.number)).side(row.side);
+        if (conditions.hasAccount()) {
+            request.account(to.accountId(row.account));
+        }
+        if (conditions.hasInstrument()) {
+            request.instrument(to.numbers.instrumentId(row.instrument));
+        }
+        if (conditions.hasSession()) {
+            request.session(to.sessionId());
+        }
+        if (conditions.ofAllParticipants()) {
+            request.allParticipants();
+        }
+        if (!conditions.clOrdIds().isEmpty()) {
+            request.clOrdIds(
+                    conditions.clOrdIds().stream().mapToLong(Long::longValue).toArray());
+        }
+        return request.send();
+    }
+
+    static long calendar(FlowRow last, RowSender to) {
+        List<RowDetail.Step> rows =
+                last.message().stream().map(row -> (RowDetail.Step) row.detail).toList();
+        List<ScheduledStep> steps = rows.stream()
+                .filter(step -> step.phase() != null)
+                .map(step -> new ScheduledStep(
+                        to.exchangeTime(step.timeNs()), step.phase(), (int) Math.max(0, step.randomEndSeconds())))
+                .toList();
+        return to.session.calendar(
+                rows.get(0).calendar(), to.exchangeTime(rows.get(0).fromNs()), steps);
     }
 
     /** Importers and generators state phases and uncrosses in the row's own fields. */

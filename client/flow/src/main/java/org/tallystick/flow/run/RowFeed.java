@@ -19,16 +19,32 @@ final class RowFeed extends RowSender {
         long send(LongSupplier message) throws IOException;
     }
 
+    /** The version of the rules that brought quotes, calendars, links and most commands. */
+    private static final int PROTECTED_RULES = 3;
+
     private final RowLedger ledger;
+    private final ImpliedRows implied;
+    private final int rulesVersion;
     private final Outlet outlet;
     private final long[] rowsByAction = new long[FlowAction.values().length];
     private final Map<RejectReason, Long> refused = new EnumMap<>(RejectReason.class);
     private long rows;
     private int accounts;
 
-    RowFeed(ExchangeCommands session, FlowNumbers numbers, RowLedger ledger, Outlet outlet) {
+    RowFeed(
+            ExchangeCommands session,
+            FlowNumbers numbers,
+            RowLedger ledger,
+            ImpliedRows implied,
+            int rulesVersion,
+            Outlet outlet) {
         super(session, numbers);
         this.ledger = ledger;
+        this.implied = implied;
+        this.rulesVersion = rulesVersion;
+        if (rulesVersion < PROTECTED_RULES) {
+            implied.keepReserve();
+        }
         this.outlet = outlet;
     }
 
@@ -64,11 +80,34 @@ final class RowFeed extends RowSender {
         return isSent;
     }
 
+    /** Sends what has to come ahead of a row. */
+    void prepare(FlowRow row) throws IOException {
+        List<FlowRow> ahead = implied.before(row);
+        for (int i = 0; i < ahead.size(); i++) {
+            send(ahead.get(i));
+        }
+    }
+
     void send(FlowRow row) throws IOException {
+        if (rulesVersion < PROTECTED_RULES && needsProtectedRules(row)) {
+            throw new IOException((row.number == RowLedger.NONE ? "a calendar or a price band" : "row " + row.number)
+                    + " needs version " + PROTECTED_RULES + " of the rules, but the exchange follows version "
+                    + rulesVersion
+                    + ": run tally cluster upgrade, or run the flow on a new cluster or folder");
+        }
         ledger.sent(session.nextClientSeq(), row.number);
+        if (row.detail != null) {
+            ledger.sentTogether(session.nextClientSeq(), row.position());
+        }
         if (trySend(row) < 0) {
             outlet.send(() -> trySend(row));
         }
+    }
+
+    private static boolean needsProtectedRules(FlowRow row) {
+        return row.detail != null
+                || row.command != null && row.command.definition().rules() >= PROTECTED_RULES
+                || row.contingency != null && row.contingency.link != null;
     }
 
     long rows() {

@@ -11,7 +11,10 @@ final class RowLedger {
     /** Messages from a number on whose rows rise with them; those without a row have {@link #NONE}. */
     private record Stretch(long firstSeq, long firstRow) {}
 
+    private record Together(long clientSeq, int rows) {}
+
     private final Queue<Stretch> sent = new ConcurrentLinkedQueue<>();
+    private final Queue<Together> together = new ConcurrentLinkedQueue<>();
     private long nextSeq;
     private long nextRow;
     private Stretch current = new Stretch(0, NONE);
@@ -23,6 +26,20 @@ final class RowLedger {
         }
         nextSeq = clientSeq + 1;
         nextRow = row == NONE ? NONE : row + 1;
+    }
+
+    /** Notes how many rows a mass quote or a calendar has, which its refusal does not tell. */
+    void sentTogether(long clientSeq, int rows) {
+        together.add(new Together(clientSeq, rows));
+    }
+
+    /** That number of rows, or 0 for another message; the numbers that are asked for rise. */
+    int rowsTogether(long clientSeq) {
+        while (!together.isEmpty() && together.peek().clientSeq < clientSeq) {
+            together.remove();
+        }
+        Together next = together.peek();
+        return next != null && next.clientSeq == clientSeq ? next.rows : 0;
     }
 
     /** Row of a message; the numbers that are asked for rise. */

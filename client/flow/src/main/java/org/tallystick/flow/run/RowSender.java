@@ -1,6 +1,7 @@
 package org.tallystick.flow.run;
 
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.MessageLimits;
@@ -13,6 +14,7 @@ import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
+import org.tallystick.flow.RowDetail;
 
 /**
  * Turns rows into messages of one session, whose participant operates the exchange and owns all accounts of the flow.
@@ -59,8 +61,16 @@ public class RowSender {
             case REDUCE -> whyNotSent(FlowRow.ABSENT, row.qty);
             case UNCROSS -> whyNotSent(row.price, FlowRow.ABSENT);
             case COMMAND -> RowCommands.whyNotSent(row.command);
-            case CANCEL, MASS_CANCEL, PHASE -> RejectReason.NONE;
+            case QUOTE -> whyNotSent((RowDetail.Quote) row.detail);
+            case CANCEL, MASS_CANCEL, PHASE, CANCEL_ALL, CALENDAR, WAIT -> RejectReason.NONE;
         };
+    }
+
+    private static RejectReason whyNotSent(RowDetail.Quote quote) {
+        if (quote.hasTooFinePrice()) {
+            return RejectReason.PRICE_OFF_TICK;
+        }
+        return quote.hasTooFineQty() ? RejectReason.QUANTITY_OFF_LOT : RejectReason.NONE;
     }
 
     private static RejectReason whyNotSent(FlowColumn tooFine) {
@@ -159,13 +169,29 @@ public class RowSender {
                         ? change(row, account).reduce(row.qty)
                         : session.reduce(account, row.clOrdId, ABSENT, instrument, row.qty);
             case MASS_CANCEL -> session.massCancel(account, ABSENT, instrument, null);
-            case PHASE, UNCROSS, COMMAND -> session.command(RowCommands.of(row, numbers, this::accountId));
+            case PHASE, UNCROSS, COMMAND -> RowCommands.command(row, this);
+            case QUOTE -> RowCommands.quote(row, this);
+            case CANCEL_ALL -> RowCommands.cancelAll(row, this);
+            case CALENDAR -> RowCommands.calendar(row, this);
+            // A question changes nothing, but its transaction does what is due.
+            case WAIT -> session.indicative(instrument);
         };
     }
 
     /** The number that an account of the flow has in the exchange. */
     protected int accountId(int index) {
         return numbers.accountsBefore() + index + 1;
+    }
+
+    /** A session that has no number of its own feeds an engine in which it is the first. */
+    final int sessionId() {
+        return session instanceof ExchangeSession attached ? attached.sessionId() : 1;
+    }
+
+    /** A time that a row states, or {@link FlowRow#ABSENT}, as the exchange's clock has it. */
+    protected long exchangeTime(long timeNs) {
+        long shiftNs = numbers.timeShiftNs();
+        return timeNs == ABSENT ? ABSENT : Math.min(timeNs, Long.MAX_VALUE - shiftNs) + shiftNs;
     }
 
     /** Builds the order of a row, behind those that it is linked with. */
@@ -177,13 +203,15 @@ public class RowSender {
         if (row.get(FlowColumn.TRAIL_OFFSET) != ABSENT) {
             order.set(FlowColumn.TRAIL_UNIT.term(), TrailUnit.TICKS.value());
         }
-        long shiftNs = numbers.timeShiftNs();
+        if (row.linked == null && row.contingency != null && row.contingency.link != null) {
+            order.set(FlowColumn.CONTINGENCY_TYPE.term(), row.contingency.link.value());
+        }
         for (int i = 0; i < FlowColumn.TERMS.size(); i++) {
             FlowColumn column = FlowColumn.TERMS.get(i);
             long value = row.get(column);
             if (value != ABSENT) {
                 boolean isTime = column.term().kind() == FieldKind.TIME;
-                order.set(column.term(), isTime ? Math.min(value, Long.MAX_VALUE - shiftNs) + shiftNs : value);
+                order.set(column.term(), isTime ? exchangeTime(value) : value);
             }
         }
         // Type and time in force come last, since the calls before imply some.

@@ -1,26 +1,27 @@
 package org.tallystick.flow.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.codecs.entry.AccountDefinitionDecoder;
+import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.NewOrderBracketDecoder;
 import org.tallystick.codecs.entry.NewOrderPairDecoder;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
@@ -29,6 +30,7 @@ import org.tallystick.codecs.events.MassCancelRejectedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.Contingency;
@@ -57,6 +59,18 @@ final class RunFiles implements EventHandler, AutoCloseable {
     private final MassCancelRejectedDecoder massCancelRejected = new MassCancelRejectedDecoder();
     private final CommandRejectedDecoder commandRejected = new CommandRejectedDecoder();
 
+    private final TradeBustedDecoder busted = new TradeBustedDecoder();
+
+    /** The instruments in which the present mass quote had a side refused. */
+    private final IntHashSet refusedQuotes = new IntHashSet();
+
+    /** Null until a trade is busted. */
+    private CsvFile busts;
+
+    private long bustCount;
+    private long lastTradeBefore;
+
+    private int rowsTogether;
     private boolean isOurs;
     private long row;
     private long timeNs;
@@ -84,7 +98,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     /** Makes the folder where it is missing, and removes the files of an earlier run from it. */
     static void clear(Path folder) throws IOException {
         Files.createDirectories(folder);
-        for (String name : List.of("trades.csv", "book.csv", "depth.csv", "summary.json")) {
+        for (String name : List.of("trades.csv", "book.csv", "depth.csv", "busts.csv", "summary.json")) {
             Files.deleteIfExists(folder.resolve(name));
         }
     }
@@ -94,6 +108,8 @@ final class RunFiles implements EventHandler, AutoCloseable {
         timeNs = frame.engineTime();
         isOurs = frame.causeSessionId() == sessionId;
         row = isOurs ? ledger.row(frame.causeClientSeq()) : RowLedger.NONE;
+
+        rowsTogether = isOurs ? ledger.rowsTogether(frame.causeClientSeq()) : 0;
     }
 
     @Override
@@ -106,13 +122,21 @@ final class RunFiles implements EventHandler, AutoCloseable {
         market.onEvent(templateId, buffer, offset);
         switch (templateId) {
             case TradeDecoder.TEMPLATE_ID -> {
+                trade.wrapAndApplyHeader(buffer, offset, header);
                 if (seq > lastSeqBefore) {
-                    onTrade(trade.wrapAndApplyHeader(buffer, offset, header));
+                    onTrade(trade);
+                } else {
+                    lastTradeBefore = trade.tradeId();
+                }
+            }
+            case TradeBustedDecoder.TEMPLATE_ID -> {
+                if (busted.wrapAndApplyHeader(buffer, offset, header).tradeId() > lastTradeBefore
+                        && seq > lastSeqBefore) {
+                    onBust(busted);
                 }
             }
             case OrderRejectedDecoder.TEMPLATE_ID ->
-                onRejected(
-                        orderRejected.wrapAndApplyHeader(buffer, offset, header).reason());
+                onOrderRejected(orderRejected.wrapAndApplyHeader(buffer, offset, header));
             case OrderChangeRejectedDecoder.TEMPLATE_ID ->
                 onRejected(changeRejected
                         .wrapAndApplyHeader(buffer, offset, header)
@@ -147,15 +171,49 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 .endRow();
     }
 
+    private void onBust(TradeBustedDecoder event) {
+        if (busts == null) {
+            try {
+                busts = new CsvFile(
+                        folder.resolve("busts.csv"), "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        bustCount++;
+        ReplicaBook book = market.book(event.instrumentId());
+        busts.number(event.tradeId() - lastTradeBefore)
+                .number(timeNs)
+                .userText(book.symbol())
+                .decimal(event.price(), book.priceDecimals())
+                .decimal(event.quantity(), book.qtyDecimals())
+                .number(event.buyClOrdId())
+                .number(event.sellClOrdId())
+                .endRow();
+    }
+
+    /** The row of a quote counts once, also if both its sides are refused. */
+    private void onOrderRejected(OrderRejectedDecoder event) {
+        if (rowsTogether == 0 || refusedQuotes.add(event.instrumentId())) {
+            onRejected(event.reason());
+        }
+    }
+
     private void onCommandRejected(CommandRejectedDecoder event) {
         if (isOurs && row == RowLedger.NONE) {
-            throw new EventStreamException("the exchange refused the definition of instrument or account "
-                    + event.entityId() + " of the flow: " + event.reason());
+            int template = event.refTemplateId();
+            boolean isDefinition = template == InstrumentDefinitionDecoder.TEMPLATE_ID
+                    || template == AccountDefinitionDecoder.TEMPLATE_ID;
+            throw new EventStreamException("the exchange refused the "
+                    + (isDefinition
+                            ? "definition of instrument or account " + event.entityId()
+                            : "calendar or the price bands")
+                    + " of the flow: " + event.reason());
         }
         int rows = switch (event.refTemplateId()) {
             case NewOrderPairDecoder.TEMPLATE_ID -> Contingency.OCO.rows;
             case NewOrderBracketDecoder.TEMPLATE_ID -> Contingency.BRACKET.rows;
-            default -> 1;
+            default -> Math.max(1, rowsTogether);
         };
         for (int i = 0; i < rows; i++) {
             onRejected(event.reason());
@@ -171,6 +229,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     @Override
     public void onCommit(FrameHeaderDecoder frame) {
         market.onCommit();
+        refusedQuotes.clear();
         if (depth != null && row != RowLedger.NONE) {
             for (ReplicaBook book : market.books()) {
                 depth.onRow(row, timeNs, book);
@@ -196,6 +255,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 refused,
                 rejected,
                 tradeCount,
+                bustCount,
                 symbols(),
                 market.openOrders(),
                 hex(marketHash),
@@ -259,100 +319,9 @@ final class RunFiles implements EventHandler, AutoCloseable {
     public void close() throws IOException {
         try (trades;
                 depth) {
-            // Closing is all there is.
-        }
-    }
-
-    /** Writes {@code depth.csv}: after every row that changed the best N levels of its symbol, those levels. */
-    static final class DepthFile implements AutoCloseable {
-        private static final int FIELDS = 3;
-
-        private static final class Written {
-            final long[] values;
-            long changes = -1;
-
-            Written(int length) {
-                values = new long[length];
-                Arrays.fill(values, Long.MIN_VALUE);
+            if (busts != null) {
+                busts.close();
             }
-        }
-
-        private final CsvFile csv;
-        private final int levels;
-        private final long[] now;
-        private final Int2ObjectHashMap<Written> written = new Int2ObjectHashMap<>();
-
-        DepthFile(Path file, int levels) throws IOException {
-            this.levels = levels;
-            this.now = new long[levels * 2 * (FIELDS + 1)];
-            StringBuilder header = new StringBuilder("row,time_ns,symbol");
-            for (int i = 1; i <= levels; i++) {
-                for (String field : List.of("bid_px", "bid_qty", "bid_orders", "ask_px", "ask_qty", "ask_orders")) {
-                    header.append(',').append(field).append('_').append(i);
-                }
-            }
-            csv = new CsvFile(file, header.toString());
-        }
-
-        /** Writes the book's best levels where they changed since the last time. */
-        void onRow(long row, long timeNs, ReplicaBook book) {
-            Written last = written.computeIfAbsent(book.instrumentId(), id -> new Written(now.length));
-            if (last.changes == book.changes()) {
-                return;
-            }
-            last.changes = book.changes();
-            Arrays.fill(now, Long.MIN_VALUE);
-            fill(0, book.bidsFromBest());
-            fill(1, book.asksFromBest());
-            if (Arrays.equals(now, last.values)) {
-                return;
-            }
-            System.arraycopy(now, 0, last.values, 0, now.length);
-            csv.number(row).number(timeNs).userText(book.symbol());
-            Iterator<ReplicaLevel> bids = book.bidsFromBest().iterator();
-            Iterator<ReplicaLevel> asks = book.asksFromBest().iterator();
-            for (int i = 0; i < levels; i++) {
-                put(book, bids);
-                put(book, asks);
-            }
-            csv.endRow();
-        }
-
-        private void fill(int side, Iterable<ReplicaLevel> fromBest) {
-            int at = side * (FIELDS + 1);
-            int count = 0;
-            for (ReplicaLevel level : fromBest) {
-                if (count++ == levels) {
-                    return;
-                }
-                now[at] = level.price();
-                now[at + 1] = level.quantity();
-                now[at + 2] = level.count();
-                now[at + 3] = level.fitsLong()
-                        ? 0
-                        : level.wideQuantity().shiftRight(Long.SIZE).longValue() + 1;
-                at += 2 * (FIELDS + 1);
-            }
-        }
-
-        private void put(ReplicaBook book, Iterator<ReplicaLevel> fromBest) {
-            if (!fromBest.hasNext()) {
-                csv.empty().empty().empty();
-                return;
-            }
-            ReplicaLevel level = fromBest.next();
-            csv.decimal(level.price(), book.priceDecimals());
-            if (level.fitsLong()) {
-                csv.decimal(level.quantity(), book.qtyDecimals());
-            } else {
-                csv.decimal(level.wideQuantity(), book.qtyDecimals());
-            }
-            csv.number(level.count());
-        }
-
-        @Override
-        public void close() throws IOException {
-            csv.close();
         }
     }
 }

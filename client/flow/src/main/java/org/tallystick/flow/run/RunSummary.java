@@ -1,6 +1,7 @@
 package org.tallystick.flow.run;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.math.BigDecimal;
@@ -19,6 +20,7 @@ public record RunSummary(
         long rejected,
         Map<RejectReason, Long> rejectedByReason,
         long trades,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long bustedTrades,
         Map<String, Traded> symbols,
         long openOrders,
         String marketHash,
@@ -27,6 +29,42 @@ public record RunSummary(
         long commandsPerSecond,
         @JsonIgnore long endNs,
         @JsonUnwrapped Log log) {
+
+    /** The figures of a run without a bust. */
+    public RunSummary(
+            String mode,
+            long rows,
+            Map<FlowAction, Long> commands,
+            long accepted,
+            long rejected,
+            Map<RejectReason, Long> rejectedByReason,
+            long trades,
+            Map<String, Traded> symbols,
+            long openOrders,
+            String marketHash,
+            String stateHash,
+            long wallNs,
+            long commandsPerSecond,
+            long endNs,
+            Log log) {
+        this(
+                mode,
+                rows,
+                commands,
+                accepted,
+                rejected,
+                rejectedByReason,
+                trades,
+                0,
+                symbols,
+                openOrders,
+                marketHash,
+                stateHash,
+                wallNs,
+                commandsPerSecond,
+                endNs,
+                log);
+    }
 
     /** Number of the last event of the flow, which went through a log. */
     public long lastEventSeq() {

@@ -60,8 +60,9 @@ public final class SessionRunner {
 
     public RunSummary run() throws IOException {
         Instruments instruments = InstrumentsFile.read(run.instruments());
+        ImpliedRows implied = new ImpliedRows(instruments, run.protection());
         FlowReader reader = FlowReader.open(run.flow(), instruments);
-        listener.onIgnoredColumns(reader.ignoredColumns());
+
         try (RowBatches batches = new RowBatches(reader);
                 ExchangeAccess exchange = opener.get()) {
             RunFiles.clear(run.out());
@@ -70,7 +71,9 @@ public final class SessionRunner {
             try (FlowEntry opened =
                     FlowEntry.open(exchange, instruments, batch.startNs(), MAX_UNANSWERED, roundTrips, listener)) {
                 entry = opened;
-                feed = new RowFeed(entry.session(), entry.numbers(), ledger, entry.client()::send);
+                implied.after(entry.participant(), entry.earlierOpenOrders());
+                feed = new RowFeed(
+                        entry.session(), entry.numbers(), ledger, implied, entry.rulesVersion(), entry.client()::send);
                 feed.define(instruments);
                 firstRowNs = System.nanoTime();
                 for (; batch != null; batch = batches.next()) {
@@ -80,6 +83,8 @@ public final class SessionRunner {
                 entry.client().send(entry.session()::hash);
                 entry.client().await("all rows are answered", () -> roundTrips.lastEventSeq() > 0);
             }
+            listener.onIgnoredColumns(reader.ignoredColumns());
+            listener.onAccountsWithoutOrders(reader.accountsWithoutOrders());
             return writeFiles(exchange, System.nanoTime() - beganNs);
         }
     }
@@ -95,6 +100,7 @@ public final class SessionRunner {
                 }
             }
             FlowRow row = batch.rows[i];
+            feed.prepare(row);
             long intendedNs = pace();
             if (feed.count(row)) {
                 roundTrips.sent(entry.session().nextClientSeq(), intendedNs);

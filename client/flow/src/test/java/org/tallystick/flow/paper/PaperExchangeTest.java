@@ -28,6 +28,7 @@ import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.LobsterImporter;
 import org.tallystick.flow.run.FlowMarket;
+import org.tallystick.flow.run.FlowProtection;
 import org.tallystick.node.Durability;
 
 @Timeout(120)
@@ -88,6 +89,27 @@ final class PaperExchangeTest {
 
             assertEquals(30, paper.positions("ME").get(0).netQty());
             assertEquals(TradingPhase.CONTINUOUS, paper.feed().book("ABC").phase());
+        }
+    }
+
+    @Test
+    void shouldOpenAndCloseByACalendarFile() throws IOException {
+        Path calendar = Files.writeString(
+                folder.resolve("market.calendar"),
+                "zone: UTC\nday:\n08:00-09:00 opening-auction\n09:00-17:30 continuous");
+        try (PaperExchange paper = PaperExchange.launch(flow("""
+                2026-01-05 08:30,NEW,ABC,1,SELL,LIMIT,10.20,100,DAY
+                2026-01-05 09:00,WAIT,,,,,,,
+                2026-01-05 17:30,WAIT,,,,,,,
+                """).protect(new FlowProtection(calendar, false)))) {
+            Trader me = paper.trader("ME");
+            paper.step(1);
+            me.order("ABC").buy(30).limit(10_20).send();
+
+            paper.step(1);
+            assertEquals(30, paper.positions("ME").get(0).netQty());
+            paper.step(1);
+            assertEquals(TradingPhase.CLOSED, paper.feed().book("ABC").phase());
         }
     }
 

@@ -39,6 +39,9 @@ import org.tallystick.flow.generate.FlowProfile;
 final class AllTypesFlowTest {
     private static final int SEEDS = Integer.getInteger("tallystick.seeds", 8);
 
+    /** A seed keeps its rows, so the profile has nothing that came with version 3 of the rules. */
+    private static final String NOT_GENERATED = "VOLATILITY_AUCTION|REOPENING_AUCTION|ORO|BRACKET_ORO|OTO|OTHER_FILLED";
+
     @TempDir
     private Path folder;
 
@@ -125,8 +128,8 @@ final class AllTypesFlowTest {
                                 Contingency.values(),
                                 RestateReason.values())
                         .flatMap(Stream::of)
-                        .filter(value ->
-                                !seen.contains(value) && !value.toString().matches("NULL_VAL|SBE_UNKNOWN"))
+                        .filter(value -> !seen.contains(value)
+                                && !value.toString().matches("NULL_VAL|SBE_UNKNOWN|" + NOT_GENERATED))
                         .toList());
         RunSummary ofTheFile = fixture.runEngine(0);
         assertEquals(market.replica().marketHash(), Long.parseUnsignedLong(ofTheFile.marketHash(), 16));
@@ -145,7 +148,7 @@ final class AllTypesFlowTest {
         Instruments instruments = InstrumentsFile.read(fixture.instruments());
         FlowMarket market =
                 new FlowMarket(instruments, NameTable.ofAccounts(), (seq, topic, id, buffer, offset, length) -> {});
-        RowSender later = new RowSender(market.session, new FlowNumbers(1, 0, null, 0, TimeUnit.DAYS.toNanos(1)));
+        RowSender later = new RowSender(market.session, new FlowNumbers(1, 0, null, 0, TimeUnit.DAYS.toNanos(1), 0));
         later.defineAccount(1, "");
         List<Long> open = new ArrayList<>();
         try (FlowReader reader = FlowReader.open(fixture.flow(), instruments)) {

@@ -1,0 +1,182 @@
+package org.tallystick.flow;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.codecs.DecimalText;
+
+/** Reads the fields of a flow's present row, by the numbers of their columns. */
+final class FieldReader {
+    /** The columns of orders, and behind them those that only other rows have. */
+    static final List<String> HEADERS = Stream.of(
+                    FlowColumn.headers(List.of(FlowColumn.values())), DetailColumns.HEADERS, CommandColumns.headers())
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+
+    private static final int FLAGS = FlowColumn.FLAGS.ordinal();
+
+    final CsvRows rows;
+    final Instruments instruments;
+    final NameTable accounts = NameTable.ofAccounts();
+    private final BitSet trading = new BitSet();
+
+    FieldReader(CsvRows rows, Instruments instruments) {
+        this.rows = rows;
+        this.instruments = instruments;
+    }
+
+    /** Refuses the row if it fills in a column that its action does not take. */
+    void takeOnly(String action, List<String> taken) throws FlowFormatException {
+        for (int column = FlowColumn.ACTION.ordinal() + 1; column < HEADERS.size(); column++) {
+            if (taken.contains(HEADERS.get(column))) {
+                rows.checkSpelling(column);
+            } else if (!rows.isMissing(column)) {
+                String columns = taken.isEmpty() ? "a time" : String.join(", ", taken);
+                throw rows.unexpected(column, "empty: " + action + " takes only " + columns);
+            }
+        }
+    }
+
+    /** A time that may be left out. */
+    long time(int column) throws FlowFormatException {
+        long number = rows.wholeNumber(column);
+        return rows.isEmpty(column) ? FlowRow.ABSENT : instant(column, number);
+    }
+
+    /** Whether a field that names something is left out. A name that the flow knows is never a word for no value. */
+    boolean namesNothing(int column) {
+        String name = rows.userText(column);
+        return rows.isEmpty(column) || rows.isMissing(column) && instruments.find(name) < 0 && accounts.find(name) < 0;
+    }
+
+    /** The account of a row in which an empty field stands for all accounts, so that the anonymous one needs a word. */
+    int namedAccount(int column) throws FlowFormatException {
+        return CommandColumns.ANONYMOUS.equalsIgnoreCase(rows.text(column)) ? FlowRow.ANONYMOUS : account(column);
+    }
+
+    /** Whether the row names the flow's participant or its session. It cannot name another. */
+    boolean namesOwn(int column) throws FlowFormatException {
+        if (!rows.isMissing(column) && !CommandColumns.OWN.equalsIgnoreCase(rows.text(column))) {
+            throw rows.unexpected(column, CommandColumns.OWN + ", the flow's own " + HEADERS.get(column));
+        }
+        return !rows.isMissing(column);
+    }
+
+    /** The time in a field, which is a date if its whole number is negative. */
+    long instant(int column, long number) throws FlowFormatException {
+        long time = number < 0 ? rows.date(column) : number;
+        if (time < 0) {
+            throw rows.unexpected(
+                    column, "a whole number of nanoseconds since the Unix epoch or a date like 2024-06-10 13:30:00.5");
+        }
+        return time;
+    }
+
+    int instrument(int column) throws FlowFormatException {
+        int index = instruments.find(rows.buffer(), rows.userTextStart(column), rows.end(column));
+        if (index < 0) {
+            throw rows.unexpected(column, "a symbol of the instruments file");
+        }
+        return index;
+    }
+
+    int tradingAccount(int column) throws FlowFormatException {
+        int account = account(column);
+        trading.set(account);
+        return account;
+    }
+
+    List<String> accountsWithoutOrders() {
+        return IntStream.range(FlowRow.ANONYMOUS + 1, accounts.count())
+                .filter(account -> !trading.get(account))
+                .mapToObj(accounts::name)
+                .toList();
+    }
+
+    private int account(int column) throws FlowFormatException {
+        if (rows.isEmpty(column)) {
+            return FlowRow.ANONYMOUS;
+        }
+        byte[] bytes = rows.buffer();
+        int start = rows.userTextStart(column);
+        int end = rows.end(column);
+        int known = accounts.find(bytes, start, end);
+        if (known >= 0) {
+            return known;
+        }
+        if (!NameTable.isName(bytes, start, end)) {
+            throw rows.unexpected(
+                    column, "an account name of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
+        }
+        return accounts.add(bytes, start, end);
+    }
+
+    long whole(int column, long least, long greatest) throws FlowFormatException {
+        long number = rows.wholeNumber(column);
+        if (rows.isEmpty(column)) {
+            return FlowRow.ABSENT;
+        }
+        if (number < least || number > greatest) {
+            throw rows.unexpected(column, "a whole number from " + least + " to " + greatest);
+        }
+        return number;
+    }
+
+    <T> T word(int column, Words<T> words) throws FlowFormatException {
+        T value = words.find(rows.buffer(), rows.start(column), rows.end(column));
+        if (value == null) {
+            throw rows.unexpected(column, words.expected());
+        }
+        return value;
+    }
+
+    <T> T word(int column, Words<T> words, T missing) throws FlowFormatException {
+        if (rows.isEmpty(column)) {
+            return missing;
+        }
+        T value = words.find(rows.buffer(), rows.start(column), rows.end(column));
+        return value == null && rows.isMissing(column) ? missing : value == null ? word(column, words) : value;
+    }
+
+    long number(int column, int decimals) throws FlowFormatException {
+        if (rows.isEmpty(column)) {
+            return FlowRow.ABSENT;
+        }
+        long number = rows.decimal(column, decimals);
+        if (rows.isEmpty(column)) {
+            return FlowRow.ABSENT;
+        }
+        if (number == DecimalText.NOT_A_NUMBER) {
+            String example =
+                    decimals == 0 ? "1808" : "1808." + "08".repeat(decimals).substring(0, decimals);
+            throw rows.unexpected(column, "a decimal number like " + example);
+        }
+        if (number == DecimalText.TOO_LARGE) {
+            throw rows.unexpected(
+                    column,
+                    "a number that 64 bits can hold: with " + decimals + " decimals up to "
+                            + DecimalText.toString(DecimalText.MAX_VALUE, decimals));
+        }
+        return number;
+    }
+
+    int flags() throws FlowFormatException {
+        byte[] bytes = rows.buffer();
+        int end = rows.end(FLAGS);
+        int flags = 0;
+        int start = rows.start(FLAGS);
+        for (int at = start; at <= end; at++) {
+            if (at == end || bytes[at] == '+') {
+                Integer flag = Words.FLAGS.find(bytes, start, at);
+                if (flag == null) {
+                    throw rows.unexpected(FLAGS, Words.FLAGS.expected() + ", or several with + between");
+                }
+                flags |= flag;
+                start = at + 1;
+            }
+        }
+        return flags;
+    }
+}
