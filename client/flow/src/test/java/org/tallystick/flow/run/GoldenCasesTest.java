@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.testing.Golden;
 
 /**
- * The rules of {@code docs/matching-rules.md} at work, one case a file: {@code name.flow.csv} must do what
+ * The rules of {@code docs/matching-rules.md} and {@code docs/protection.md} at work, one case a file: {@code name.flow.csv} must do what
  * {@code name.events.txt} says, which begins with the rule in words. The expected files are the specification: with
  * {@code -Dtallystick.golden.update=true} they are written anew, and then every changed line is to be checked by hand.
  */
@@ -49,7 +49,8 @@ final class GoldenCasesTest {
     @Test
     void shouldHaveTheCasesThatTheRulesName() throws IOException {
         List<String> names = Pattern.compile("`([a-z-]+/[a-z-]+)`")
-                .matcher(Files.readString(Path.of("../../docs/matching-rules.md")))
+                .matcher(Files.readString(Path.of("../../docs/matching-rules.md"))
+                        + Files.readString(Path.of("../../docs/protection.md")))
                 .results()
                 .map(found -> found.group(1))
                 .filter(name -> !Files.isDirectory(Path.of("../..", name)))
@@ -62,9 +63,11 @@ final class GoldenCasesTest {
         RunFixture fixture = new RunFixture(folder);
         RunSummary summary = fixture.runEngine(flow, flow.resolveSibling("instruments.csv"), 1);
         List<String> lines = new ArrayList<>();
-        for (String name : List.of("trades.csv", "book.csv", "depth.csv")) {
-            lines.add("# " + name);
-            lines.addAll(Files.readAllLines(fixture.engineFile(name)));
+        for (String name : List.of("trades.csv", "busts.csv", "book.csv", "depth.csv")) {
+            if (Files.exists(fixture.engineFile(name))) {
+                lines.add("# " + name);
+                lines.addAll(Files.readAllLines(fixture.engineFile(name)));
+            }
         }
         lines.add("# summary.json");
         lines.add("rows=" + summary.rows() + " accepted=" + summary.accepted() + " rejected="

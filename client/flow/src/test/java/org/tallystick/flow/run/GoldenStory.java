@@ -24,6 +24,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.Instruments;
@@ -39,6 +40,9 @@ final class GoldenStory implements EventHandler {
 
     /** The case of a rejection that a run never gets, since it lowers the display quantity. */
     private static final String SENT_AS_IT_STANDS = "display-above-quantity.flow.csv";
+
+    /** An account that the exchange never hears of. A run defines every account that its flow names. */
+    private static final String UNKNOWN_ACCOUNT = "NOBODY";
 
     private final List<String> lines = new ArrayList<>();
     private final EventText text = new EventText();
@@ -60,7 +64,10 @@ final class GoldenStory implements EventHandler {
             FlowMarket exchange = new FlowMarket(instruments, reader.accounts(), this);
             market = exchange.replica();
             isTold = true;
-            while (reader.read(row)) {
+            while (next(reader, row, rows)) {
+                if (row.number == 1 && !followCalendar(flow, instruments, row, exchange)) {
+                    break;
+                }
                 lines.add("# " + rows.get((int) row.number - 1));
                 RejectReason reason = RowSender.whyNotSent(row);
                 if (reason != RejectReason.NONE) {
@@ -73,6 +80,8 @@ final class GoldenStory implements EventHandler {
                             .limit(row.price)
                             .display(row.displayQty)
                             .send();
+                } else if (rows.get((int) row.number - 1).contains(UNKNOWN_ACCOUNT)) {
+                    exchange.session.command(row.command.set("accountId", 99));
                 } else {
                     exchange.run(row);
                 }
@@ -84,6 +93,36 @@ final class GoldenStory implements EventHandler {
             tell(book, book.bidsFromBest());
             tell(book, book.asksFromBest());
             book.waitingOrders().forEach(order -> tell(book, order));
+        }
+    }
+
+    /** Reads on to the next row that can be read, and tells why those before it cannot. */
+    private boolean next(FlowReader reader, FlowRow row, List<String> rows) {
+        while (true) {
+            try {
+                return reader.read(row);
+            } catch (FlowFormatException e) {
+                lines.add("# " + rows.get((int) reader.rowsRead() - 1));
+                lines.add("NOT_READ " + e.getMessage().substring(e.getMessage().indexOf("column ")));
+            }
+        }
+    }
+
+    /** Lets the instruments follow {@code name.calendar}, if the case has one. False if that file is refused. */
+    private boolean followCalendar(Path flow, Instruments instruments, FlowRow first, FlowMarket exchange) {
+        Path file = Path.of(flow.toString().replace(".flow.csv", ".calendar"));
+        if (!Files.exists(file)) {
+            return true;
+        }
+        lines.add("# --calendar " + file.getFileName());
+        try {
+            new ImpliedRows(instruments, new FlowProtection(file, false))
+                    .before(first)
+                    .forEach(exchange::run);
+            return true;
+        } catch (IOException e) {
+            lines.add("NOT_READ " + e.getMessage().replace(file + ": ", ""));
+            return false;
         }
     }
 
@@ -117,7 +156,7 @@ final class GoldenStory implements EventHandler {
         }
     }
 
-    /** The rows as the file has them, with times only if orders expire; fields that are seldom there with their names. */
+    /** The rows as the file has them, with times only if they are dates or orders expire; fields that are seldom there with their names. */
     private static List<String> rowsAsText(Path flow) throws IOException {
         List<String> rows = new ArrayList<>();
         List<String> file = Files.readAllLines(flow, StandardCharsets.US_ASCII);
@@ -135,7 +174,9 @@ final class GoldenStory implements EventHandler {
 
     private static String asText(Map<String, String> row) {
         StringJoiner text = new StringJoiner(" ");
-        if (!row.containsKey("expire_ns")) {
+        if (row.get("time_ns").contains("T")) {
+            text.add(row.remove("time_ns"));
+        } else if (!row.containsKey("expire_ns")) {
             row.remove("time_ns");
         }
         String price = row.remove("price");
