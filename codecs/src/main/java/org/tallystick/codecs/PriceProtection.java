@@ -47,6 +47,7 @@ public final class PriceProtection {
     private long upperBand;
     private long lowerCollar;
     private long upperCollar;
+    private long highestBuy;
 
     /** For an instrument with this tick; nothing is set yet. */
     public PriceProtection(long tickSize) {
@@ -106,40 +107,59 @@ public final class PriceProtection {
         return upper ? upperCollar : lowerCollar;
     }
 
+    /** Whether the collar allows this limit of a buy or a sell. */
+    public boolean isInCollar(boolean buy, long price) {
+        update();
+        return price <= (buy ? highestBuy : Long.MAX_VALUE) && price >= (buy ? Long.MIN_VALUE : lowerCollar);
+    }
+
     /** The edge that the bands would have if both reference prices were this one. */
     public long bandAround(long price, boolean upper) {
-        return band(price, price, upper, 1);
+        return band(ticksOf(price), ticksOf(price), upper, 1);
     }
 
     /** Whether a price is outside bands of twice the width. */
     public boolean isFarOutside(long price) {
-        long lower = band(reference, staticReference, false, 2);
-        return lower != ABSENT && (price < lower || price > band(reference, staticReference, true, 2));
+        long ticks = ticksOf(reference);
+        long staticTicks = ticksOf(staticReference);
+        long lower = band(ticks, staticTicks, false, 2);
+        return lower != ABSENT && (price < lower || price > band(ticks, staticTicks, true, 2));
     }
 
     private void update() {
         if (!isCurrent) {
-            lowerBand = band(reference, staticReference, false, 1);
-            upperBand = band(reference, staticReference, true, 1);
-            lowerCollar = edge(reference, settings.collar, false, 1);
-            upperCollar = edge(reference, settings.collar, true, 1);
-            isCurrent = true;
+            findEdges();
         }
     }
 
-    private long band(long dynamicPrice, long staticPrice, boolean upper, int widths) {
-        long dynamicEdge = edge(dynamicPrice, settings.dynamicBand, upper, widths);
-        long staticEdge = edge(staticPrice, settings.staticBand, upper, widths);
+    private void findEdges() {
+        long ticks = ticksOf(reference);
+        long staticTicks = ticksOf(staticReference);
+        lowerBand = band(ticks, staticTicks, false, 1);
+        upperBand = band(ticks, staticTicks, true, 1);
+        lowerCollar = edge(ticks, settings.collar, false, 1);
+        upperCollar = edge(ticks, settings.collar, true, 1);
+        highestBuy = upperCollar == ABSENT ? Long.MAX_VALUE : upperCollar;
+        isCurrent = true;
+    }
+
+    private long ticksOf(long price) {
+        return price == ABSENT ? ABSENT : price / tickSize;
+    }
+
+    private long band(long dynamicTicks, long staticTicks, boolean upper, int widths) {
+        long dynamicEdge = edge(dynamicTicks, settings.dynamicBand, upper, widths);
+        long staticEdge = edge(staticTicks, settings.staticBand, upper, widths);
         boolean isOneAbsent = dynamicEdge == ABSENT || staticEdge == ABSENT;
         return upper && !isOneAbsent ? Math.min(dynamicEdge, staticEdge) : Math.max(dynamicEdge, staticEdge);
     }
 
     /** An edge beyond all prices is the last price on the tick. */
-    private long edge(long price, long percent, boolean upper, int widths) {
-        if (price == ABSENT || percent == ABSENT) {
+    private long edge(long around, long percent, boolean upper, int widths) {
+        if (around == ABSENT || percent == ABSENT) {
             return ABSENT;
         }
-        long ticks = upper ? price / tickSize : -price / tickSize;
+        long ticks = upper ? around : -around;
         long size = Math.abs(ticks);
         long whole = MessageLimits.HUNDRED_PERCENT;
         long width = Math.max(size / whole * percent + size % whole * percent / whole, Math.max(1, settings.minTicks));

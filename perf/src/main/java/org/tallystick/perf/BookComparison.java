@@ -36,6 +36,7 @@ final class BookComparison {
     private final BookOperations operations;
     private final int count;
     private final int rounds;
+    private final boolean isProtected;
     private final List<Subject> subjects;
 
     /** What can be compared. */
@@ -81,7 +82,13 @@ final class BookComparison {
 
     /** Compares on a stream of this name; only a market and an engine take one with several instruments. */
     BookComparison(
-            String name, Instruments instruments, BookOperations operations, int rounds, List<Contender> contenders) {
+            String name,
+            Instruments instruments,
+            BookOperations operations,
+            int rounds,
+            List<Contender> contenders,
+            boolean isProtected) {
+        this.isProtected = isProtected;
         this.name = name;
         this.instruments = instruments;
         this.operations = operations;
@@ -97,7 +104,7 @@ final class BookComparison {
             case BOOK -> () -> new OurBook(instruments.get(0).tickSize());
             case MARKET -> this::market;
             case ENGINE -> {
-                WholeEngine.CommandTape tape = new WholeEngine.CommandTape(instruments, operations);
+                WholeEngine.CommandTape tape = new WholeEngine.CommandTape(instruments, operations, isProtected);
                 yield () -> new WholeEngine(tape);
             }
             case PEER -> ExchangeCoreBook::new;

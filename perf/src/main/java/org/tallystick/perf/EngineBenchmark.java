@@ -18,23 +18,44 @@ import org.tallystick.perf.rig.Benchmark;
  * profile, then with ever more orders in one book, then with ever more instruments of a thousand orders each.
  */
 public record EngineBenchmark(
-        List<FlowProfile> profiles, List<Long> resting, List<Long> instruments, int operations, int rounds, long seed)
+        List<FlowProfile> profiles,
+        List<Long> resting,
+        List<Long> instruments,
+        int operations,
+        int rounds,
+        long seed,
+        boolean isProtected)
         implements Benchmark {
     /** With it, both series have as many orders in all: one in a single book, the other in many. */
     private static final int RESTING_IN_EACH = 1_000;
     /** Series show how times grow, and are not judged. */
     private static final int ROUNDS_OF_SERIES = 3;
 
+    /** With no limit, collar, band or schedule set. */
+    public EngineBenchmark(
+            List<FlowProfile> profiles,
+            List<Long> resting,
+            List<Long> instruments,
+            int operations,
+            int rounds,
+            long seed) {
+        this(profiles, resting, instruments, operations, rounds, seed, false);
+    }
+
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) {
         notes.remark(
                 "%,d operations a round, %d rounds; figures are of the thread's processor time", operations, rounds);
         notes.remark("service times include %d ns for reading the clock", BookComparison.clockNs());
+        if (isProtected) {
+            notes.remark("the whole engine has every limit, collar, bands and a schedule set");
+        }
         notes.row("profile|book|ns/op|ratio|B/op|p50 ns|p99 ns|p99.9 ns");
         ObjectNode details = notes.details()
                 .put("operations", operations)
                 .put("rounds", rounds)
                 .put("seed", seed)
+                .put("protected", isProtected)
                 .put("java", Runtime.version().toString());
         ObjectNode byProfile = details.putObject("profiles");
         for (FlowProfile profile : profiles) {
@@ -80,7 +101,7 @@ public record EngineBenchmark(
             String name, FlowGenerator flow, long wanted, int times, List<Contender> contenders, BenchNotes notes) {
         notes.sample();
         BookOperations stream = StreamMaker.make(flow, wanted, operations);
-        return new BookComparison(name, flow.instruments(), stream, times, contenders).run(notes);
+        return new BookComparison(name, flow.instruments(), stream, times, contenders, isProtected).run(notes);
     }
 
     static BigDecimal decimal(double value) {

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.TradingPhase;
@@ -37,6 +38,7 @@ public record LongWorkBenchmark(int stops, int orders, int rounds) implements Be
             new Trial("cascade", notes, doubts).cascade();
             new Trial("close", notes, doubts).close();
             new Trial("mass cancel", notes, doubts).massCancel();
+            new Trial("kill", notes, doubts).kill();
             notes.sample();
         }
         notes.doubt(doubts);
@@ -85,6 +87,14 @@ public record LongWorkBenchmark(int stops, int orders, int rounds) implements Be
                 bid().send();
             }
             measure(() -> session.massCancel(1, 1, ABC, null));
+        }
+
+        void kill() {
+            for (int i = 0; i < orders; i++) {
+                bid().send();
+            }
+            OperatorCommand kill = OperatorCommand.of("KillRequest").set("participantId", 1);
+            measure(() -> session.command(kill));
         }
 
         private OrderBuilder bid() {

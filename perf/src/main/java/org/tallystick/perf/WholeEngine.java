@@ -3,20 +3,27 @@ package org.tallystick.perf;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
@@ -57,6 +64,9 @@ final class WholeEngine implements BenchedBook {
         session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH").maxOpenOrders(MessageLimits.MAX_OPEN_ORDERS));
         engine = session.engine();
         apply(0, tape.definitions);
+        if (Stream.of(RejectReason.values()).anyMatch(reason -> engine.counts().rejects(reason) > 0)) {
+            throw new IllegalStateException("the engine refused a definition");
+        }
     }
 
     @Override
@@ -122,17 +132,54 @@ final class WholeEngine implements BenchedBook {
         /** Messages before the operations. */
         private final int definitions;
 
-        CommandTape(Instruments instruments, BookOperations operations) {
+        CommandTape(Instruments instruments, BookOperations operations, boolean isProtected) {
             RowSender sender = new RowSender(this);
             sender.defineAccount(ACCOUNT, "");
             for (int i = 0; i < instruments.count(); i++) {
                 sender.define(instruments, i);
                 tradingPhase(i + 1, TradingPhase.CONTINUOUS);
             }
+            if (isProtected) {
+                protect();
+            }
             definitions = count;
             for (int i = 0; i < operations.count(); i++) {
                 add(operations, i);
             }
+        }
+
+        /** Every limit on participant, account and session, with collar, bands and a schedule; all too wide to be reached. */
+        private void protect() {
+            for (String owner : List.of("participantId", "accountId", "targetSessionId")) {
+                for (LimitKind kind : EnumSet.range(LimitKind.MARKET, LimitKind.DAY_VALUE)) {
+                    command(widest(kind).set("participantId", 1).set(owner, 1));
+                }
+            }
+            command(widest(LimitKind.SHORT_SALES)
+                    .set("participantId", 1)
+                    .set("accountId", ACCOUNT)
+                    .set("instrumentId", 1)
+                    .set("limitValue", MessageLimits.MAX_DECIMAL));
+            command(OperatorCommand.of("ProtectionRequest")
+                    .set("instrumentId", 1)
+                    .set("collar", "10")
+                    .set("dynamicBand", "2")
+                    .set("staticBand", "5")
+                    .set("minTicks", Integer.MAX_VALUE)
+                    .set("auctionSeconds", 120));
+            calendar("day", ABSENT, List.of(new ScheduledStep(Long.MAX_VALUE / 2, TradingPhase.CLOSED, 30)));
+            command(OperatorCommand.of("ScheduleRequest").set("instrumentId", 1).set("calendar", "day"));
+        }
+
+        private static OperatorCommand widest(LimitKind kind) {
+            OperatorCommand limit = OperatorCommand.of("LimitRequest").set("limitKind", kind.value());
+            return switch (kind) {
+                case MARKET -> limit.set("permission", "allowed");
+                case SHORT_SALES -> limit.set("permission", "forbidden");
+                case MESSAGE_RATE ->
+                    limit.set("limitValue", MessageLimits.MAX_MESSAGE_RATE * MessageLimits.DECIMAL_ONE);
+                default -> limit.set("limitValue", MessageLimits.MAX_DECIMAL);
+            };
         }
 
         private void add(BookOperations operations, int i) {

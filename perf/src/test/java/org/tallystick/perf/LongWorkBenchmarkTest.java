@@ -17,8 +17,8 @@ class LongWorkBenchmarkTest {
         new LongWorkBenchmark(15_000, 50_000, 1).run(null, notes, (what, unit, done, total) -> {});
 
         assertEquals(0, notes.details().path("doubts").asInt(-1));
-        assertEquals(4, notes.table().size());
-        for (List<String> row : notes.table().subList(1, 4)) {
+        assertEquals(5, notes.table().size());
+        for (List<String> row : notes.table().subList(1, 5)) {
             assertTrue(Integer.parseInt(row.get(1)) >= 3, row::toString);
         }
     }

@@ -75,6 +75,12 @@ final class EngineCommands {
                 description = "Of the streams, any 64-bit number; default: ${DEFAULT-VALUE}.")
         private long seed = 1;
 
+        @Option(
+                names = "--protect",
+                description =
+                        "Gives the whole engine every limit on participant, account and session, and collar, bands and a schedule.")
+        private boolean isProtected;
+
         @Override
         Benchmark benchmark() {
             checkPositive("--rounds", rounds);
@@ -86,7 +92,8 @@ final class EngineCommands {
                     series("--instruments", instruments, MOST_INSTRUMENTS),
                     count,
                     rounds,
-                    seed);
+                    seed,
+                    isProtected);
         }
 
         private List<Long> series(String option, List<Long> sizes, long most) {
@@ -124,7 +131,7 @@ final class EngineCommands {
     @Command(
             name = "steps",
             description = {
-                "Measures the longest step of a stop cascade, a close and a mass cancel.",
+                "Measures the longest step of a stop cascade, a close, a mass cancel and a kill.",
                 "The engine does such work in steps from its timer. Half-way, a second engine starts from a snapshot",
                 "and must come to the same end."
             },
@@ -137,7 +144,7 @@ final class EngineCommands {
                 names = "--orders",
                 paramLabel = "N",
                 description =
-                        "Orders of the close, half DAY and half GTD, and of the mass cancel; default: ${DEFAULT-VALUE}.")
+                        "Orders of the close, half DAY and half GTD, of the mass cancel and of the kill; default: ${DEFAULT-VALUE}.")
         private int orders = 1_000_000;
 
         @Option(names = "--rounds", paramLabel = "N", description = "Rounds; default: ${DEFAULT-VALUE}.")

@@ -51,7 +51,7 @@ final class Cancellations {
     private long close(int order) {
         long open = orders.leavesQty(order);
         orders.lowerLeaves(order, open);
-        live.limits().changed(order, open);
+        live.limits().ended(order, open);
         return open;
     }
 }

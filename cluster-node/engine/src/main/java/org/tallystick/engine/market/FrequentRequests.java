@@ -66,7 +66,7 @@ final class FrequentRequests {
         instrument.book().remove(order);
         instrument.touched();
         orders.lowerLeaves(order, open);
-        live.limits().changed(order, open);
+        live.limits().ended(order, open);
         live.shares().countOrder(order, -1);
         events.orderCancelled(order, open, CancelReason.REQUESTED);
         orders.freeRecord(order);

@@ -68,12 +68,47 @@ public final class PreTradeChecks {
         RejectReason reason = isOrdinary && newOrders.isCertainlyGood(request, instrument)
                 ? NONE
                 : newOrders.check(request, instrument);
-        if (reason != NONE || !hasChecks(instrument)) {
-            return reason;
-        }
+        return reason == NONE && hasChecks(instrument) ? judgeAlone(request, instrument, isOrdinary) : reason;
+    }
+
+    private RejectReason judgeAlone(NewOrder request, Instrument instrument, boolean isOrdinary) {
         limits.beginMessage();
-        Standing standing = isOrdinary ? Standing.ACTIVE : NewOrderRules.standingOf(request, instrument);
-        return judgeNew(Way.NEW, request, 0, instrument, standing);
+        return isOrdinary && isCertainlyAllowed(request, instrument)
+                ? NONE
+                : judgeNew(Way.NEW, request, 0, instrument, NewOrderRules.standingOf(request, instrument));
+    }
+
+    /** Accepts most ordinary orders without describing them. Only {@link #judge} refuses. */
+    private boolean isCertainlyAllowed(NewOrder request, Instrument instrument) {
+        int participantId = live.participantOfAccount(request.accountId);
+        int side = request.side.ordinal();
+        return isUnhindered(participantId, instrument, side, request.price)
+                && limits.certainlyAllow(participantId, request, valuePrice(instrument, side, request.price));
+    }
+
+    /** The same for the move of an ordinary order. */
+    private boolean isCertainlyAllowed(OrderChange request, int order, Instrument instrument, long open) {
+        int side = orders.sideIndex(order);
+        return request.isMove()
+                && orders.isOrdinary(order, instrument.id())
+                && isUnhindered(live.participantOf(order), instrument, side, request.price)
+                && limits.certainlyAllow(order, valuePrice(instrument, side, request.price), open);
+    }
+
+    private boolean isUnhindered(int participantId, Instrument instrument, int side, long price) {
+        PriceProtection protection = instrument.protection();
+        return checks.length == 0
+                && !blocks.concern(participantId)
+                && (protection == null || protection.isInCollar(side == 0, price));
+    }
+
+    /** The price at which limits value an order that enters the book at this limit. */
+    private static long valuePrice(Instrument instrument, int side, long price) {
+        boolean tradesAtOnce =
+                instrument.book().isMarketable(side, price) && instrument.phase() == TradingPhase.CONTINUOUS;
+        return Math.max(
+                Math.abs(price),
+                tradesAtOnce ? Math.abs(instrument.book().side(side != 0).bestPrice()) : 0);
     }
 
     /** The same for a side of a mass quote, all of whose sides are one message. */
@@ -158,7 +193,8 @@ public final class PreTradeChecks {
 
     private RejectReason judgeReplace(OrderChange request, int order, Instrument instrument) {
         long open = replaces.newOpenQuantity(request, order);
-        if (open <= 0) {
+        limits.beginMessage();
+        if (open <= 0 || isCertainlyAllowed(request, order, instrument, open)) {
             return NONE;
         }
         long price = replaces.newPrice(request, order, instrument);
@@ -169,7 +205,6 @@ public final class PreTradeChecks {
             long stop = request.stopPrice == NewOrder.ABSENT
                     ? orders.terms().get(order, Term.STOP_PRICE)
                     : request.stopPrice;
-            limits.beginMessage();
             refusal = judge(instrument, stop, price != orders.price(order));
         }
         return rejection(refusal == null ? askAdded() : refusal, request.breach);
@@ -212,17 +247,13 @@ public final class PreTradeChecks {
 
     private Refusal checkCollar(PriceProtection protection) {
         boolean buy = candidate.side == 0;
-        long edge = protection.collar(buy);
-        long price = candidate.price;
-        boolean isThrough = buy ? price > edge : price < edge;
-        if (!isThrough
-                || edge == PriceProtection.ABSENT
-                || price == Instrument.NO_PRICE
+        if (protection.isInCollar(buy, candidate.price)
+                || candidate.price == Instrument.NO_PRICE
                 || candidate.ordType == OrdType.MARKET
                 || candidate.standing != Standing.ACTIVE && candidate.standing != Standing.AWAITING_AUCTION) {
             return null;
         }
-        candidate.breach.clear().collarPrice = edge;
+        candidate.breach.clear().collarPrice = protection.collar(buy);
         return COLLAR;
     }
 
@@ -236,11 +267,10 @@ public final class PreTradeChecks {
             candidate.checkedPrice = Math.max(sizeOf(stopPrice), Math.max(last, best));
             candidate.countedPrice = stopPrice == Instrument.NO_PRICE ? last : sizeOf(stopPrice);
         } else {
-            boolean tradesAtOnce = opposite.isReachedBy(price)
-                    && candidate.standing == Standing.ACTIVE
-                    && instrument.phase() == TradingPhase.CONTINUOUS;
             candidate.countedPrice = Math.abs(price);
-            candidate.checkedPrice = Math.max(Math.abs(price), tradesAtOnce ? Math.abs(opposite.bestPrice()) : 0);
+            candidate.checkedPrice = candidate.standing == Standing.ACTIVE
+                    ? valuePrice(instrument, candidate.side, price)
+                    : Math.abs(price);
         }
     }
 

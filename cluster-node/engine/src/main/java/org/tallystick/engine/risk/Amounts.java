@@ -23,6 +23,10 @@ public final class Amounts {
 
     /** The price is 0 or more. */
     public long value(long price, long units) {
+        return (price | units) >>> Integer.SIZE - 1 == 0 ? value.of(price * units) : wideValue(price, units);
+    }
+
+    private long wideValue(long price, long units) {
         long high = Math.multiplyHigh(price, units);
         long low = price * units;
         return high == 0 && low >= 0 ? value.of(low) : value.ofWide(high, low);

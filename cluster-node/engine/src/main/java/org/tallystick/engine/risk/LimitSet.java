@@ -44,9 +44,11 @@ public final class LimitSet {
     /** Null where a kind is not set. */
     private final LimitSetting[] settings = new LimitSetting[KINDS.length];
 
-    // The same as plain fields, because every order reads them.
+    // The same as plain numbers.
     private boolean restrictsAll;
     private boolean restrictsSales;
+    private long bucket = NO_LIMIT;
+    private long holding = NO_LIMIT;
     private long messageRate = NO_LIMIT;
     private long maxOrderQuantity = NO_LIMIT;
     private long maxOrderValue = NO_LIMIT;
@@ -116,11 +118,14 @@ public final class LimitSet {
             case MARKET -> restrictsAll = setting.permission() == Permission.FORBIDDEN;
             case SHORT_SALES -> {
                 restrictsSales = !setting.removes() && setting.permission() != Permission.ALLOWED;
+
+                holding = mostOf(setting);
                 netSold = 0;
                 holdingTradeId = nextTradeId;
             }
             case MESSAGE_RATE -> {
                 messageRate = count;
+                bucket = count == NO_LIMIT ? NO_LIMIT : count * TOKEN;
                 spentTokens = 0;
             }
             case ORDER_QUANTITY -> maxOrderQuantity = most;
@@ -138,30 +143,27 @@ public final class LimitSet {
         }
     }
 
-    /** Passes most orders with few comparisons. Only {@link #refuses} refuses. */
-    boolean certainlyAllows(OrderUse more, long quantity, long value, long message, long nowNs) {
-        long buys = buyQuantity + more.buyQuantity;
-        long sells = sellQuantity + more.sellQuantity;
-        long bought = buyValue + more.buyValue;
-        long sold = sellValue + more.sellValue;
-        long room = maxOrderQuantity - quantity
-                | maxOrderValue - value
-                | maxOpenOrders - openOrders - more.orders
-                | maxOpenQuantity - buys
-                | maxOpenQuantity - sells
-                | maxOpenValue - bought
-                | maxOpenValue - sold
-                | maxDayQuantity - dayQuantity - buys - sells
-                | maxDayValue - dayValue - bought - sold;
-        return room >= 0
-                && carries == null
-                && !restrictsAll
-                && !(restrictsSales && more.sellQuantity != 0)
-                && hasToken(message, nowNs);
+    /** Lowers the room to what this set allows. That passes most orders; only {@link #refuses} refuses. */
+    void narrow(LimitRoom room) {
+        room.orderQuantity = restrictsAll || carries != null ? -1 : Math.min(room.orderQuantity, maxOrderQuantity);
+        room.orderValue = Math.min(room.orderValue, maxOrderValue);
+        room.orders = Math.min(room.orders, maxOpenOrders - openOrders);
+        room.buyQuantity = Math.min(room.buyQuantity, maxOpenQuantity - buyQuantity);
+        room.sellQuantity = Math.min(room.sellQuantity, maxOpenQuantity - sellQuantity);
+        room.buyValue = Math.min(room.buyValue, maxOpenValue - buyValue);
+        room.sellValue = Math.min(room.sellValue, maxOpenValue - sellValue);
+        room.longSales = Math.min(room.longSales, holding - longSales - Math.max(0, netSold));
+        room.dayQuantity = Math.min(room.dayQuantity, maxDayQuantity - dayQuantity - buyQuantity - sellQuantity);
+        room.dayValue = Math.min(room.dayValue, maxDayValue - dayValue - buyValue - sellValue);
+    }
+
+    /** Not negative where a token is left even without those that have come since the last message. */
+    long tokensAfterOne() {
+        return bucket - spentTokens - TOKEN;
     }
 
     private boolean hasToken(long message, long nowNs) {
-        return messageRate == NO_LIMIT || message == paidMessage || spentAt(nowNs) + TOKEN <= messageRate * TOKEN;
+        return messageRate == NO_LIMIT || message == paidMessage || spentAt(nowNs) + TOKEN <= bucket;
     }
 
     private long spentAt(long nowNs) {
@@ -275,7 +277,7 @@ public final class LimitSet {
     void pay(long message, long nowNs) {
         if (messageRate != NO_LIMIT && message != paidMessage) {
             paidMessage = message;
-            spentTokens = Math.min(spentAt(nowNs) + TOKEN, messageRate * TOKEN);
+            spentTokens = Math.min(spentAt(nowNs) + TOKEN, bucket);
             tokenTimeNs = nowNs;
         }
     }

@@ -25,6 +25,9 @@ final class LimitTable {
         /** Of a participant: its own sets and those of its accounts and sessions, by {@link #key}. */
         private NavigableMap<Long, LimitSet> all;
 
+        /** Of a participant. */
+        private OrderLimits latest;
+
         LimitSet of(int instrumentId) {
             return byInstrument == null ? null : byInstrument.get(instrumentId);
         }
@@ -61,6 +64,26 @@ final class LimitTable {
         return sessions.isEmpty() ? null : sessions.get(id);
     }
 
+    /** The sets in which an order counts; null where its participant has no limit. Valid until the next call. */
+    OrderLimits of(int participantId, int accountId, int sessionId, int instrumentId) {
+        Sets sets = participant(participantId);
+        if (sets == null) {
+            return null;
+        }
+        if (!sets.latest.isFor(accountId, sessionId, instrumentId)) {
+            sets.latest.take(accountId, sessionId, instrumentId, sets, account(accountId), session(sessionId));
+        }
+        return sets.latest;
+    }
+
+    /** To be called before a limit of the participant changes or is read. */
+    void settle(int participantId) {
+        Sets sets = participant(participantId);
+        if (sets != null) {
+            sets.latest.forget();
+        }
+    }
+
     NavigableMap<Long, LimitSet> allOf(int participantId) {
         Sets sets = participant(participantId);
         return sets == null ? Collections.emptyNavigableMap() : sets.all;
@@ -72,6 +95,7 @@ final class LimitTable {
         if (participant(participantId) == null) {
             participants = put(participants, participantId, new Sets());
             participants[participantId].all = new TreeMap<>();
+            participants[participantId].latest = new OrderLimits();
         }
         participants[participantId].all.put(key(owner, instrumentId), set);
         if (setsOf(owner) == null) {

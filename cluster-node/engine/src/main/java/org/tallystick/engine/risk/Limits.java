@@ -12,6 +12,7 @@ import org.tallystick.engine.book.Term;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OwnedOrders;
 import org.tallystick.engine.request.LimitSetting;
+import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.request.RecentTrade;
@@ -37,7 +38,7 @@ public final class Limits implements OrderCheck {
     private final Instruments instruments;
     private final LimitTable table = new LimitTable();
     private final OrderUse asked = new OrderUse();
-    private final OrderUse change = new OrderUse();
+
     private AccountOwners owners;
 
     /** The price at which each order is counted, by handle. */
@@ -70,6 +71,7 @@ public final class Limits implements OrderCheck {
     public Problem set(LimitSetting limit, long nextTradeId) {
         Problem problem = LimitRules.check(limit);
         Owner owner = limit.owner();
+        table.settle(owner.participantId());
         LimitSet set = find(owner, limit.instrumentId());
         if (problem != null || set == null && limit.removes()) {
             return problem;
@@ -105,8 +107,16 @@ public final class Limits implements OrderCheck {
         LimitSet set = table.add(owner, instrumentId);
         forEachOrder(owner, order -> {
             if (instrumentId == Owner.NO_ID || instrumentId == orders.instrumentId(order)) {
-                measure(order, 0);
-                set.add(change);
+                Amounts amounts = instruments.amounts(orders.instrumentId(order));
+                long open = orders.leavesQty(order);
+                asked.clear();
+                asked.add(
+                        orders.sideIndex(order),
+                        orders.flags(order),
+                        1,
+                        amounts.quantity(open),
+                        amounts.value(prices[order], open));
+                set.add(asked);
             }
         });
         return set;
@@ -131,6 +141,7 @@ public final class Limits implements OrderCheck {
 
     /** The sets of a participant, its accounts and its sessions, by a key that is a place in the list of them. */
     public NavigableMap<Long, LimitSet> allOf(int participantId) {
+        table.settle(participantId);
         return table.allOf(participantId);
     }
 
@@ -151,7 +162,10 @@ public final class Limits implements OrderCheck {
     }
 
     public void forgetSession(int sessionId) {
-        table.ofSession(sessionId).forEach(table::remove);
+        for (LimitSet set : table.ofSession(sessionId)) {
+            table.settle(set.owner().participantId());
+            table.remove(set);
+        }
         changed();
     }
 
@@ -160,12 +174,52 @@ public final class Limits implements OrderCheck {
         message++;
     }
 
+    /**
+     * Passes most new orders without flags with few comparisons, at the price for their value. Only {@link #check} refuses.
+     */
+    public boolean certainlyAllow(int participantId, NewOrder order, long price) {
+        OrderLimits limits = table.of(participantId, order.accountId, order.sessionId, order.instrumentId);
+        if (limits == null) {
+            return true;
+        }
+        Amounts amounts = instruments.amounts(order.instrumentId);
+        long quantity = amounts.quantity(order.quantity);
+        long value = amounts.value(price, order.quantity);
+        return limits.certainlyAllow(order.side.ordinal(), quantity, value, 1, quantity, value);
+    }
+
+    /** The same for a replace. */
+    public boolean certainlyAllow(int order, long price, long open) {
+        OrderLimits limits = limitsOf(order);
+        if (limits == null) {
+            return true;
+        }
+        Amounts amounts = instruments.amounts(orders.instrumentId(order));
+        long quantity = amounts.quantity(open);
+        long value = amounts.value(price, open);
+        long before = orders.leavesQty(order);
+        return limits.certainlyAllow(
+                orders.sideIndex(order),
+                quantity,
+                value,
+                0,
+                quantity - amounts.quantity(before),
+                value - amounts.value(prices[order], before));
+    }
+
+    private OrderLimits limitsOf(int order) {
+        int accountId = orders.accountId(order);
+        return table.of(
+                owners.participantOf(accountId), accountId, orders.sessionId(order), orders.instrumentId(order));
+    }
+
     @Override
     public Refusal check(OrderCandidate order) {
         LimitTable.Sets participant = table.participant(order.participantId);
         if (participant == null) {
             return null;
         }
+        table.settle(order.participantId);
         Amounts amounts = instruments.amounts(order.instrumentId);
         long quantity = amounts.quantity(order.quantity);
         long value = amounts.value(order.checkedPrice, order.quantity);
@@ -177,9 +231,9 @@ public final class Limits implements OrderCheck {
             long open = orders.leavesQty(order.order);
             asked.add(order.side, order.flags, -1, -amounts.quantity(open), -amounts.value(prices[order.order], open));
         }
-        if (refuses(participant, order, quantity, value)
-                || refuses(table.account(order.accountId), order, quantity, value)
-                || refuses(table.session(order.sessionId), order, quantity, value)) {
+        if (refuses(participant, order)
+                || refuses(table.account(order.accountId), order)
+                || refuses(table.session(order.sessionId), order)) {
             return EXCEEDED;
         }
         if (order.way == OrderCandidate.Way.LINKED) {
@@ -188,21 +242,14 @@ public final class Limits implements OrderCheck {
         return null;
     }
 
-    private boolean refuses(LimitTable.Sets sets, OrderCandidate order, long quantity, long value) {
+    private boolean refuses(LimitTable.Sets sets, OrderCandidate order) {
         if (sets == null) {
             return false;
         }
-        LimitSet general = sets.general;
         LimitSet own = sets.of(order.instrumentId);
-        boolean isCertain = (general == null || general.certainlyAllows(asked, quantity, value, message, nowNs))
-                && (own == null || own.certainlyAllows(asked, quantity, value, message, nowNs));
-        return !isCertain && refuses(general, own, order);
-    }
-
-    private boolean refuses(LimitSet general, LimitSet own, OrderCandidate order) {
         Amounts amounts = instruments.amounts(order.instrumentId);
         for (LimitKind kind : KINDS) {
-            LimitSet set = own != null && own.get(kind) != null ? own : general;
+            LimitSet set = own != null && own.get(kind) != null ? own : sets.general;
             if (set != null && set.get(kind) != null && set.refuses(kind, order, asked, amounts, message, nowNs)) {
                 return true;
             }
@@ -213,82 +260,86 @@ public final class Limits implements OrderCheck {
     /** An order was accepted. */
     public void entered(int order) {
         if (!isEmpty) {
-            count(order, 0, true);
+            enter(order);
         }
     }
 
     /** The price or the open quantity of an order may have changed. */
     public void changed(int order, long previousOpen) {
         if (!isEmpty) {
-            count(order, previousOpen, false);
+            count(limitsOf(order), order, previousOpen);
+        }
+    }
+
+    /** An order has ended without a fill. */
+    public void ended(int order, long previousOpen) {
+        if (!isEmpty) {
+            countWhole(limitsOf(order), order, previousOpen, -1);
+        }
+    }
+
+    /** Adds a whole order at the price at which it is counted, or takes it off. The limits may be null. */
+    private void countWhole(OrderLimits limits, int order, long open, int sign) {
+        if (limits != null) {
+            Amounts amounts = instruments.amounts(orders.instrumentId(order));
+            long value = amounts.value(prices[order], open);
+            limits.count(
+                    orders.sideIndex(order), orders.flags(order), sign, sign * amounts.quantity(open), sign * value);
         }
     }
 
     /** The same by a replace that loses priority, which takes a token. */
     public void replaced(int order, long previousOpen) {
         if (!isEmpty) {
-            count(order, previousOpen, true);
+            replace(order, previousOpen);
         }
     }
 
-    private void count(int order, long previousOpen, boolean pays) {
-        int accountId = orders.accountId(order);
-        LimitTable.Sets participant = table.participant(owners.participantOf(accountId));
-        if (participant == null) {
-            return;
-        }
-        if (pays && previousOpen == 0) {
+    private void enter(int order) {
+        OrderLimits limits = limitsOf(order);
+        if (limits != null) {
             findFirstPrice(order);
-        }
-        measure(order, previousOpen);
-        int instrumentId = orders.instrumentId(order);
-        count(participant, instrumentId, pays);
-        count(table.account(accountId), instrumentId, pays);
-        count(table.session(orders.sessionId(order)), instrumentId, pays);
-    }
-
-    private void count(LimitTable.Sets sets, int instrumentId, boolean pays) {
-        if (sets != null) {
-            count(sets.general, pays);
-            count(sets.of(instrumentId), pays);
+            countWhole(limits, order, orders.leavesQty(order), 1);
+            limits.pay(message, nowNs);
         }
     }
 
-    private void count(LimitSet set, boolean pays) {
-        if (set != null) {
-            set.add(change);
-            if (pays) {
-                set.pay(message, nowNs);
-            }
+    private void replace(int order, long previousOpen) {
+        OrderLimits limits = limitsOf(order);
+        if (limits != null) {
+            count(limits, order, previousOpen);
+            limits.pay(message, nowNs);
         }
+    }
+
+    /** The limits may be null. */
+    private void count(OrderLimits limits, int order, long previousOpen) {
+        if (limits != null) {
+            long own = ownPrice(order);
+            count(limits, order, previousOpen, own == Orders.NO_PRICE ? prices[order] : Math.abs(own));
+        }
+    }
+
+    /** Counts the change since the order was counted last, and notes its price. */
+    private void count(OrderLimits limits, int order, long previousOpen, long price) {
+        Amounts amounts = instruments.amounts(orders.instrumentId(order));
+        long open = orders.leavesQty(order);
+        long quantity = amounts.quantity(open) - amounts.quantity(previousOpen);
+        long value = amounts.value(price, open) - amounts.value(prices[order], previousOpen);
+        prices[order] = price;
+        limits.count(orders.sideIndex(order), orders.flags(order), open == 0 ? -1 : 0, quantity, value);
     }
 
     private void findFirstPrice(int order) {
         makeRoom(order);
-        prices[order] = hasOwnPrice(order) ? 0 : instruments.lastPriceSize(orders.instrumentId(order));
+        long own = ownPrice(order);
+        prices[order] = own == Orders.NO_PRICE ? instruments.lastPriceSize(orders.instrumentId(order)) : Math.abs(own);
     }
 
     private void makeRoom(int order) {
         if (order >= prices.length) {
             prices = Arrays.copyOf(prices, Math.max(Orders.LEAST_ORDERS, 2 * Integer.highestOneBit(order)));
         }
-    }
-
-    /** Works out the change since the order was counted last, and notes its price. */
-    private void measure(int order, long previousOpen) {
-        Amounts amounts = instruments.amounts(orders.instrumentId(order));
-        long open = orders.leavesQty(order);
-        long before = prices[order];
-        long own = ownPrice(order);
-        long price = own == Orders.NO_PRICE ? before : Math.abs(own);
-        prices[order] = price;
-        change.clear();
-        change.add(
-                orders.sideIndex(order),
-                orders.flags(order),
-                Long.signum(open) - Long.signum(previousOpen),
-                amounts.quantity(open) - amounts.quantity(previousOpen),
-                amounts.value(price, open) - amounts.value(before, previousOpen));
     }
 
     private long ownPrice(int order) {
@@ -309,30 +360,11 @@ public final class Limits implements OrderCheck {
     }
 
     private void traded(int order, long price, long units) {
-        int accountId = orders.accountId(order);
-        LimitTable.Sets participant = table.participant(owners.participantOf(accountId));
-        if (participant != null) {
+        OrderLimits limits = limitsOf(order);
+        if (limits != null) {
             Amounts amounts = instruments.amounts(orders.instrumentId(order));
-            long quantity = amounts.quantity(units);
-            long value = amounts.value(price, units);
-            measure(order, orders.leavesQty(order) + units);
-            traded(participant, order, quantity, value);
-            traded(table.account(accountId), order, quantity, value);
-            traded(table.session(orders.sessionId(order)), order, quantity, value);
-        }
-    }
-
-    private void traded(LimitTable.Sets sets, int order, long quantity, long value) {
-        if (sets != null) {
-            traded(sets.general, order, quantity, value);
-            traded(sets.of(orders.instrumentId(order)), order, quantity, value);
-        }
-    }
-
-    private void traded(LimitSet set, int order, long quantity, long value) {
-        if (set != null) {
-            set.add(change);
-            set.traded(orders.sideIndex(order), quantity, value, nowNs);
+            count(limits, order, orders.leavesQty(order) + units);
+            limits.traded(orders.sideIndex(order), amounts.quantity(units), amounts.value(price, units), nowNs);
         }
     }
 
@@ -340,6 +372,7 @@ public final class Limits implements OrderCheck {
         long quantity = instruments.amounts(trade.instrumentId).quantity(trade.quantity);
         for (int side = 0; side < 2; side++) {
             int accountId = trade.accountIds[side];
+            table.settle(owners.participantOf(accountId));
             busted(table.participant(owners.participantOf(accountId)), trade, side, quantity);
             busted(table.account(accountId), trade, side, quantity);
             busted(table.session(trade.sessionIds[side]), trade, side, quantity);
@@ -364,14 +397,6 @@ public final class Limits implements OrderCheck {
         if (price < 0 || keptPrice(order) == Orders.NO_PRICE) {
             throw new IllegalStateException("limits do not count order " + orders.orderId(order) + " at " + price);
         }
-        int accountId = orders.accountId(order);
-        Amounts amounts = instruments.amounts(orders.instrumentId(order));
-        long open = orders.leavesQty(order);
-        change.clear();
-        change.add(orders.sideIndex(order), 0, 0, 0, amounts.value(price, open) - amounts.value(prices[order], open));
-        prices[order] = price;
-        count(table.participant(owners.participantOf(accountId)), orders.instrumentId(order), false);
-        count(table.account(accountId), orders.instrumentId(order), false);
-        count(table.session(orders.sessionId(order)), orders.instrumentId(order), false);
+        count(limitsOf(order), order, orders.leavesQty(order), price);
     }
 }

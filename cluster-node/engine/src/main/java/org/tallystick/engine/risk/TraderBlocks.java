@@ -31,6 +31,11 @@ public final class TraderBlocks implements OrderCheck {
         return byOwner.size();
     }
 
+    /** Whether a participant, or one of its accounts or sessions, is blocked. */
+    public boolean concern(int participantId) {
+        return participants.get(participantId);
+    }
+
     public TraderStatus statusOf(Scope scope, int id) {
         Block block = byOwner.get(Owner.key(scope, id));
         return block == null ? TraderStatus.ACTIVE : block.status;
@@ -75,7 +80,7 @@ public final class TraderBlocks implements OrderCheck {
     /** A request is refused by any block. An order that the exchange moves is cancelled only by a kill. */
     @Override
     public Refusal check(OrderCandidate order) {
-        boolean isRefused = participants.get(order.participantId)
+        boolean isRefused = concern(order.participantId)
                 && (refuses(Scope.PARTICIPANT, order.participantId, order)
                         || refuses(Scope.ACCOUNT, order.accountId, order)
                         || refuses(Scope.SESSION, order.sessionId, order)
