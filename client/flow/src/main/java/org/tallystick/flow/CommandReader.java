@@ -33,7 +33,7 @@ final class CommandReader {
         OperatorCommand command = new OperatorCommand(definition);
         for (CommandParameter parameter : definition.parameters()) {
             int column = FieldReader.HEADERS.indexOf(parameter.flow());
-            if (parameter.isOptional() && isLeftOut(parameter, column)) {
+            if (parameter.isOptional() && !isStated(parameter, column)) {
                 continue;
             }
             read(command, parameter, column);
@@ -44,10 +44,15 @@ final class CommandReader {
         return command;
     }
 
-    /** {@code NONE} and the like mean no value, unless they are a value of the parameter. */
-    private boolean isLeftOut(CommandParameter parameter, int column) {
-        return fields.namesNothing(column)
-                && !parameter.words().contains(rows.text(column).toUpperCase(Locale.ROOT));
+    private boolean isStated(CommandParameter parameter, int column) throws FlowFormatException {
+        return switch (parameter.kind()) {
+            case INSTRUMENT -> fields.hasSymbol(column);
+            case ACCOUNT -> fields.hasAccount(column);
+            // NONE and the like mean no value, unless they are a value of the parameter.
+            default ->
+                !rows.isMissing(column)
+                        || parameter.words().contains(rows.text(column).toUpperCase(Locale.ROOT));
+        };
     }
 
     private void read(OperatorCommand command, CommandParameter parameter, int column) throws FlowFormatException {
@@ -65,7 +70,7 @@ final class CommandReader {
                 }
                 command.set(parameter, fields.number(column, decimals));
             }
-            case TIME -> command.set(parameter, fields.time(column));
+            case TIME -> command.set(parameter, fields.stepTime(column));
             default -> readPlain(command, parameter, column);
         }
     }

@@ -102,8 +102,8 @@ final class DetailReader {
     private void readConditions(FlowRow row) throws FlowFormatException {
         fields.takeOnly(row.action.name(), DetailColumns.OF_CONDITIONS);
         List<Long> ids = ids();
-        boolean hasInstrument = !fields.namesNothing(SYMBOL);
-        boolean namesAccount = !fields.namesNothing(ACCOUNT);
+        boolean hasInstrument = fields.hasSymbol(SYMBOL);
+        boolean namesAccount = fields.hasAccount(ACCOUNT);
         row.instrument = hasInstrument ? fields.instrument(SYMBOL) : 0;
         row.account = namesAccount ? fields.namedAccount(ACCOUNT) : FlowRow.ANONYMOUS;
         row.side = fields.word(FlowColumn.SIDE.ordinal(), Words.SIDES, null);
@@ -144,7 +144,7 @@ final class DetailReader {
                     "a time that begins another request: one has at most " + MessageLimits.MAX_STEPS_PER_MESSAGE
                             + " rows");
         }
-        long timeNs = fields.time(STEP_NS);
+        long timeNs = fields.stepTime(STEP_NS);
         TradingPhase phase = fields.word(TYPE, Words.PHASES, null);
         if (timeNs == FlowRow.ABSENT && phase != null) {
             throw rows.unexpected(STEP_NS, "the time at which " + phase + " begins");
@@ -154,7 +154,7 @@ final class DetailReader {
         }
         row.detail = new RowDetail.Step(
                 rows.userText(CALENDAR),
-                fields.time(FROM_NS),
+                fields.stepTime(FROM_NS),
                 timeNs,
                 phase,
                 fields.whole(column(DetailColumns.RANDOM_END_SECONDS), 1, MessageLimits.MAX_SECONDS));

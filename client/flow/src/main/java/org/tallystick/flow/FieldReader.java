@@ -2,6 +2,8 @@ package org.tallystick.flow;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
@@ -45,10 +47,30 @@ final class FieldReader {
         return rows.isEmpty(column) ? FlowRow.ABSENT : instant(column, number);
     }
 
-    /** Whether a field that names something is left out. A name that the flow knows is never a word for no value. */
-    boolean namesNothing(int column) {
-        String name = rows.userText(column);
-        return rows.isEmpty(column) || rows.isMissing(column) && instruments.find(name) < 0 && accounts.find(name) < 0;
+    /** The time of a step. One in seconds would lie in 1970, and the step would be taken at once. */
+    long stepTime(int column) throws FlowFormatException {
+        long time = time(column);
+        TimeUnit unit = TimeText.unitOf(time);
+        if (unit != TimeUnit.NANOSECONDS && time(FlowColumn.TIME_NS.ordinal()) >= unit.toNanos(time) / 2) {
+            throw rows.unexpected(
+                    column,
+                    "a time in nanoseconds: it looks like " + unit.name().toLowerCase(Locale.ROOT));
+        }
+        return time;
+    }
+
+    /** Whether an optional symbol is stated. That of an instrument is never a word for no value. */
+    boolean hasSymbol(int column) {
+        return !rows.isMissing(column) || instruments.find(rows.userText(column)) >= 0;
+    }
+
+    /** Whether an optional account is stated. Orders take {@code NA} as a name, and a guess could kill the wrong owner. */
+    boolean hasAccount(int column) throws FlowFormatException {
+        if (!rows.isEmpty(column) && rows.isMissing(column)) {
+            throw rows.unexpected(
+                    column, "clear: it may be an account or stand for none. Leave it empty, or rename the account");
+        }
+        return !rows.isEmpty(column);
     }
 
     /** The account of a row in which an empty field stands for all accounts, so that the anonymous one needs a word. */

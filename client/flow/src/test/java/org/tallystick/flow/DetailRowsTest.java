@@ -98,6 +98,8 @@ final class DetailRowsTest {
             calendar,step_ns  | 1,CALENDAR,,,,CLOSED,,,,5                | column calendar: empty, must be a name
             calendar,step_ns  | 1,CALENDAR,,,,CLOSED,,,A,                | column step_ns: empty, must be the time at which CLOSED begins
             calendar,step_ns  | 1,CALENDAR,,,,,,,A,5                     | column type: empty, must be the phase
+            account           | 1,KILL,,,,,,,NA                          | column account: "NA" is not clear: it may be an account
+            step,moved_to_ns  | 2026-01-05 08:00,STEP,ABC,,,,,,MOVE,1767603600 | it looks like seconds
             limit,value       | 1,LIMIT,,,,,,,ORDER_VALUE,5%             | column value: "5%" is not a number from 0 to
             collar            | 1,PROTECT,ABC,,,,,,0.00001               | with at most four decimals
             collar            | 1,WAIT,ABC,,,,,,                         | WAIT takes only a time
