@@ -181,6 +181,10 @@ public final class Alerts {
         return false;
     }
 
+    public int count() {
+        return pool.size() - free.size();
+    }
+
     /** Id of the newest alert, 0 before the first. */
     public long lastId() {
         return lastId;

@@ -36,6 +36,7 @@ public final class CancelJobs {
     private final IntArrayList listed = new IntArrayList();
     private CancelJob running;
     private int count;
+    private int kills;
     private long stepBudget;
 
     CancelJobs(LiveOrders live, Cancellations cancellations, MarketEvents events) {
@@ -52,6 +53,11 @@ public final class CancelJobs {
 
     public int count() {
         return count;
+    }
+
+    /** How many of the {@link #count} are kills. */
+    public int kills() {
+        return kills;
     }
 
     /** In the order of their turns. */
@@ -170,6 +176,7 @@ public final class CancelJobs {
 
     private void enlist(CancelJob job, int change) {
         count += change;
+        kills += job.filter.reason == CancelReason.KILLED ? change : 0;
         if (job.filter.reason == CancelReason.MASS_CANCEL) {
             massCancelsByAsker.addAndGet(job.filter.askerId, change);
         }

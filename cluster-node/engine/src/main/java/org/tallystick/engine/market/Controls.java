@@ -18,6 +18,7 @@ public final class Controls {
     private final CancelJobs jobs;
     private final PostTradeEffects effects;
     private final MarketEvents events;
+    private long busts;
 
     Controls(LiveOrders live, TraderBlocks blocks, CancelJobs jobs, PostTradeEffects effects, MarketEvents events) {
         this.live = live;
@@ -93,7 +94,13 @@ public final class Controls {
         }
         effects.recent().bust(tradeId);
         live.limits().busted(trade);
+        busts++;
         events.tradeBusted(trade);
         return null;
+    }
+
+    /** Trades busted since the engine was made. It is no part of the state. */
+    public long busts() {
+        return busts;
     }
 }

@@ -186,6 +186,11 @@ public final class Exchange {
         return phases;
     }
 
+    /** Auctions that price bands have started since the engine was made. It is no part of the state. */
+    public long volatilityAuctions() {
+        return executions.volatilityAuctions();
+    }
+
     public Calendars calendars() {
         return calendars;
     }

@@ -34,6 +34,7 @@ final class Executions {
     private final Sum128 volume = new Sum128();
     private long maxFillsPerCommand;
     private long work;
+    private long volatilityAuctions;
 
     Executions(
             LiveOrders live,
@@ -54,6 +55,10 @@ final class Executions {
         this.selfTrades = selfTrades;
         this.events = events;
         forecast = new FillForecast(orders, selfTrades, links);
+    }
+
+    long volatilityAuctions() {
+        return volatilityAuctions;
     }
 
     void begin(long maxFillsPerCommand) {
@@ -176,6 +181,7 @@ final class Executions {
         }
         long price = instrument.book().side(!orders.isBuy(taker)).bestPrice();
         instrument.interrupt(TradingPhase.VOLATILITY_AUCTION);
+        volatilityAuctions++;
         events.phaseChanged(instrument, TradingPhase.CONTINUOUS, PhaseReason.PRICE_BAND, price);
         timetable.timeAuction(instrument, instrument.settings().auctionSeconds());
         timetable.update(instrument);

@@ -329,4 +329,17 @@ public final class Instrument {
         long lots = lot.exactQuotient(quantity);
         return lots >= leastLots && lots <= mostLots;
     }
+
+    public int peggedOrders() {
+        return special == null ? 0 : special.pegs.size();
+    }
+
+    public int trailingStops() {
+        return special == null ? 0 : special.trailingStops.size();
+    }
+
+    /** The greater of the two counts that {@code maxAuctionOrders} bounds. */
+    public long auctionOrders() {
+        return Math.max(isCall() ? book.orderCount() : 0, special == null ? 0 : special.auctionOrders.size());
+    }
 }

@@ -27,6 +27,8 @@ public final class TraderBlocks implements OrderCheck {
     /** The participants that have any, so that the orders of all others pass at once. */
     private final BitSet participants = new BitSet();
 
+    private int killed;
+
     public int count() {
         return byOwner.size();
     }
@@ -34,6 +36,11 @@ public final class TraderBlocks implements OrderCheck {
     /** Whether a participant, or one of its accounts or sessions, is blocked. */
     public boolean concern(int participantId) {
         return participants.get(participantId);
+    }
+
+    /** How many of the {@link #count} are killed. */
+    public int killed() {
+        return killed;
     }
 
     public TraderStatus statusOf(Scope scope, int id) {
@@ -44,6 +51,8 @@ public final class TraderBlocks implements OrderCheck {
     public void set(Owner owner, TraderStatus status) {
         long key = Owner.key(owner.scope(), owner.id());
         long place = placeOf(owner.participantId()) + key;
+        killed -= statusOf(owner.scope(), owner.id()) == TraderStatus.KILLED ? 1 : 0;
+        killed += status == TraderStatus.KILLED ? 1 : 0;
         if (status == TraderStatus.ACTIVE) {
             byOwner.remove(key);
             inOrder.remove(place);

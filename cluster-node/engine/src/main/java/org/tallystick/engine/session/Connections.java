@@ -192,6 +192,11 @@ public final class Connections {
         return count;
     }
 
+    /** The connections that count against the bound of the genesis. */
+    public int clientCount() {
+        return count - nodeCount;
+    }
+
     /** A connection by its place in the order of ids, from 0. */
     Connection at(int index) {
         return inOrder[index];

@@ -42,6 +42,27 @@ public enum NodeCounter {
     BOOKS(29, "books", "Books, one for each instrument."),
     LIVE_ORDERS(16, "live_orders", "Live orders."),
     PENDING_WORK(17, "pending_work", "Long work that goes on with the next timer."),
+    OWNERS_BLOCKED(80, "owners_blocked", "Participants, accounts and sessions that are blocked, and not killed."),
+    OWNERS_KILLED(81, "owners_killed", "Participants, accounts and sessions that are killed."),
+    KILLS_UNFINISHED(82, "kills_unfinished", "Kills that still cancel orders."),
+    INSTRUMENTS_HALTED(83, "instruments_halted", "Instruments in the phase HALTED."),
+    INSTRUMENTS_IN_VOLATILITY_AUCTION(
+            84, "instruments_in_volatility_auction", "Instruments in the phase VOLATILITY_AUCTION."),
+    VOLATILITY_AUCTIONS(85, "volatility_auctions_total", "Volatility auctions that price bands have started."),
+    TRADE_BUSTS(86, "trade_busts_total", "Trades that were busted."),
+    CALENDAR_LEFT(
+            87,
+            "calendar_left_seconds",
+            "Time to the last step of the calendar that ends first, among those that instruments follow."),
+    BOUND_ORDERS(90, "bound_orders_ratio", "Use of the bound on live orders and their earlier ids.", 4),
+    BOUND_SESSIONS(91, "bound_sessions_ratio", "Use of the bound on sessions.", 4),
+    BOUND_CONNECTIONS(92, "bound_connections_ratio", "Use of the genesis's bound on connections.", 4),
+    BOUND_ALERTS(93, "bound_alerts_ratio", "Use of the bound on alerts.", 4),
+    BOUND_PEGS(94, "bound_pegs_ratio", "Greatest use of an instrument's bound on pegged orders.", 4),
+    BOUND_TRAILING_STOPS(
+            95, "bound_trailing_stops_ratio", "Greatest use of an instrument's bound on trailing stops.", 4),
+    BOUND_AUCTION_ORDERS(
+            96, "bound_auction_orders_ratio", "Greatest use of an instrument's bound on orders in an auction.", 4),
     APPLY_TIME_MAX(24, "apply_time_max_seconds", "Greatest time of a message timed.", 9),
     TIMER_TIME_MAX(25, "timer_time_max_seconds", "Greatest time of a firing of the timer.", 9),
     SNAPSHOT_DURATION(18, "snapshot_duration_seconds", "Time that the last snapshot held the engine up.", 9),

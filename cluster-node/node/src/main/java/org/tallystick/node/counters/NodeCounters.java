@@ -17,6 +17,7 @@ public final class NodeCounters {
     private final Map<NodeCounter, Counter> counters = new EnumMap<>(NodeCounter.class);
     private final Counter[] buckets = new Counter[ApplyTimes.BUCKETS];
     private final ApplyTimes applyTimes = new ApplyTimes();
+    private final ProtectionCounters protection = new ProtectionCounters(this::set);
     private final RejectCounters rejects;
     private final ToLongFunction<RejectReason> refusals;
     private final ToLongFunction<RejectReason> allRejects;
@@ -60,6 +61,7 @@ public final class NodeCounters {
         set(NodeCounter.BOOKS, venue.exchange().instruments().count());
         set(NodeCounter.LIVE_ORDERS, venue.exchange().openOrders());
         set(NodeCounter.PENDING_WORK, venue.exchange().pendingWork());
+        protection.publish(engine);
         rejects.publish(allRejects);
         long refused = 0;
         for (RejectReason reason : RejectCounters.REASONS) {

@@ -163,6 +163,7 @@ public final class ExchangeService implements ClusteredService {
             long logPosition = cluster.logPosition();
             engine.onTimer(timestamp, logPosition);
             gate.throttle().onApplied(logPosition);
+            gate.throttle().followLimits(engine);
             egress.drainAll();
             gate.sweep(cluster);
             RefusedConnections.closeOldest(cluster, engine);

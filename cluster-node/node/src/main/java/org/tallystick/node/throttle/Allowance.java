@@ -8,9 +8,6 @@ final class Allowance {
     /** A client's usual window of unanswered messages passes at once. */
     private static final int LEAST_SHARED_BURST = 1_024;
 
-    /** Keeps the arithmetic of a budget far from an overflow. */
-    private static final long GREATEST_LIMIT = 1_000_000_000;
-
     final int participantId;
 
     /** Its queues that hold messages; the first has waited longest for its turn. */
@@ -51,7 +48,7 @@ final class Allowance {
         if (perSecond != limit) {
             limit = perSecond;
             for (MessageKind kind : MessageKind.ALL) {
-                budgets[kind.ordinal()] = kind.newBudget(Math.min(limit, GREATEST_LIMIT), nowNs);
+                budgets[kind.ordinal()] = kind.newBudget(limit, nowNs);
             }
         }
     }

@@ -1,5 +1,7 @@
 package org.tallystick.node.throttle;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -7,6 +9,7 @@ import java.util.function.Consumer;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
+import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.session.Participant;
 
 /**
@@ -20,6 +23,8 @@ public final class ThrottleLink {
 
     private final Queue<Consumer<Senders>> changes = new ConcurrentLinkedQueue<>();
     private final AtomicLong appliedPosition = new AtomicLong();
+
+    private long limitChanges;
 
     public void onRules(Genesis genesis) {
         tell(senders -> senders.onClockMode(genesis.clockMode()));
@@ -56,6 +61,22 @@ public final class ThrottleLink {
 
     public void onDetached(int sessionId) {
         tell(senders -> senders.onDetached(sessionId));
+    }
+
+    /** Hands over the participants' {@code MESSAGE_RATE}s, if any limit has changed since the last call. */
+    public void followLimits(ExchangeEngine engine) {
+        Limits limits = engine.venue().exchange().limits();
+        if (limits.changes() == limitChanges) {
+            return;
+        }
+        limitChanges = limits.changes();
+        Map<Integer, Long> rates = new HashMap<>();
+        for (int id = engine.venue().participants().lastId(); id > 0; id--) {
+            if (limits.messageRate(id) > 0) {
+                rates.put(id, limits.messageRate(id));
+            }
+        }
+        tell(senders -> senders.onLimits(rates));
     }
 
     /** The service has applied the log up to this position. */

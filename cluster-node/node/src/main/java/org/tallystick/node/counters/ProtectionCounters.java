@@ -1,0 +1,91 @@
+package org.tallystick.node.counters;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.Genesis;
+import org.tallystick.engine.TradingVenue;
+import org.tallystick.engine.market.Exchange;
+import org.tallystick.engine.market.Instrument;
+import org.tallystick.engine.request.Step;
+
+/** Reads from an engine what protects its market, and how much of the common bounds is used. It allocates nothing. */
+final class ProtectionCounters {
+    /** A ratio of 1, with the four decimals of its counter. */
+    private static final long WHOLE = 10_000;
+
+    private final ObjLongConsumer<NodeCounter> counters;
+    private final Consumer<Instrument> count = this::count;
+    private int halted;
+    private int inVolatilityAuction;
+    private long mostPegs;
+    private long mostTrailingStops;
+    private long mostAuctionOrders;
+    private boolean hasCalendar;
+    private long firstEndNs;
+
+    ProtectionCounters(ObjLongConsumer<NodeCounter> counters) {
+        this.counters = counters;
+    }
+
+    void publish(ExchangeEngine engine) {
+        TradingVenue venue = engine.venue();
+        Exchange exchange = venue.exchange();
+        Genesis bounds = venue.genesis();
+        counters.accept(
+                NodeCounter.OWNERS_BLOCKED,
+                exchange.blocks().count() - exchange.blocks().killed());
+        counters.accept(NodeCounter.OWNERS_KILLED, exchange.blocks().killed());
+        counters.accept(NodeCounter.KILLS_UNFINISHED, exchange.cancelJobs().kills());
+        counters.accept(NodeCounter.VOLATILITY_AUCTIONS, exchange.volatilityAuctions());
+        counters.accept(NodeCounter.TRADE_BUSTS, exchange.controls().busts());
+        use(NodeCounter.BOUND_ORDERS, exchange.openOrders() + exchange.oldNames(), bounds.maxOpenOrders());
+        use(NodeCounter.BOUND_SESSIONS, venue.sessions().count(), bounds.maxSessions());
+        use(NodeCounter.BOUND_CONNECTIONS, engine.connections().clientCount(), bounds.maxConnections());
+        use(NodeCounter.BOUND_ALERTS, venue.alerts().count(), MessageLimits.MAX_ALERTS);
+
+        countInstruments(exchange);
+        counters.accept(NodeCounter.INSTRUMENTS_HALTED, halted);
+        counters.accept(NodeCounter.INSTRUMENTS_IN_VOLATILITY_AUCTION, inVolatilityAuction);
+        use(NodeCounter.BOUND_PEGS, mostPegs, bounds.maxWorkPerStep());
+        use(NodeCounter.BOUND_TRAILING_STOPS, mostTrailingStops, bounds.maxWorkPerStep());
+        use(NodeCounter.BOUND_AUCTION_ORDERS, mostAuctionOrders, bounds.maxAuctionOrders());
+        long leftNs = Math.max(0, firstEndNs - engine.engineTimeNs());
+        counters.accept(
+                NodeCounter.CALENDAR_LEFT, hasCalendar ? TimeUnit.NANOSECONDS.toSeconds(leftNs) : NodeCounter.UNKNOWN);
+    }
+
+    private void use(NodeCounter counter, long used, long bound) {
+        counters.accept(counter, used * WHOLE / bound);
+    }
+
+    private void countInstruments(Exchange exchange) {
+        halted = 0;
+        inVolatilityAuction = 0;
+        mostPegs = 0;
+        mostTrailingStops = 0;
+        mostAuctionOrders = 0;
+        hasCalendar = false;
+        firstEndNs = Long.MAX_VALUE;
+        exchange.instruments().forEach(count);
+    }
+
+    private void count(Instrument instrument) {
+        halted += instrument.phase() == TradingPhase.HALTED ? 1 : 0;
+        inVolatilityAuction += instrument.phase() == TradingPhase.VOLATILITY_AUCTION ? 1 : 0;
+        mostPegs = Math.max(mostPegs, instrument.peggedOrders());
+        mostTrailingStops = Math.max(mostTrailingStops, instrument.trailingStops());
+        mostAuctionOrders = Math.max(mostAuctionOrders, instrument.auctionOrders());
+        if (instrument.calendar() != null) {
+            List<Step> steps = instrument.calendar().steps();
+            hasCalendar = true;
+            firstEndNs = Math.min(
+                    firstEndNs,
+                    steps.isEmpty() ? 0 : steps.get(steps.size() - 1).timeNs());
+        }
+    }
+}

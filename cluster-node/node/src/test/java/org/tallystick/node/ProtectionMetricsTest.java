@@ -1,0 +1,120 @@
+package org.tallystick.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.testing.TestNode;
+
+/** What a node counts of blocks, bands, busts, calendars and the common bounds. */
+@Timeout(120)
+class ProtectionMetricsTest {
+    private static final long DAY_SECONDS = 86_400;
+
+    @TempDir
+    Path folder;
+
+    private NodeWithClients exchange;
+    private ExchangeSession session;
+
+    @BeforeEach
+    void open() {
+        exchange = new NodeWithClients(TestNode.start(folder).open());
+        session = exchange.attach(SessionConfig.of(NodeWithClients.OPERATOR, "controls"));
+    }
+
+    @AfterEach
+    void close() {
+        exchange.close();
+    }
+
+    private void send(OperatorCommand command) {
+        exchange.send(() -> session.command(command));
+    }
+
+    private static OperatorCommand ofInstrument(String message) {
+        return OperatorCommand.of(message).set("instrumentId", 1);
+    }
+
+    private static OperatorCommand ofAccount(String message) {
+        return OperatorCommand.of(message).set("participantId", 1).set("accountId", 1);
+    }
+
+    private OrderBuilder order() {
+        return session.order(1).account(1);
+    }
+
+    private void await(NodeCounter counter, long value) {
+        exchange.await(() -> exchange.count(counter) == value);
+    }
+
+    @Test
+    void shouldCountAuctionsHaltsBustsAndTheTimeThatACalendarHasLeft() {
+        send(ofInstrument("ProtectionRequest")
+                .set("collar", "50")
+                .set("dynamicBand", "5")
+                .set("auctionSeconds", 600));
+        for (long price : new long[] {100, 120}) {
+            exchange.send(() -> order().sell(1).limit(price).send());
+            exchange.send(() -> order().buy(1).limit(price).send());
+        }
+        exchange.send(() -> order().buy(1).limit(200).send());
+        await(NodeCounter.INSTRUMENTS_IN_VOLATILITY_AUCTION, 1);
+        exchange.await(() -> exchange.rejects(RejectReason.PRICE_COLLAR) == 1);
+
+        send(ofInstrument("TradeBustRequest").set("tradeId", 1));
+        send(ofInstrument("HaltRequest"));
+        await(NodeCounter.INSTRUMENTS_HALTED, 1);
+        assertEquals(0, exchange.count(NodeCounter.INSTRUMENTS_IN_VOLATILITY_AUCTION));
+        assertEquals(1, exchange.count(NodeCounter.VOLATILITY_AUCTIONS));
+        assertEquals(1, exchange.count(NodeCounter.TRADE_BUSTS));
+        assertEquals(NodeCounter.UNKNOWN, exchange.count(NodeCounter.CALENDAR_LEFT));
+
+        long tomorrowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + TimeUnit.DAYS.toNanos(1);
+        exchange.send(() -> session.calendar("day", 1, List.of(new ScheduledStep(tomorrowNs, TradingPhase.CLOSED, 0))));
+        send(ofInstrument("ScheduleRequest").set("calendar", "day"));
+        exchange.await(() -> exchange.count(NodeCounter.CALENDAR_LEFT) != NodeCounter.UNKNOWN);
+        assertEquals(DAY_SECONDS, exchange.count(NodeCounter.CALENDAR_LEFT), 120.0);
+    }
+
+    @Test
+    void shouldCountTheUseOfBoundsAndOwnersThatAreStopped() {
+        exchange.node.bid(1, 200);
+        for (int i = 0; i < 3; i++) {
+            exchange.send(() -> order().buy(1).pegged(PegType.BID).send());
+        }
+        await(NodeCounter.BOUND_PEGS, 3);
+        assertEquals(2, exchange.count(NodeCounter.BOUND_ORDERS), "203 of 1,000,000, with four decimals");
+        assertEquals(2, exchange.count(NodeCounter.BOUND_SESSIONS));
+        assertEquals(20, exchange.count(NodeCounter.BOUND_CONNECTIONS));
+
+        send(ofAccount("BlockRequest"));
+        exchange.send(() -> order().buy(1).limit(1).send());
+        await(NodeCounter.OWNERS_BLOCKED, 1);
+        exchange.await(() -> exchange.rejects(RejectReason.BLOCKED) == 1);
+
+        send(ofAccount("KillRequest"));
+        await(NodeCounter.OWNERS_KILLED, 1);
+        assertEquals(0, exchange.count(NodeCounter.OWNERS_BLOCKED));
+        assertEquals(0, exchange.count(NodeCounter.KILLS_UNFINISHED));
+        assertEquals(0, exchange.count(NodeCounter.BOUND_PEGS));
+
+        send(ofAccount("ReleaseRequest"));
+        await(NodeCounter.OWNERS_KILLED, 0);
+    }
+}
