@@ -6,14 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.Text;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.Reasons;
-import org.tallystick.codecs.schema.WireField;
-import org.tallystick.codecs.schema.WireMessage;
 
 /** Why an event happened, in sentences, and the state before and behind the entry of the log that caused it. */
 public record Explanation(
@@ -33,16 +29,29 @@ public record Explanation(
         FoundEvent event = transaction.asked;
         long firstSeq = transaction.events.get(0).at().seq();
         past.prepare(Place.position(event.at().logPosition()), progress);
+        long dueSeq = dueSeq(past, transaction, progress);
+        boolean isDue = seq <= dueSeq;
         try (StateAt state = StateAt.before(past, event.at().logPosition(), firstSeq, progress)) {
-            Situation situation = new Situation(transaction, state);
-            boolean isOfAlert =
-                    event.at().event().equals("CommandRejected") && situation.fact("command.condition") != null;
-            Reasons.Reason reason =
-                    Reasons.of(isOfAlert ? "NewAlert" : event.at().event(), reason(event.message(), event.bytes()));
+            Situation situation = new Situation(transaction, state, isDue);
+            Reasons.Reason reason = reason(event, situation.commandName());
             List<String> why = new ArrayList<>(List.of(reason.text(situation::fact)));
-            String cause = cause(event.at(), state.replay().held(), situation);
+            LogEntry entry = state.replay().held();
+            String cause = cause(event.at(), entry, situation);
+            if (isDue && entry.kind() == LogEntry.Kind.MESSAGE) {
+                cause = "engine time; the event was due before the exchange applied " + cause;
+            } else if (dueSeq >= firstSeq && !isDue) {
+                why.add(Text.of(
+                        "First, the exchange did what was due by engine time, up to event %,d. That is not yet in the state before.",
+                        dueSeq));
+            }
+            FoundEvent phase = isDue ? transaction.timedPhase() : null;
+            if (phase != null) {
+                why.add(Text.of(
+                        "The event belongs to a change of phase that the exchange made by itself, event %,d: %s",
+                        phase.at().seq(), situation.line(phase)));
+            }
             List<String> before = situation.state();
-            if (event.at().event().startsWith("Auction")) {
+            if (event.at().event().startsWith("Auction") && transaction.isBookAsBefore()) {
                 why.addAll(situation.uncrossPrices());
             }
             state.replay().next();
@@ -62,15 +71,39 @@ public record Explanation(
         }
     }
 
+    /** The last event of the transaction that was due by engine time, or 0. Only an engine that applies it can tell. */
+    private static long dueSeq(Past past, RecordedTransaction transaction, JobProgress progress) {
+        if (!transaction.mayBeginWithDueEvents()) {
+            return 0;
+        }
+        EventPlace first = transaction.events.get(0).at();
+        try (StateAt state = StateAt.before(past, first.logPosition(), first.seq(), progress)) {
+            state.replay().next();
+            return state.engine().dueEventSeq();
+        }
+    }
+
+    /** The line of the table that says most about an event. The command is null where none caused it. */
+    private static Reasons.Reason reason(FoundEvent event, String command) {
+        String name = event.at().event();
+        String kind = kind(event);
+        if (event.word("limitKind") != null && kind != null) {
+            return Reasons.of(kind, event.word("limitKind"));
+        }
+        if ("CommandRejected".equals(name) && Reasons.has(command, kind)) {
+            return Reasons.of(command, kind);
+        }
+        return Reasons.of(name, kind == null && Reasons.has(name, command) ? command : kind);
+    }
+
     /** What tells events of one kind apart: a reason, the side that took liquidity, the kind of order; or null. */
-    private static String reason(WireMessage message, DirectBuffer event) {
-        String kind = message.name().equals("OrderExpired") ? "timeInForce" : "ordType";
-        WireField field = Stream.of("reason", "aggressor", kind)
-                .map(message::field)
+    private static String kind(FoundEvent event) {
+        String ofOrder = "OrderExpired".equals(event.at().event()) ? "timeInForce" : "ordType";
+        return Stream.of("reason", "phaseReason", "aggressor", "status", ofOrder)
+                .map(event::word)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-        return field == null ? null : field.nameOf(field.number(event, MessageHeaderDecoder.ENCODED_LENGTH));
     }
 
     private static String cause(EventPlace event, LogEntry entry, Situation situation) {

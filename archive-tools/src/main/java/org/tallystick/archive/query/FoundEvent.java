@@ -2,7 +2,10 @@ package org.tallystick.archive.query;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.MessageLines;
+import org.tallystick.codecs.schema.Scale;
+import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 
 /** A copy of one event of the stream, from its SBE header on. */
@@ -15,5 +18,25 @@ record FoundEvent(EventPlace at, WireMessage message, DirectBuffer bytes) {
 
     String line(MessageLines lines) {
         return lines.line(message, bytes, 0);
+    }
+
+    /** A number; null where the event has no such field, or no value in it. */
+    Long number(String name) {
+        WireField field = message.field(name);
+        if (field == null || !Scale.isThere(field, WireMessage.blockLength(bytes, 0))) {
+            return null;
+        }
+        long value = field.number(bytes, MessageHeaderDecoder.ENCODED_LENGTH);
+        return field.isAbsent(value) ? null : value;
+    }
+
+    /** The name of an enumeration's value, or null. */
+    String word(String name) {
+        Long value = number(name);
+        return value == null ? null : message.field(name).nameOf(value);
+    }
+
+    Long instrumentId() {
+        return number("instrumentId");
     }
 }

@@ -1,13 +1,18 @@
 package org.tallystick.archive.query;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.OrderExpiredDecoder;
+import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -16,9 +21,19 @@ import org.tallystick.node.storage.StorageException;
 /** The transaction that an event is part of, as a node recorded it. */
 final class RecordedTransaction implements EventHandler {
     private static final int MOST_KEPT = 12;
+    private static final Set<String> ANSWERS =
+            Set.of("OrderAccepted", "OrderRejected", "OrderReplaced", "OrderReduced", "OrderChangeRejected");
+    private static final Set<Integer> CHANGING_BOOKS = Set.of(
+            OrderExpiredDecoder.TEMPLATE_ID, PhaseChangedDecoder.TEMPLATE_ID, AuctionUncrossedDecoder.TEMPLATE_ID);
 
     final List<FoundEvent> events = new ArrayList<>();
     final Names names = new Names();
+    /** Phases that the exchange began by its clock. */
+    private final List<FoundEvent> timedPhases = new ArrayList<>();
+
+    /** Instruments whose book an expiry, a phase or an uncross changed before the asked event. */
+    private final Set<Long> changedBooks = new HashSet<>();
+
     private final long seq;
 
     FoundEvent asked;
@@ -71,6 +86,8 @@ final class RecordedTransaction implements EventHandler {
     public void onBegin(FrameHeaderDecoder frame) {
         header = frame;
         events.clear();
+        timedPhases.clear();
+        changedBooks.clear();
         count = 0;
     }
 
@@ -78,13 +95,47 @@ final class RecordedTransaction implements EventHandler {
     public void onEvent(long eventSeq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         count++;
         names.learn(templateId, buffer, offset);
-        if (events.size() < MOST_KEPT || eventSeq == seq) {
-            WireMessage message = WireSchema.events().message(templateId);
-            EventPlace at = EventPlace.of(eventSeq, message.name(), header, names);
-            FoundEvent event = new FoundEvent(at, message, buffer, offset, length);
+        boolean isKept = events.size() < MOST_KEPT || eventSeq == seq;
+        boolean changesBook = CHANGING_BOOKS.contains(templateId);
+        if (!isKept && !changesBook) {
+            return;
+        }
+        WireMessage message = WireSchema.events().message(templateId);
+        EventPlace at = EventPlace.of(eventSeq, message.name(), header, names);
+        FoundEvent event = new FoundEvent(at, message, buffer, offset, length);
+        if (isKept) {
             events.add(event);
             asked = eventSeq == seq ? event : asked;
         }
+        if (changesBook && eventSeq < seq) {
+            changedBooks.add(event.instrumentId());
+        }
+        String why = templateId == PhaseChangedDecoder.TEMPLATE_ID ? event.word("phaseReason") : null;
+        if (why != null && !"PRICE_BAND".equals(why)) {
+            timedPhases.add(event);
+        }
+    }
+
+    /** False for most transactions: those that begin with the answer to a new order or a change. */
+    boolean mayBeginWithDueEvents() {
+        return !ANSWERS.contains(events.get(0).at().event());
+    }
+
+    /** Whether the book of the asked event was still as before the transaction, but for its own uncross. */
+    boolean isBookAsBefore() {
+        return !changedBooks.contains(asked.instrumentId());
+    }
+
+    /** The phase that the exchange began by its clock, and that the asked event belongs to; null for none. An uncross comes before it. */
+    FoundEvent timedPhase() {
+        boolean isUncross = asked.message().templateId() == AuctionUncrossedDecoder.TEMPLATE_ID
+                || "NONE".equals(asked.word("aggressor"));
+        return timedPhases.stream()
+                .filter(phase -> phase.instrumentId().equals(asked.instrumentId()))
+                .filter(phase -> isUncross ? phase.at().seq() > seq : phase.at().seq() <= seq)
+                .reduce((earlier, later) -> isUncross ? earlier : later)
+                .filter(phase -> phase.at().seq() != seq)
+                .orElse(null);
     }
 
     @Override

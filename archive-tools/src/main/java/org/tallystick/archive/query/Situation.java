@@ -13,7 +13,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.replay.ReferenceData;
 import org.tallystick.archive.replay.TermsText;
 import org.tallystick.archive.source.LogEntry;
+import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.CommandView;
 import org.tallystick.codecs.schema.FieldKind;
@@ -27,6 +30,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.market.Instrument;
+import org.tallystick.engine.risk.Shares;
 import org.tallystick.engine.session.Session;
 
 /** What an event speaks of: the message that caused it, definitions, and the state of books, orders and sessions. */
@@ -42,6 +46,8 @@ final class Situation {
         }
     }
 
+    private final NodeSource node;
+    private final FoundEvent asked;
     private final ExchangeEngine engine;
     private final LogEntry entry;
     private final Names names;
@@ -53,21 +59,24 @@ final class Situation {
     private final int sessionId;
     private final int instrumentId;
 
-    Situation(RecordedTransaction transaction, StateAt state) {
+    /** An event that was due by engine time has nothing to do with the command of its transaction. */
+    Situation(RecordedTransaction transaction, StateAt state, boolean isDue) {
+        node = state.past().node();
+        asked = transaction.asked;
         engine = state.engine();
         entry = state.replay().held();
         names = transaction.names;
         names.add(ReferenceData.names(engine));
         eventLines = new MessageLines(WireSchema.events(), names);
-        FoundEvent event = transaction.asked;
-        sources.put(EVENT, new Source(eventLines, event.message(), event.bytes()));
+
+        sources.put(EVENT, new Source(eventLines, asked.message(), asked.bytes()));
         command = new CommandView(names).wrap(entry.bytes());
         commandLine = command.toString();
-        if (command.refused() == RejectReason.NONE) {
+        if (command.refused() == RejectReason.NONE && !isDue) {
             sources.put(COMMAND, new Source(new MessageLines(COMMANDS, names), command.message(), entry.bytes()));
         }
         int named = idOf(FieldKind.SESSION);
-        Integer cause = event.at().causeSessionId();
+        Integer cause = isDue ? null : asked.at().causeSessionId();
         sessionId = named == NONE && cause != null ? cause : named;
         int accountId = idOf(FieldKind.ACCOUNT);
         instrumentId = idOf(FieldKind.INSTRUMENT);
@@ -153,7 +162,11 @@ final class Situation {
             case "quantity" -> refused("orderQty");
             case "length" -> Text.of("%,d", entry.bytes().capacity());
             case "header" -> header();
-            case "field" -> command.isMessage() ? command.sender().badField() : null;
+            case "field" -> badField();
+            case "scope" -> String.valueOf(asked.word("limitScope")).toLowerCase(Locale.ROOT);
+            case "trader" -> trader();
+            case "band" -> StoppingBand.of(node, asked.at(), instrument(), names.instrument(instrumentId));
+            case "shares" -> shares();
             case "principal" -> principal();
             default -> throw new IllegalArgumentException("explanations.txt names the fact " + name);
         };
@@ -169,6 +182,42 @@ final class Situation {
         };
         String stated = fact(EVENT + '.' + field);
         return stated == null ? fact(COMMAND + '.' + field) : stated;
+    }
+
+    /** Name of the valid message that caused the event; null for none. */
+    String commandName() {
+        return sources.containsKey(COMMAND) ? command.message().name() : null;
+    }
+
+    private String badField() {
+        String stated = fact("event.badField");
+        return stated == null && command.isMessage() ? command.sender().badField() : stated;
+    }
+
+    /** Whom a limit, a block or a kill applies to. */
+    private String trader() {
+        Long session = asked.number("targetSessionId");
+        Long account = asked.number("accountId");
+        if (session != null) {
+            return "the session " + names.sessionName(session.intValue());
+        }
+        return account == null
+                ? "the participant " + fact("event.participantId")
+                : "the account " + names.ownedAccount(account.intValue());
+    }
+
+    /** Null where the rules or an operator keep no reserve. */
+    private String shares() {
+        Shares shares = engine.venue().exchange().shares();
+        if (!engine.venue().genesis().rules().has(Rules.Feature.SHARES) || shares.reservePercent() == 0) {
+            return null;
+        }
+        long bound = engine.venue().genesis().maxOpenOrders();
+        return Text.of(
+                "The last %s%% of each bound are a reserve for participants that stay within the guaranteed share: beyond %,d live orders, that is %,d.",
+                DecimalText.toShortString(shares.reservePercent(), FieldKind.DECIMALS),
+                shares.common(bound),
+                shares.guaranteed(bound));
     }
 
     private String header() {

@@ -48,9 +48,11 @@ import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -84,6 +86,7 @@ final class EveryEventTest {
         addOrders(operator);
         addSessions();
         addBlocks(day.client(Scenario.OPERATOR, "hashes"));
+        addProtection(operator);
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));
@@ -99,6 +102,29 @@ final class EveryEventTest {
         day.timer(1);
         bob.massCancel(2, 90_002, 1, Side.BUY);
         bob.massCancel(1, 90_003, 1, Side.BUY);
+    }
+
+    private static void addProtection(ScenarioClient operator) {
+        IntStream.range(0, 3).forEach(member -> day.connect("tallystick-node-" + member + "/3r3"));
+        OrderTypesDay.upgrade(day, operator, 3);
+        operator.calendar(
+                "DAY",
+                ScenarioClient.ABSENT,
+                List.of(new ScheduledStep(day.timeNs() + 60 * SECOND_NS, TradingPhase.CLOSED, 5)));
+        operator.command("ScheduleRequest instrumentId=2 calendar=DAY")
+                .command("StepRequest instrumentId=2 stepAction=SKIP")
+                .command("ProtectionRequest instrumentId=2 collar=2.5")
+                .command(OperatorCommand.of("ReferencePriceRequest")
+                        .set("instrumentId", 2)
+                        .set("price", 1_000));
+        long tradeId = day.engine().venue().exchange().nextTradeId();
+        day.client("ALICE", "a2").limit(1, 90_006, 2, Side.SELL, 1_000, 1);
+        day.client("BOB", "b4").limit(2, 90_007, 2, Side.BUY, 1_000, 1);
+        operator.command("TradeBustRequest instrumentId=2 tradeId=" + tradeId)
+                .command("LimitRequest participantId=3 limitKind=DAY_VALUE limitValue=0.0001")
+                .command("KillRequest participantId=3")
+                .command("SharesRequest reservePercent=20 guaranteedPercent=2");
+        operator.removeSession(3, day.client("BOB", "b5").terminate().sessionId());
     }
 
     private static void addSessions() {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.tallystick.archive.scenario.OrderTypesDay;
+import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.schema.Reasons;
@@ -56,6 +57,7 @@ class ExplainGoldenTest {
     @BeforeAll
     static void tell() {
         ExplainStories.all().forEach(story -> TEXTS.put(story.name, text(story)));
+        TEXTS.put("protection", protection());
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())
                 .mapToObj(seq -> Explanation.of(Past.withoutIndex(day), seq, JobProgress.NONE))
@@ -69,6 +71,29 @@ class ExplainGoldenTest {
                         .filter(each -> !each.line().startsWith("HASH") && said.add(each.why()))
                         .map(each -> each.line() + "\n  " + String.join("\n  ", each.why()) + "\n")
                         .collect(Collectors.joining()));
+    }
+
+    /** Each event whose explanation differs from all before; whole where engine time or a band is the cause. */
+    private static String protection() {
+        Scenario day = new ProtectedDay(ClockMode.LOG).node;
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        Set<List<String>> said = new HashSet<>();
+        for (long seq = 1; seq <= day.lastEvent(); seq++) {
+            Explanation each = Explanation.of(Past.withoutIndex(day), seq, JobProgress.NONE);
+            ALL.add(each);
+            if (!said.add(each.why())) {
+                continue;
+            }
+            if (each.line().contains("PRICE_BAND")
+                    || each.line().startsWith("UNCROSSED")
+                    || each.line().startsWith("EXPIRED")) {
+                each.print(out);
+            } else {
+                out.print(each.line() + "\n  " + String.join("\n  ", each.why()) + "\n");
+            }
+        }
+        return text.toString();
     }
 
     @TestFactory

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.replay.BookCsv;
 import org.tallystick.archive.scenario.OrderTypesDay;
+import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.types.ClockMode;
@@ -35,6 +36,15 @@ final class OrderTypeQueriesTest {
     void shouldTellTheLifeOfADarkOrder() throws IOException {
         new OrderSearch(day, JobProgress.NONE).byClOrdText("dark", "ALICE/a").print(out);
         Golden.check("orders/dark.txt", text.toString());
+    }
+
+    @Test
+    void shouldTellOfAVolatilityAuctionAndABust() throws IOException {
+        new OrderSearch(new ProtectedDay(ClockMode.LOG).node, JobProgress.NONE)
+                .byClOrdId(70, "BOB/b")
+                .print(out);
+
+        Golden.check("orders/busted.txt", text.toString());
     }
 
     @Test

@@ -76,6 +76,11 @@ public final class OrderTypesDay {
     }
 
     private void upgrade(int version) {
+        upgrade(node, ops, version);
+    }
+
+    /** Asks for a version of the rules. */
+    public static void upgrade(Scenario node, ScenarioClient ops, int version) {
         UnsafeBuffer message =
                 new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RulesUpgradeEncoder.BLOCK_LENGTH]);
         new RulesUpgradeEncoder()

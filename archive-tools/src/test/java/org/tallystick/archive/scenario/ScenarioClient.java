@@ -192,6 +192,17 @@ public final class ScenarioClient extends ExchangeCommands {
         return this;
     }
 
+    /** An operator command: the name of its message, and its fields as {@code name=value}. */
+    public ScenarioClient command(String text) {
+        String[] words = text.split("[ =]");
+        OperatorCommand command = OperatorCommand.of(words[0]);
+        for (int i = 1; i < words.length; i += 2) {
+            command.set(words[i], words[i + 1]);
+        }
+        command(command);
+        return this;
+    }
+
     private ScenarioClient submit(int bodyLength) {
         scenario.message(connection, buffer, 0, HEADER + bodyLength);
         return this;

@@ -70,6 +70,7 @@ public final class ExchangeEngine {
     private KeyedCommands keyed;
 
     private long engineTimeNs;
+    private long dueEventSeq;
     private long logPosition;
     private long timerFirings;
 
@@ -147,6 +148,7 @@ public final class ExchangeEngine {
         if (hasGenesis()) {
             timerFirings++;
             venue.exchange().advanceByTimer(engineTimeNs);
+            dueEventSeq = events.eventSeq();
             venue.sessions().onTimer(venue.genesis().maxWorkPerStep());
             venue.exchange().onTimer(timerFirings);
             venue.alerts().trigger();
@@ -157,6 +159,14 @@ public final class ExchangeEngine {
             }
         }
         events.end();
+    }
+
+    /**
+     * The events of the last transaction up to this number were due by engine time, and came before its input was applied. It is
+     * no part of the state.
+     */
+    public long dueEventSeq() {
+        return dueEventSeq;
     }
 
     /** A new term of leadership began: clients had nobody to attach to, so cancel-on-disconnect windows begin anew. */
@@ -235,6 +245,7 @@ public final class ExchangeEngine {
         } else {
             venue.exchange().advance(engineTimeNs);
         }
+        dueEventSeq = events.eventSeq();
         return RejectReason.NONE;
     }
 
@@ -252,6 +263,7 @@ public final class ExchangeEngine {
             if (validator.templateId() == TerminateDecoder.TEMPLATE_ID) {
                 // Its cancels may move pegs, which must not meet an order that is due.
                 venue.exchange().advance(engineTimeNs);
+                dueEventSeq = events.eventSeq();
             }
             sessionCommands.dispatch(
                     connectionId,

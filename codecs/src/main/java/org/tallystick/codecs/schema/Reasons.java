@@ -89,6 +89,11 @@ public final class Reasons {
                 .orElseGet(() -> new Reason(List.of(), event));
     }
 
+    /** Whether the table has a line for this very pair. */
+    public static boolean has(String event, String reason) {
+        return REASONS.containsKey(event + '.' + reason);
+    }
+
     /** All rules that the table names. */
     public static List<Rule> rules() {
         return List.copyOf(RULES.values());
