@@ -31,6 +31,7 @@ import org.tallystick.archive.export.StoreExport.ExportResult;
 import org.tallystick.archive.reconcile.CheckReport;
 import org.tallystick.archive.reconcile.StoreCheck;
 import org.tallystick.archive.scenario.OrderTypesDay;
+import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.source.EventReader;
@@ -431,6 +432,59 @@ abstract class StoreExportContract {
                     List.of("17 2"),
                     rows(connection, "SELECT max(qty), max(orders) FROM book_samples WHERE price = 10.50"));
         }
+    }
+
+    @Test
+    void shouldShowBustsLimitsBlocksAndSchedules() throws SQLException {
+        Scenario day = new ProtectedDay(ClockMode.LOG).node;
+        feed(day, ExportOptions.ALL, Long.MAX_VALUE);
+
+        assertAgrees(day);
+        try (Connection connection = connect(address)) {
+            assertRows(connection, "SELECT trade_id, price FROM trade_tape WHERE busted", "3 11.00");
+            assertRows(connection, "SELECT count(*) FROM order_life WHERE busted", "2");
+            assertRows(connection, "SELECT high, volume, trades FROM candles(86400)", "10.20 16 3");
+            assertRows(connection, "SELECT high, volume, trades FROM market_stats WHERE symbol = 'ABC'", "10.20 16 3");
+            assertRows(connection, "SELECT sum(traded_qty) FROM activity(86400)", "32");
+            assertRows(
+                    connection,
+                    "SELECT participant, account, symbol, limit_kind, limit_value FROM current_limits ORDER BY changed_seq",
+                    "BOB b ABC OPEN_VALUE 100.0001",
+                    "BOB null null DAY_VALUE 100000000000000.0000");
+            assertRows(connection, "SELECT participant, account, status FROM blocked_traders", "ALICE a KILLED");
+            assertRows(
+                    connection, "SELECT symbol, collar, dynamic_band FROM current_protections", "ABC 20.0000 2.5000");
+            assertRows(
+                    connection,
+                    "SELECT phase, extract(hour FROM step_time AT TIME ZONE 'UTC') FROM calendar_steps ORDER BY step_time",
+                    "OPENING_AUCTION 10",
+                    "CONTINUOUS 11",
+                    "HALTED 12",
+                    "CLOSING_AUCTION 13",
+                    "CLOSED 15");
+            assertRows(
+                    connection,
+                    "SELECT phase, trigger_price_units FROM phases WHERE phase_reason = 'PRICE_BAND'",
+                    "VOLATILITY_AUCTION 1100");
+            assertRows(
+                    connection,
+                    "SELECT limit_scope, limit_value, limit_asked FROM rejections WHERE limit_kind = 'OPEN_VALUE'",
+                    "ACCOUNT 100.0001 100.1000");
+            assertRows(connection, "SELECT collar_price_units FROM rejections WHERE reason = 'PRICE_COLLAR'", "1200");
+            assertRows(
+                    connection,
+                    "SELECT reason, cancelled, too_late FROM mass_cancel_jobs ORDER BY seq",
+                    "MASS_CANCEL 1 1",
+                    "KILLED 3 0");
+            assertRows(
+                    connection,
+                    "SELECT details FROM controls WHERE kind = 'SHARES_SET'",
+                    "{\"reserve_percent\":12.5,\"guaranteed_percent\":2}");
+        }
+    }
+
+    private static void assertRows(Connection connection, String query, String... expected) throws SQLException {
+        assertEquals(List.of(expected), rows(connection, query), query);
     }
 
     @ParameterizedTest

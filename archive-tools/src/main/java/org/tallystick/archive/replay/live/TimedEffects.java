@@ -6,16 +6,15 @@ import org.agrona.DirectBuffer;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.entry.LimitRequestDecoder;
-import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.ScheduleRequestDecoder;
 import org.tallystick.codecs.entry.StepRequestDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.Scale;
 import org.tallystick.codecs.schema.WireField;
-import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.PhaseReason;
@@ -32,26 +31,26 @@ final class TimedEffects {
     /** Whether a message rate refused the command of that transaction. */
     boolean isThrottled;
 
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final PhaseChangedDecoder changed = new PhaseChangedDecoder();
 
     void onEvent(EventFrame event) {
-        WireMessage message = WireSchema.events().message(event.templateId());
+
         if (event.templateId() == PhaseChangedDecoder.TEMPLATE_ID) {
-            onPhase(message, event);
+            onPhase(event);
         } else if (event.templateId() == OrderRejectedDecoder.TEMPLATE_ID
                 || event.templateId() == OrderChangeRejectedDecoder.TEMPLATE_ID) {
-            WireField kind = message.field("limitKind");
+            WireField kind = WireSchema.events().message(event.templateId()).field("limitKind");
             isThrottled |= Scale.isThere(kind, event.blockLength())
                     && kind.number(event.buffer(), event.block()) == LimitKind.MESSAGE_RATE.value();
         }
     }
 
-    private void onPhase(WireMessage message, EventFrame event) {
-        changed.wrap(event.buffer(), event.block(), event.blockLength(), PhaseChangedDecoder.SCHEMA_VERSION);
-        boolean hasReason = Scale.isThere(message.field("phaseReason"), event.blockLength())
-                && changed.phaseReason() != PhaseReason.NULL_VAL;
+    private void onPhase(EventFrame event) {
+        PhaseReason reason = changed.wrapAndApplyHeader(event.buffer(), event.offset(), header)
+                .phaseReason();
         // An order starts a volatility auction in the play too.
-        if (hasReason && changed.phaseReason() != PhaseReason.PRICE_BAND) {
+        if (reason != PhaseReason.NULL_VAL && reason != PhaseReason.PRICE_BAND) {
             TradingPhase phase = changed.phase();
             boolean endsCall = CallPhases.include(changed.previousPhase())
                     && (phase == TradingPhase.CONTINUOUS || phase == TradingPhase.CLOSED);
@@ -67,7 +66,11 @@ final class TimedEffects {
                 || templateId == StepRequestDecoder.TEMPLATE_ID
                 || templateId == LimitRequestDecoder.TEMPLATE_ID
                         && new LimitRequestDecoder()
-                                        .wrapAndApplyHeader(message, 0, new MessageHeaderDecoder())
+                                        .wrap(
+                                                message,
+                                                MessageHeaderDecoder.ENCODED_LENGTH,
+                                                LimitRequestDecoder.BLOCK_LENGTH,
+                                                0)
                                         .limitKind()
                                 == LimitKind.MESSAGE_RATE;
     }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.archive.replay.RecordedMarket;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.scenario.OrderTypesDay;
+import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.source.JobProgress;
@@ -124,6 +125,19 @@ class LivePlayTest {
 
         assertTrue(result.isSame(), result::toString);
         assertEquals(0, result.original().trades());
+    }
+
+    /** In clock mode LOG, the day of the calendar is long past when it is played. */
+    @ParameterizedTest
+    @EnumSource(
+            value = ClockMode.class,
+            names = {"FLOW", "LOG"})
+    void shouldPlayADayOfSchedulesQuotesAndLimits(ClockMode clock) throws IOException {
+        PlayResult result =
+                new LivePlay(new ProtectedDay(clock).node, ReplayPlan.all(), Speed.MAX, null, JobProgress.NONE).run();
+
+        assertTrue(result.isSame(), result::toString);
+        assertEquals(4, result.original().trades());
     }
 
     @Test

@@ -245,7 +245,7 @@ public enum ExportTable {
                     .column("limit_kind", "what the limit bounds")
                     .optional("limit_value", "greatest number, quantity or value; of SHORT_SALES, the holding")
                     .optional("permission", "setting of MARKET and SHORT_SALES")
-                    .optional("day_start_hour", "hour in UTC at which the day of a daily limit begins")
+                    .optional("day_start_hour", "hour in UTC at which a day begins, where the request stated one")
                     .searchedByTimeAnd("participant_id")),
     TRADER_STATUSES(
             "every block, kill and release",
@@ -273,7 +273,7 @@ public enum ExportTable {
                     .column("name", "its name")
                     .foundBy("session_id")),
     SESSION_EVENTS(
-            "attachments of sessions, gaps in their sequences, cancels on disconnect",
+            "attachments and removals of sessions, gaps in their sequences, cancels on disconnect",
             Columns.of("session_events")
                     .kind("what happened")
                     .optional("session_id", "session; none where all were meant")

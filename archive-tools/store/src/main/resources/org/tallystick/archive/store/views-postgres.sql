@@ -204,10 +204,10 @@ SELECT b.sample_time, b.sample_time_ns, i.symbol, b.side, b.level,
 FROM book_levels b
 JOIN instrument_units i ON i.instrument_id = b.instrument_id
 
--- The limits that hold now, with names.
+-- The limits that hold now, with names. Those of a session end with it.
 CREATE OR REPLACE VIEW current_limits AS
 SELECT l.participant_id, p.name AS participant, l.account_id, a.name AS account, l.session_id, s.name AS session,
-    l.instrument_id, i.symbol, l.limit_kind, l.limit_value, l.permission, l.day_start_hour, l.engine_time AS changed_at, l.seq AS changed_seq
+    l.instrument_id, i.symbol, l.limit_kind, l.limit_value, l.permission, l.engine_time AS changed_at, l.seq AS changed_seq
 FROM limits l
 LEFT JOIN participants p ON p.participant_id = l.participant_id
 LEFT JOIN accounts a ON a.account_id = l.account_id
@@ -215,6 +215,7 @@ LEFT JOIN sessions s ON s.session_id = l.session_id
 LEFT JOIN instruments i ON i.instrument_id = l.instrument_id
 WHERE l.seq IN (SELECT max(seq) FROM limits GROUP BY participant_id, account_id, session_id, instrument_id, limit_kind)
     AND (l.limit_value IS NOT NULL OR l.permission IS NOT NULL)
+    AND NOT EXISTS (SELECT 1 FROM session_events e WHERE e.kind = 'REMOVED' AND e.session_id = l.session_id)
 
 -- Who is blocked or killed now.
 CREATE OR REPLACE VIEW blocked_traders AS
@@ -225,6 +226,7 @@ LEFT JOIN participants p ON p.participant_id = l.participant_id
 LEFT JOIN accounts a ON a.account_id = l.account_id
 LEFT JOIN sessions s ON s.session_id = l.session_id
 WHERE l.seq IN (SELECT max(seq) FROM trader_statuses GROUP BY participant_id, account_id, session_id) AND l.status <> 'ACTIVE'
+    AND NOT EXISTS (SELECT 1 FROM session_events e WHERE e.kind = 'REMOVED' AND e.session_id = l.session_id)
 
 -- Collar and bands of the instruments that have any now.
 CREATE OR REPLACE VIEW current_protections AS
