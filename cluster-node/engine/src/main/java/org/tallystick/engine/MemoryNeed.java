@@ -5,6 +5,8 @@ import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.index.RecentTrades;
+import org.tallystick.engine.session.RingBudget;
+import org.tallystick.engine.session.Sessions;
 
 /**
  * The most heap that an engine can take under a genesis: with every bound reached at once, in the most costly way, and
@@ -77,6 +79,7 @@ public final class MemoryNeed {
                 + ofInstruments(genesis.maxInstruments())
                 + ofOwners(genesis.maxParticipants(), genesis.maxAccounts())
                 + ofSessions(genesis.maxSessions(), genesis.ringBytesPerSession(), genesis.ringBytesTotal())
+                + ofSessions(Sessions.ROOM_FOR_OPERATORS, RingBudget.MIN_CAPACITY, Long.MAX_VALUE)
                 + ofConnections(genesis.maxConnections(), genesis.maxSessions())
                 + ofControls(genesis)
                 + ofKeys(MessageLimits.MAX_KEYS)

@@ -234,6 +234,7 @@ final class EngineRulesTest {
                                 .or(equivalentTo(Transaction.class))
                                 .or(equivalentTo(Genesis.class))
                                 .or(equivalentTo(SnapshotSink.class))
+                                .or(equivalentTo(org.tallystick.engine.risk.Shares.class))
                                 .or(equivalentTo(org.tallystick.engine.event.ReportSink.class)))
                         .as("the sessions know no market, and of the events only where reports go"),
                 classes()

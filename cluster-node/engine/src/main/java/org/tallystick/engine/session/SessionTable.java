@@ -3,10 +3,9 @@ package org.tallystick.engine.session;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.collections.Object2IntHashMap;
 import org.tallystick.engine.risk.Shares;
 
 /**
@@ -24,7 +23,7 @@ final class SessionTable {
     private final int slotMask;
     private final RingBudget budget;
     private final Shares shares;
-    private final Map<String, Session> byName = new HashMap<>();
+    private final Object2IntHashMap<String> idByName = new Object2IntHashMap<>(0);
     private final Int2IntCounterMap countByParticipant = new Int2IntCounterMap(0);
     private final List<Session> inOrder = new ArrayList<>();
     private Session[] bySlot = new Session[16];
@@ -58,7 +57,7 @@ final class SessionTable {
     }
 
     Session byName(int participantId, String name) {
-        return byName.get(Accounts.key(participantId, name));
+        return get(idByName.getValue(Accounts.key(participantId, name)));
     }
 
     /**
@@ -99,7 +98,7 @@ final class SessionTable {
         Session session = new Session(id, participantId, name, budget);
         bySlot[slot] = session;
         inOrder.add(placeOf(id), session);
-        byName.put(Accounts.key(participantId, name), session);
+        idByName.put(Accounts.key(participantId, name), id);
         countByParticipant.incrementAndGet(participantId);
         return session;
     }
@@ -107,7 +106,7 @@ final class SessionTable {
     void remove(Session session) {
         bySlot[session.id() & slotMask] = null;
         inOrder.remove(placeOf(session.id()));
-        byName.remove(Accounts.key(session.participantId(), session.name()));
+        idByName.removeKey(Accounts.key(session.participantId(), session.name()));
         countByParticipant.decrementAndGet(session.participantId());
         session.reports.release();
     }

@@ -17,6 +17,9 @@ import org.tallystick.engine.risk.Shares;
  * numbers, and every report can be had again. State changes by log inputs alone; whether a reply arrives never matters.
  */
 public final class Sessions {
+    /** Sessions that there can be beyond the bound of the genesis. */
+    public static final int ROOM_FOR_OPERATORS = SessionTable.ROOM_FOR_OPERATORS;
+
     private final Connections connections;
     private final SessionTable table;
     private final SessionEvents events;
