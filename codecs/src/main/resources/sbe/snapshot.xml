@@ -262,6 +262,7 @@
         <field name="prolonged" id="5672" type="uint8"/>
         <field name="held" id="5673" type="uint8" description="1: an operator halted it"/>
         <field name="calendar" id="5632" type="OptionalName"/>
+        <field name="takenPhase" id="5699" type="TradingPhase" presence="optional" description="Of the last step that it took"/>
     </sbe:message>
     <sbe:message name="LimitsRecord" id="54" sinceVersion="2" description="The limits of an owner for one instrument or all, with what cannot be counted from the live orders; by participant, scope, owner and instrument">
         <field name="participantId" id="453" type="Id"/>

@@ -129,6 +129,7 @@ public final class Calendars {
             schedule.isHeld =
                     calendar != null && (before == null ? instrument.phase() == TradingPhase.HALTED : schedule.isHeld);
             schedule.calendar = calendar;
+            schedule.takenPhase = TradingPhase.NULL_VAL;
             schedule.doneNs = present == null ? ABSENT : present.timeNs() - 1;
             schedule.movedStepNs = ABSENT;
             schedule.movedToNs = ABSENT;

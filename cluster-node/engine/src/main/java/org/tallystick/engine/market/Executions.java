@@ -72,16 +72,22 @@ final class Executions {
 
     /** The exchange moves an order that has left its place: says why, and places it. A check may cancel it instead. */
     void move(Instrument instrument, int order, Standing standing, RestateReason reason) {
+        move(instrument, order, standing, orders.price(order), reason);
+    }
+
+    /** The same to another price. An order that is cancelled instead shows the price that it had. */
+    void move(Instrument instrument, int order, Standing standing, long price, RestateReason reason) {
         work++;
         if (standing == Standing.ACTIVE || standing == Standing.IN_AUCTION) {
             OrderCandidate.Way way =
                     reason == RestateReason.REPEGGED ? OrderCandidate.Way.REPEGGED : OrderCandidate.Way.ACTIVATED;
-            CancelReason refused = checks.move(way, order, standing, orders.leavesQty(order));
+            CancelReason refused = checks.move(way, order, standing, price, orders.leavesQty(order));
             if (refused != null) {
                 cancellations.withdraw(order, refused);
                 return;
             }
         }
+        orders.reprice(order, price, orders.leavesQty(order));
         terms.standing(order, standing);
         live.limits().changed(order, orders.leavesQty(order));
         events.orderRestated(order, orders.leavesQty(order), reason);

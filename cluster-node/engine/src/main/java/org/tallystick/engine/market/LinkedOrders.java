@@ -182,7 +182,7 @@ final class LinkedOrders {
         long open = terms.standing(leg) == Standing.HELD ? 0 : orders.leavesQty(leg);
         long before = orders.leavesQty(leg);
         long grown = open + Math.min(quantity, instrument.definition().maxQty() - open - orders.cumQty(leg));
-        CancelReason refused = checks.move(OrderCandidate.Way.GROWN, leg, standing, grown);
+        CancelReason refused = checks.move(OrderCandidate.Way.GROWN, leg, standing, orders.price(leg), grown);
         if (refused != null) {
             cancellations.withdraw(leg, refused);
             return false;

@@ -50,11 +50,11 @@ final class Pegs {
             int peg = moving.getInt(i);
             if (orders.isLive(peg)) {
                 long price = prices.price(instrument, peg);
-                orders.reprice(peg, price, orders.leavesQty(peg));
                 executions.move(
                         instrument,
                         peg,
                         standingAt(price),
+                        price,
                         price == NO_PRICE ? RestateReason.PARKED : RestateReason.REPEGGED);
             }
         }

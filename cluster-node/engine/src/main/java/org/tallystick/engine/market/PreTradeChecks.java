@@ -151,12 +151,12 @@ public final class PreTradeChecks {
     }
 
     /** A live order that the exchange is about to move. Answers why it is to be cancelled instead, or null. */
-    CancelReason move(Way way, int order, Standing standing, long quantity) {
+    CancelReason move(Way way, int order, Standing standing, long price, long quantity) {
         if (checks.length == 0 && blocks.count() == 0) {
             return null;
         }
         describeLive(order, orders.sessionId(order));
-        describe(way, standing, orders.price(order), quantity);
+        describe(way, standing, price, quantity);
         Refusal refusal = blocks.check(candidate);
         refusal = refusal == null ? askAdded() : refusal;
         return refusal == null ? null : refusal.cancel();

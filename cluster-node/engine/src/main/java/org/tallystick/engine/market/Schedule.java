@@ -20,6 +20,7 @@ public final class Schedule {
     public int randomEndSeconds = Owner.NO_ID;
     public boolean isProlonged;
     public boolean isHeld;
+    public TradingPhase takenPhase = TradingPhase.NULL_VAL;
 
     /** Follows from the above and the phase. */
     NextPhase next = NextPhase.NONE;

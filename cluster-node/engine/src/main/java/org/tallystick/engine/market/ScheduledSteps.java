@@ -78,6 +78,7 @@ final class ScheduledSteps {
         if (schedule.next.reason() == PhaseReason.SCHEDULE) {
             Step step = schedule.nextStep();
             schedule.pass(step);
+            schedule.takenPhase = step.phase();
             follow(instrument, step.phase());
         } else {
             endAuction(instrument);

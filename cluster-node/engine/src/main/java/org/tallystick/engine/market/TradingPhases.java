@@ -15,7 +15,6 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.EntryList;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.NewOrder;
-import org.tallystick.engine.request.Step;
 
 /** Changes trading phases, halts and resumes, uncrosses books, and tells what an uncross would do. */
 public final class TradingPhases {
@@ -154,14 +153,15 @@ public final class TradingPhases {
             return RejectReason.WORK_PENDING;
         }
         hold(instrument, false);
-        Step last = instrument.calendar() == null ? null : instrument.calendar().upTo(instrument.schedule().doneNs);
-        if (last == null || last.phase() == TradingPhase.CONTINUOUS) {
+        TradingPhase scheduled =
+                instrument.calendar() == null ? TradingPhase.NULL_VAL : instrument.schedule().takenPhase;
+        if (scheduled == TradingPhase.NULL_VAL || scheduled == TradingPhase.CONTINUOUS) {
             int usual =
                     instrument.hasVolatilityAuctions() ? instrument.settings().auctionSeconds() : REOPENING_SECONDS;
             enter(instrument, TradingPhase.REOPENING_AUCTION, PhaseReason.NULL_VAL);
             timetable.timeAuction(instrument, seconds == PriceProtection.ABSENT_INT ? usual : seconds);
         } else {
-            enter(instrument, last.phase(), PhaseReason.NULL_VAL);
+            enter(instrument, scheduled, PhaseReason.NULL_VAL);
         }
         timetable.update(instrument);
         return NONE;

@@ -100,6 +100,7 @@ final class ProtectionRecords implements SnapshotPart {
                         .randomEndSeconds(schedule.randomEndSeconds)
                         .prolonged((short) (schedule.isProlonged ? 1 : 0))
                         .held((short) (schedule.isHeld ? 1 : 0))
+                        .takenPhase(schedule.takenPhase)
                         .calendar(schedule.calendar == null ? "" : schedule.calendar.name()),
                 sink);
     }
@@ -178,6 +179,7 @@ final class ProtectionRecords implements SnapshotPart {
         schedule.randomEndSeconds = record.randomEndSeconds();
         schedule.isProlonged = record.prolonged() != 0;
         schedule.isHeld = record.held() != 0;
+        schedule.takenPhase = record.takenPhase();
         exchange.calendars().restore(instrument(record.instrumentId()), schedule, record.calendar());
     }
 

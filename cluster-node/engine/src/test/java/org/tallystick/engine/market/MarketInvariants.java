@@ -76,7 +76,11 @@ public final class MarketInvariants {
         if (instrument.phase() == TradingPhase.CONTINUOUS) {
             require(!book.isCrossedOrLocked(), "no crossed book in continuous trading");
         }
-        require(!instrument.isExpiring() || instrument.phase() == TradingPhase.CLOSED, "expiring where closed");
+        require(
+                !instrument.isExpiring()
+                        || instrument.phase() == TradingPhase.CLOSED
+                        || instrument.phase() == TradingPhase.HALTED,
+                "expiring where closed or halted");
     }
 
     private int checkSide(Instrument instrument, BookSide side, boolean highestFirst) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.EntryList;
@@ -53,13 +54,15 @@ final class TermsInvariants {
                 firstDue == (lists.expiries.isDue(Long.MAX_VALUE) ? lists.expiries.first() : Orders.NONE),
                 "next expiry");
         checkList(lists.pegs, order -> orders.ordType(order) == OrdType.PEGGED);
-        checkList(lists.trailingStops, order -> orders.ordType(order) == OrdType.TRAILING_STOP);
+        checkList(
+                lists.trailingStops,
+                order -> orders.ordType(order) == OrdType.TRAILING_STOP && !isForOneAuction(order));
         checkList(lists.auctionOrders, this::isForOneAuction);
         require(lists.high < lists.low, "trailing stops have seen all trades");
     }
 
     private boolean isForOneAuction(int order) {
-        return orders.ordType(order) == OrdType.MARKET || OrderRules.isForOneAuction(orders.timeInForce(order));
+        return terms.standing(order) == Standing.IN_AUCTION || OrderRules.isForOneAuction(orders.timeInForce(order));
     }
 
     private boolean mayStand(int order) {
@@ -72,8 +75,8 @@ final class TermsInvariants {
             case ELECTED ->
                 instrument.phase() != TradingPhase.CONTINUOUS || instrument.hasCascade() || instrument.hasDueOrders();
             case PARKED -> pegged && orders.price(order) == Orders.NO_PRICE;
-            case HELD -> terms.has(order, Term.BRACKET_ORDER_ID) && terms.has(order, Term.OCO_ORDER_ID);
-            case IN_AUCTION -> auction && orders.ordType(order) == OrdType.MARKET;
+            case HELD -> terms.has(order, Term.BRACKET_ORDER_ID);
+            case IN_AUCTION -> auction && !OrderRules.hasLimit(orders.ordType(order));
             default -> isForOneAuction(order);
         };
     }
@@ -96,7 +99,9 @@ final class TermsInvariants {
             return;
         }
         require(linked(other, Term.OCO_ORDER_ID) == order, "a pair is linked both ways");
-        require(orders.cumQty(order) == 0, "no order of a pair has traded");
+        require(
+                orders.cumQty(order) == 0 || TermRules.reduces(terms.get(order, OrderField.CONTINGENCY_TYPE)),
+                "no order of a pair has traded, unless that reduces the other");
         require(linked(other, Term.BRACKET_ORDER_ID) == bracket, "both legs have one entry");
         if (bracket != Orders.NONE) {
             require(

@@ -63,6 +63,7 @@ public final class Comparison {
             MarketUnderTest tested = maker.make(flow);
             EventAudit audit = new EventAudit(flow.terms());
             for (Request request : flow.requests()) {
+                reference.runningHash(tested.runningHash());
                 List<Event> expected = outcomes == null ? reference.ask(request) : outcomes.ask(reference, request);
                 List<Event> actual = tested.ask(request);
                 if (!tested.tellsAnswers()) {

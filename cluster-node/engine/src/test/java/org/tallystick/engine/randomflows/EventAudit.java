@@ -13,7 +13,8 @@ import org.tallystick.engine.reference.ReferenceExchange;
 
 /**
  * Holds the events of a market against each other, knowing nothing of its rules: ids have no gaps, quantities are
- * conserved, an order that ended is not heard of again, no aggressor fills more than its bound.
+ * conserved, an order that ended is not heard of again, no aggressor fills more than its bound or trades
+ * outside the bands.
  */
 final class EventAudit {
     /** What is known of one live order. */
@@ -28,11 +29,13 @@ final class EventAudit {
 
     private final MarketTerms terms;
     private final Map<Long, Account> live = new HashMap<>();
+    private final BandAudit bands;
     private long lastOrderId;
     private long lastTradeId;
 
     EventAudit(MarketTerms terms) {
         this.terms = terms;
+        bands = new BandAudit(terms);
         lastOrderId = ReferenceExchange.firstId(terms.shard()) - 1;
         lastTradeId = lastOrderId;
     }
@@ -59,6 +62,8 @@ final class EventAudit {
             end(cancelled.order(), cancelled.cancelledQty());
         } else if (event instanceof Event.Expired expired) {
             end(expired.order(), expired.expiredQty());
+        } else if (event instanceof Event.Told told) {
+            bands.note(told.fields());
         }
     }
 
@@ -74,6 +79,8 @@ final class EventAudit {
     private void trade(Event.Trade trade) {
         require(trade.tradeId() == ++lastTradeId, "trade ids without gaps");
         require(trade.quantity() > 0, "something is traded");
+        Event.TradeSide aggressor = trade.aggressor() == AggressorSide.BUY ? trade.buy() : trade.sell();
+        require(bands.allows(trade, account(aggressor.orderId()).fills == 0), "a trade within the bands");
         for (Event.TradeSide side : List.of(trade.buy(), trade.sell())) {
             Account account = account(side.orderId());
             account.open -= trade.quantity();
@@ -98,7 +105,7 @@ final class EventAudit {
 
     private void restate(Event.OrderState order, RestateReason reason) {
         Account account = account(order.orderId());
-        if (reason == RestateReason.DECREMENTED) {
+        if (reason == RestateReason.DECREMENTED || reason == RestateReason.OTHER_FILLED) {
             withdraw(order, account.open - order.leavesQty());
         } else {
             require(reason == RestateReason.ENTRY_FILLED || account.open == order.leavesQty(), "restated quantity");

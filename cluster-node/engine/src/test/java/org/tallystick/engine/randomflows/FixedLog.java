@@ -22,7 +22,7 @@ public final class FixedLog {
     static List<String> hashes() {
         List<String> lines = new ArrayList<>();
         for (long seed : SEEDS) {
-            Flow flow = FlowMaker.make(seed, REQUESTS, true);
+            Flow flow = seed % 2 == 0 ? FlowMaker.make(seed, REQUESTS, true) : FlowMaker.makeControlled(seed, REQUESTS);
             EngineUnderTest engine = new EngineUnderTest(flow.terms());
             flow.requests().forEach(engine::ask);
             lines.add(MARK + seed + ": state " + Long.toHexString(engine.stateHash()) + ", events "

@@ -2,6 +2,8 @@ package org.tallystick.engine.randomflows;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -27,6 +29,10 @@ public final class FlowMaker {
     private static final List<TradingPhase> CALLS =
             List.of(TradingPhase.PRE_OPEN, TradingPhase.OPENING_AUCTION, TradingPhase.CLOSING_AUCTION);
 
+    private static final List<TradingPhase> ALL_CALLS =
+            Stream.of(TradingPhase.values()).filter(CallPhases::include).toList();
+    private static final List<Integer> DECIMALS = List.of(0, 0, 0, 1, 2, 2, 3, 5, 8, 18);
+
     private final Dice dice;
     private final boolean wholeEngine;
     private final OrderMaker orders;
@@ -38,21 +44,47 @@ public final class FlowMaker {
 
     private long given;
 
-    private FlowMaker(long seed, boolean wholeEngine) {
+    /** Null where the flow keeps to the requests of version 2 of the rules. */
+    private final ControlMaker controls;
+
+    private FlowMaker(long seed, boolean wholeEngine, boolean controlled) {
         dice = new Dice(seed);
         this.wholeEngine = wholeEngine;
-        orders = new OrderMaker(dice);
+        orders = new OrderMaker(dice, controlled);
         phaseWeight = dice.percent(20) ? 0 : dice.between(5, 40);
         auctions = dice.percent(22);
         timerWeight = dice.percent(50) ? 30 : 100;
-        terms = terms();
+        terms = controlled ? controlled(terms()) : terms();
         shadow = Comparison.reference(new Flow(terms, wholeEngine, List.of()));
+        controls = controlled ? new ControlMaker(dice, orders, terms, shadow) : null;
     }
 
     /** The flow of a seed. */
     public static Flow make(long seed, int requests, boolean wholeEngine) {
-        FlowMaker maker = new FlowMaker(seed, wholeEngine);
+        FlowMaker maker = new FlowMaker(seed, wholeEngine, false);
         return new Flow(maker.terms, wholeEngine, maker.requests(requests));
+    }
+
+    /** The flow of a seed that also has what version 3 of the rules has added. It is for the whole engine. */
+    public static Flow makeControlled(long seed, int requests) {
+        FlowMaker maker = new FlowMaker(~seed, true, true);
+        return new Flow(maker.terms, true, maker.requests(requests));
+    }
+
+    private MarketTerms controlled(MarketTerms plain) {
+        List<MarketTerms.Listing> listings = new ArrayList<>();
+        for (MarketTerms.Listing each : plain.listings()) {
+            listings.add(new MarketTerms.Listing(
+                    each.id(),
+                    each.kind(),
+                    each.tick(),
+                    each.lot(),
+                    each.minQty(),
+                    each.maxQty(),
+                    dice.oneOf(DECIMALS),
+                    dice.oneOf(DECIMALS)));
+        }
+        return plain.with(listings).withRules(dice.percent(15) ? 2 : 3);
     }
 
     private MarketTerms terms() {
@@ -90,7 +122,14 @@ public final class FlowMaker {
                 add(requests, new Request.SetSelfTradeDefault(participant, orders.prevention()));
             }
         }
+        if (controls != null) {
+            controls.opening().forEach(request -> add(requests, request));
+        }
         while (requests.size() < count) {
+            if (controls != null && dice.percent(16)) {
+                control(requests);
+                continue;
+            }
             orders.plain = shadow.rulesVersion() == 1 && dice.percent(90);
             Request request = request();
 
@@ -107,6 +146,19 @@ public final class FlowMaker {
         return requests.subList(0, count);
     }
 
+    private void control(List<Request> requests) {
+        if (shadow.rulesVersion() < 3 && dice.percent(8)) {
+            add(requests, new Request.Upgrade(3));
+            controls.opening().forEach(request -> add(requests, request));
+        } else {
+            controls.requests(dice.oneOf(terms.listings())).forEach(request -> add(requests, request));
+        }
+    }
+
+    private TradingPhase call() {
+        return dice.oneOf(controls == null ? CALLS : ALL_CALLS);
+    }
+
     /** Few orders of some kinds live long enough to see another phase by chance. */
     private static int rarity(Request.New order) {
         if (order.isIocOrFok() || order.ordType() == OrdType.MARKET_TO_LIMIT) {
@@ -121,8 +173,7 @@ public final class FlowMaker {
     private void pursue(List<Request> requests, Event.OrderState order) {
         int id = order.instrumentId();
         TradingPhase present = shadow.phase(id);
-        TradingPhase other =
-                dice.percent(50) ? dice.oneOf(CALLS) : dice.percent(35) ? TradingPhase.HALTED : TradingPhase.CLOSED;
+        TradingPhase other = dice.percent(50) ? call() : dice.percent(35) ? TradingPhase.HALTED : TradingPhase.CLOSED;
         add(requests, new Request.ChangePhase(id, other));
         for (ChangeKind kind : List.of(ChangeKind.STATUS, ChangeKind.REPLACE)) {
             add(requests, change(kind, order));
@@ -142,7 +193,10 @@ public final class FlowMaker {
 
     private void add(List<Request> requests, Request request) {
         requests.add(request);
-        shadow.ask(request);
+        List<Event> events = shadow.ask(request);
+        if (controls != null) {
+            controls.note(events);
+        }
     }
 
     private Request request() {
@@ -168,10 +222,17 @@ public final class FlowMaker {
             case 8 -> uncross(listing);
             case 9 -> new Request.AskIndicative(instrument(listing));
             case 10 -> new Request.Restore(dice.next());
-            case 11 -> new Request.StayAway(wholeEngine ? dice.between(1, 3) : dice.between(1, 2));
-            case 12 -> new Request.Wait(orders.nowNs += dice.percent(75) ? 1 : dice.between(2, 25));
+            case 11 ->
+                new Request.StayAway(
+                        wholeEngine
+                                ? dice.between(1, controls == null ? 3 : VenueAccess.SESSIONS)
+                                : dice.between(1, 2));
+            case 12 ->
+                controls != null
+                        ? controls.later()
+                        : new Request.Wait(orders.nowNs += dice.percent(75) ? 1 : dice.between(2, 25));
             case 13 -> new Request.SetSelfTradeDefault(dice.between(1, 2), orders.prevention());
-            case 14 -> new Request.Upgrade();
+            case 14 -> new Request.Upgrade(2);
             default -> wholeEngine ? new Request.Repeat() : new Request.Timer();
         };
     }
@@ -183,7 +244,7 @@ public final class FlowMaker {
     private TradingPhase phase() {
         return switch (dice.weighted(auctions ? 10 : 50, auctions ? 60 : 25, 8, 12)) {
             case 0 -> TradingPhase.CONTINUOUS;
-            case 1 -> dice.oneOf(CALLS);
+            case 1 -> call();
             case 2 -> TradingPhase.HALTED;
             default -> TradingPhase.CLOSED;
         };
@@ -193,8 +254,11 @@ public final class FlowMaker {
         return dice.percent(1) ? dice.between(1, 9) : listing.id();
     }
 
-    /** Accounts of odd numbers are used by session 1, those of even ones by session 2; session 3 may use none. */
+    /** Accounts of odd numbers are used by session 1, those of even ones by sessions 2 and 4; session 3 may use none. */
     private int session(int account) {
+        if (controls != null && VenueAccess.sessionOf(account) == VenueAccess.TRADER && dice.percent(35)) {
+            return VenueAccess.SESSIONS;
+        }
         return wholeEngine && dice.percent(4) ? dice.between(1, 3) : VenueAccess.sessionOf(account);
     }
 

@@ -22,6 +22,11 @@ public interface MarketUnderTest {
     /** Whether it says what only the one who asked is told. */
     boolean tellsAnswers();
 
+    /** Running hash over all events; 0 where it keeps none. */
+    default long runningHash() {
+        return 0;
+    }
+
     /** Fails where something does not hold that must hold between any two requests. */
     void checkInvariants();
 

@@ -12,6 +12,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.StatedLink;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
 
@@ -43,6 +44,10 @@ final class OrderMaker {
     final boolean hugeQuantities;
     private final Dice dice;
     private final boolean wildPrices;
+
+    /** Whether the flow has what version 3 of the rules has added. */
+    private final boolean controlled;
+
     private final int highestTick;
     private final int greatestLots;
     private final int names;
@@ -55,8 +60,9 @@ final class OrderMaker {
     /** Percent of the choices for the present order that ignore what goes together. */
     private int slips;
 
-    OrderMaker(Dice dice) {
+    OrderMaker(Dice dice, boolean controlled) {
         this.dice = dice;
+        this.controlled = controlled;
         hugeQuantities = dice.percent(15);
         wildPrices = dice.percent(10);
         highestTick = dice.percent(20) ? 3 : dice.between(5, 15);
@@ -81,14 +87,16 @@ final class OrderMaker {
     /** A single order, a pair or a bracket. */
     Request request(int session, int account, int instrument, MarketTerms.Listing listing) {
         int count = 1 + dice.weighted(90, share(OrderKind.PAIR), share(OrderKind.BRACKET));
+        StatedLink link = link(count);
         List<Request.New> orders = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             slips = dice.percent(8) ? 15 : 0;
-            boolean closes = count == 3 && i > 0;
-            boolean leg = count == 2 || closes;
+            boolean isBracket = count == 3 || link == StatedLink.ONE_TRIGGERS_OTHER;
+            boolean closes = isBracket && i > 0;
+            boolean leg = count == 2 && !isBracket || closes;
             OrdType type = type(leg);
             if (closes && !slip()) {
-                type = i == 1 ? OrdType.LIMIT : dice.percent(50) ? OrdType.STOP : OrdType.STOP_LIMIT;
+                type = closingType(count == 3 ? i == 1 : dice.percent(40), link);
             }
             boolean buy = closes && !slip() ? orders.get(0).side() == Side.SELL : dice.percent(50);
             long quantity = closes && !slip() ? orders.get(0).quantity() : quantity(listing);
@@ -116,7 +124,55 @@ final class OrderMaker {
                     StatedTerms.NONE);
             orders.add(plain ? order : order.with(terms(order, listing)));
         }
+        if (controlled) {
+            stateLink(orders, link, listing);
+        }
         return count == 1 ? orders.get(0) : new Request.Linked(orders);
+    }
+
+    /** Null where none is stated. */
+    private StatedLink link(int count) {
+        if (!controlled || !dice.percent(count == 1 ? 1 : 75)) {
+            return null;
+        }
+        return StatedLink.values()[dice.weighted(5, count == 2 ? 40 : 2, 55)];
+    }
+
+    private OrdType closingType(boolean takesProfit, StatedLink link) {
+        if (takesProfit) {
+            return OrdType.LIMIT;
+        }
+        if (link != null && dice.percent(40)) {
+            return OrdType.TRAILING_STOP;
+        }
+        return dice.percent(50) ? OrdType.STOP : OrdType.STOP_LIMIT;
+    }
+
+    /** States the link, and mostly puts the legs of a bracket on the sides of its entry that the link asks for. */
+    private void stateLink(List<Request.New> orders, StatedLink link, MarketTerms.Listing listing) {
+        Request.New first = orders.get(0);
+        boolean isBracket = orders.size() == 3 || link == StatedLink.ONE_TRIGGERS_OTHER;
+        for (int i = 0; i < orders.size(); i++) {
+            Request.New order = orders.get(i);
+            if (i > 0
+                    && isBracket
+                    && first.price() != null
+                    && Math.abs(first.price()) < Long.MAX_VALUE / 2
+                    && dice.percent(90)) {
+                long profit = dice.between(1, 3) * listing.tick() * (first.side() == Side.BUY ? 1 : -1);
+                order = order.ordType() == OrdType.LIMIT
+                        ? order.at(first.price() + profit)
+                        : order.with(order.terms()
+                                .with(
+                                        StatedTerm.STOP_PRICE,
+                                        order.terms().has(StatedTerm.STOP_PRICE) ? first.price() - profit : null));
+            }
+            StatedLink stated = i == 0 || dice.percent(10) ? link : dice.percent(2) ? link(2) : null;
+            orders.set(
+                    i,
+                    order.with(
+                            order.terms().with(StatedTerm.CONTINGENCY_TYPE, stated == null ? null : stated.value())));
+        }
     }
 
     private OrdType type(boolean leg) {
@@ -155,7 +211,7 @@ final class OrderMaker {
             return dice.between(1, 7);
         }
         return (passive && dice.percent(share(OrderKind.POST_ONLY)) ? Request.New.POST_ONLY : 0)
-                | (!buy && !plain && dice.percent(5) ? Request.New.SHORT : 0);
+                | (!buy && !plain && dice.percent(controlled ? 20 : 5) ? Request.New.SHORT : 0);
     }
 
     private StatedTerms terms(Request.New order, MarketTerms.Listing listing) {
@@ -174,7 +230,11 @@ final class OrderMaker {
                         when(trails ? dice.percent(40) : order.isStop(), limit(listing, order.side() == Side.SELL)))
                 .with(StatedTerm.DISPLAY_QTY, when(iceberg, part(order.quantity() / 2, listing)))
                 .with(StatedTerm.MIN_QTY, when(least, part(order.quantity(), listing)))
-                .with(StatedTerm.EXPIRE_TIME, when(order.timeInForce() == TimeInForce.GTD, nowNs + dice.between(0, 25)))
+                .with(
+                        StatedTerm.EXPIRE_TIME,
+                        when(
+                                order.timeInForce() == TimeInForce.GTD,
+                                nowNs + dice.between(0, 25) * (controlled ? ControlMaker.BEAT_NS : 1)))
                 .with(StatedTerm.TRAIL_UNIT, when(trails, unit.value()))
                 .with(StatedTerm.TRAIL_OFFSET, when(trails, orExtreme(offset)))
                 .with(StatedTerm.PEG_TYPE, when(pegged, dice.between(1, 3)))

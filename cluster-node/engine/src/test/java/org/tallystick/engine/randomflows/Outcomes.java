@@ -39,7 +39,11 @@ final class Outcomes {
             RejectReason.NO_REFERENCE_PRICE,
             RejectReason.NO_LIQUIDITY,
             RejectReason.LINKED_ORDER_REJECTED,
-            RejectReason.WOULD_TRADE);
+            RejectReason.WOULD_TRADE,
+            RejectReason.BLOCKED,
+            RejectReason.PRICE_COLLAR,
+            RejectReason.LIMIT_EXCEEDED,
+            RejectReason.QUOTE_CROSSED);
     private static final List<RejectReason> CHANGE_REJECTS = List.of(
             RejectReason.NOT_AUTHORIZED,
             RejectReason.UNKNOWN_ACCOUNT,
@@ -61,7 +65,10 @@ final class Outcomes {
             RejectReason.PRICE_NOT_ALLOWED,
             RejectReason.QUANTITY_BELOW_MINIMUM,
             RejectReason.QUANTITY_ABOVE_MAXIMUM,
-            RejectReason.WOULD_TRADE);
+            RejectReason.WOULD_TRADE,
+            RejectReason.BLOCKED,
+            RejectReason.PRICE_COLLAR,
+            RejectReason.LIMIT_EXCEEDED);
     private static final List<RejectReason> MASS_CANCEL_REJECTS = List.of(
             RejectReason.NOT_AUTHORIZED,
             RejectReason.UNKNOWN_ACCOUNT,
@@ -80,8 +87,8 @@ final class Outcomes {
             order CL_ORD_TEXT BAD_TEXT DUPLICATE_CL_ORD_ID
             order FLAGS CANNOT_REST FIELD_NOT_ALLOWED BAD_BRACKET
             order TIME_IN_FORCE CANNOT_REST FIELD_NOT_ALLOWED BAD_BRACKET
-            order PRICE PRICE_NOT_ALLOWED
-            order STOP_PX STOP_PRICE_MISSING FIELD_NOT_ALLOWED PRICE_NOT_POSITIVE PRICE_OFF_TICK
+            order PRICE PRICE_NOT_ALLOWED BAD_BRACKET
+            order STOP_PX BAD_BRACKET STOP_PRICE_MISSING FIELD_NOT_ALLOWED PRICE_NOT_POSITIVE PRICE_OFF_TICK
             order DISPLAY_QTY ICEBERG_CANNOT_REST QUANTITY_NOT_POSITIVE QUANTITY_OFF_LOT DISPLAY_ABOVE_QUANTITY
             order EXPIRE_TIME EXPIRY_MISSING FIELD_NOT_ALLOWED EXPIRY_IN_PAST
             order MIN_QTY FIELD_NOT_ALLOWED QUANTITY_NOT_POSITIVE QUANTITY_OFF_LOT MIN_QTY_ABOVE_QUANTITY
@@ -91,6 +98,7 @@ final class Outcomes {
             order INSTRUMENT LINK_ACROSS_INSTRUMENTS
             order ORD_TYPE CANNOT_REST BAD_BRACKET
             order SIDE BAD_BRACKET
+            order CONTINGENCY_TYPE FIELD_NOT_ALLOWED
             order ORDER_QTY BAD_BRACKET
             change CL_ORD_TEXT BAD_TEXT DUPLICATE_CL_ORD_ID BOUND_REACHED
             change STOP_PX BAD_VALUE FIELD_NOT_ALLOWED PRICE_NOT_POSITIVE PRICE_OFF_TICK""";
@@ -151,6 +159,7 @@ final class Outcomes {
         for (String trades : TRADES) {
             expected.add("trades of a command: " + trades);
         }
+        expected.addAll(ControlOutcomes.expected());
         return expected;
     }
 
@@ -164,6 +173,7 @@ final class Outcomes {
 
     private void note(Request request, List<Event> events, ReferenceExchange reference) {
         requests++;
+        reference.rareCases().forEach(reached -> count(ControlOutcomes.name(reached)));
         int trades = 0;
         for (Event event : events) {
             if (event instanceof Event.Trade trade) {
@@ -174,6 +184,10 @@ final class Outcomes {
                 if (trade.price() <= 0) {
                     count(trade.price() == 0 ? "trade at a price of zero" : "trade below zero");
                 }
+            } else if (event instanceof Event.Told told) {
+                count(ControlOutcomes.name(told.fields()));
+            } else if (event instanceof Event.Reported reported) {
+                count(ControlOutcomes.name(reported.fields()));
             } else {
                 count(name(request, event));
             }
@@ -218,7 +232,9 @@ final class Outcomes {
         } else if (event instanceof Event.MassCancelRejected rejected) {
             return "mass cancel rejected: " + rejected.reason();
         } else if (event instanceof Event.Refused refused) {
-            return "command refused: " + refused.reason();
+            return (request instanceof Request.Command command
+                            ? command.fields().message()
+                            : "command") + " refused: " + refused.reason();
         } else if (event instanceof Event.Cancelled cancelled) {
             return "cancelled: " + cancelled.reason();
         } else if (event instanceof Event.PhaseChanged changed) {

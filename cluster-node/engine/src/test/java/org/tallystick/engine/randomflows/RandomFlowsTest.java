@@ -17,7 +17,7 @@ class RandomFlowsTest {
     private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 500);
     private static final long FIRST_SEED = Long.getLong("tallystick.random.seed", 1);
     private static final int REQUESTS = 500;
-    /** Every so many flows, one goes through the whole engine. */
+    /** Flows of odd seeds have the controls, and go through the whole engine. Of the others, one in so many does. */
     private static final int WHOLE_ENGINE = 5;
     /** Flows in which everything must have happened that can. */
     private static final int ENOUGH_FLOWS = 500;
@@ -47,8 +47,7 @@ class RandomFlowsTest {
     }
 
     private void run(long seed) {
-        Flow made = FlowMaker.make(seed, REQUESTS, isForWholeEngine(seed));
-        Flow flow = seed % 3 == 0 ? made : made.underNewestRules();
+        Flow flow = flowOf(seed);
         Comparison comparison = comparison(flow.wholeEngine());
         Outcomes counted = new Outcomes();
         if (comparison.run(flow, counted) == null) {
@@ -63,8 +62,12 @@ class RandomFlowsTest {
         }
     }
 
-    static boolean isForWholeEngine(long seed) {
-        return seed % WHOLE_ENGINE == 0;
+    private static Flow flowOf(long seed) {
+        if (seed % 2 == 1) {
+            return FlowMaker.makeControlled(seed, REQUESTS);
+        }
+        Flow made = FlowMaker.make(seed / 2, REQUESTS, seed % WHOLE_ENGINE == 0);
+        return seed % 3 == 0 ? made : made.underNewestRules();
     }
 
     static Comparison comparison(boolean wholeEngine) {

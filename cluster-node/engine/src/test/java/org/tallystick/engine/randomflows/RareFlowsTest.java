@@ -1,26 +1,44 @@
 package org.tallystick.engine.randomflows;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.LimitKind;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.Permission;
+import org.tallystick.codecs.types.QuantityMeaning;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.StepAction;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.reference.Event;
+import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
+import org.tallystick.engine.reference.ReferenceExchange;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
+import org.tallystick.engine.reference.VenueAccess;
 
 /** Flows that chance draws too seldom, through the whole engine and the reference, with one order of work in a step. */
 class RareFlowsTest {
     private static final MarketTerms TERMS = new MarketTerms(
             List.of(new MarketTerms.Listing(1, InstrumentKind.SPOT, 1, 1, 1, 100)), 2, 0, 2, false, 100, 100, 100, 1);
     private static final StatedTerms DATED = StatedTerms.NONE.with(StatedTerm.EXPIRE_TIME, 5);
+
+    private static final StatedTerms AT_THE_BID = StatedTerms.NONE.with(StatedTerm.PEG_TYPE, PegType.BID.value());
+    private static final Request OPEN = new Request.ChangePhase(1, TradingPhase.CONTINUOUS);
+    private static final Fields OPERATOR = Fields.of("").with("participantId", VenueAccess.OPERATOR);
 
     private long lastName;
 
@@ -41,7 +59,145 @@ class RareFlowsTest {
                 new Request.StayAway(goes));
     }
 
-    private Request order(int account, Side side, OrdType type, Long price, StatedTerms terms) {
+    @Test
+    void shouldResumeWithAnAuctionAfterAStepWasSkipped() {
+        Fields instrument = Fields.of("").with("instrumentId", 1);
+        List<Fields> steps = List.of(step(1, TradingPhase.CONTINUOUS), step(100, TradingPhase.CLOSED));
+        List<Event> events = assertAlikeUnderNewestRules(
+                command("CalendarRequest", Fields.of("").with("calendar", "A").with("steps", steps)),
+                new Request.Wait(2),
+                command("ScheduleRequest", instrument.with("calendar", "A")),
+                command("StepRequest", instrument.with("stepAction", StepAction.SKIP)),
+                command("HaltRequest", instrument),
+                command("ResumeRequest", instrument));
+
+        assertEquals(new Event.PhaseChanged(1, TradingPhase.REOPENING_AUCTION, TradingPhase.HALTED), events.get(0));
+    }
+
+    @Test
+    void shouldCancelThePegOfAKilledOwnerAtThePriceThatItHad() {
+        List<Event> events = assertAlikeUnderNewestRules(
+                OPEN,
+                order(2, Side.BUY, OrdType.LIMIT, 5L, StatedTerms.NONE),
+                order(1, Side.BUY, OrdType.LIMIT, 8L, StatedTerms.NONE),
+                order(1, Side.BUY, OrdType.PEGGED, null, AT_THE_BID),
+                command("KillRequest", OPERATOR));
+
+        assertEquals(
+                8, ((Event.Cancelled) events.get(events.size() - 1)).order().price());
+    }
+
+    /** The limit is for another instrument than the peg's, so that no limit counts the peg when the snapshot is loaded. */
+    @Test
+    void shouldKnowTheLastPriceOfAParkedPegAfterASnapshot() {
+        Fields limit = OPERATOR.with("limitKind", LimitKind.OPEN_VALUE).with("limitValue", 1_000_000);
+        List<Event> events = assertAlikeUnderNewestRules(
+                OPEN,
+                command("LimitRequest", limit.with("instrumentId", 2)),
+                order(2, Side.BUY, OrdType.LIMIT, 8L, StatedTerms.NONE),
+                order(1, Side.BUY, OrdType.PEGGED, null, AT_THE_BID),
+                new Request.Restore(1),
+                new Request.ChangePhase(1, TradingPhase.PRE_OPEN),
+                command("LimitRequest", limit.with("instrumentId", 1)),
+                command("ListRequest", Fields.of("").with("list", ListKind.LIMITS)));
+
+        assertEquals(80_000, ((Event.Reported) events.get(0)).fields().number("used"));
+    }
+
+    @Test
+    void shouldNotLetAShortSaleMoveOnceShortSalesAreForbidden() {
+        List<Event> events = assertAlikeUnderNewestRules(
+                OPEN,
+                new Request.New(
+                        1,
+                        1,
+                        1,
+                        1,
+                        Side.SELL,
+                        OrdType.LIMIT,
+                        TimeInForce.DAY,
+                        9L,
+                        1,
+                        Request.New.SHORT,
+                        StatedTerms.NONE),
+                command(
+                        "LimitRequest",
+                        OPERATOR.with("limitKind", LimitKind.SHORT_SALES).with("permission", Permission.FORBIDDEN)),
+                new Request.Change(
+                        ChangeKind.REPLACE,
+                        1,
+                        1,
+                        1,
+                        1L,
+                        null,
+                        null,
+                        8L,
+                        null,
+                        null,
+                        QuantityMeaning.OPEN,
+                        null,
+                        "",
+                        ""));
+
+        assertEquals(RejectReason.LIMIT_EXCEEDED, ((Event.ChangeRejected) events.get(0)).reason());
+    }
+
+    /** Each uncross counts on the large buy of the best pair, which the fill of the small one cancels. */
+    @Test
+    void shouldUncrossAtTheBestAskFromTheNinthTimeOn() {
+        List<Request> requests = new ArrayList<>(
+                List.of(new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION), limit(2, Side.SELL, 1, 50)));
+        for (long price = 11; price <= 22; price++) {
+            requests.add(new Request.Linked(List.of(limit(1, Side.BUY, price, 1), limit(1, Side.BUY, price, 50))));
+        }
+        requests.add(command("AuctionEndRequest", Fields.of("").with("instrumentId", 1)));
+
+        List<Long> prices = assertAlikeUnderNewestRules(requests.toArray(Request[]::new)).stream()
+                .filter(Event.Uncrossed.class::isInstance)
+                .map(event -> ((Event.Uncrossed) event).price())
+                .toList();
+
+        assertEquals(List.of(22L, 21L, 20L, 19L, 18L, 17L, 16L, 15L, 1L), prices);
+    }
+
+    private Request.New limit(int account, Side side, long price, long quantity) {
+        return new Request.New(
+                account,
+                account,
+                1,
+                ++lastName,
+                side,
+                OrdType.LIMIT,
+                TimeInForce.GTC,
+                price,
+                quantity,
+                0,
+                StatedTerms.NONE);
+    }
+
+    private static Fields step(long timeNs, TradingPhase phase) {
+        return Fields.of("steps").with("stepTime", timeNs).with("phase", phase);
+    }
+
+    private static Request command(String message, Fields fields) {
+        return new Request.Command(VenueAccess.OPERATOR, new Fields(message, fields.values()));
+    }
+
+    /** Answers what the last request leads to. */
+    private static List<Event> assertAlikeUnderNewestRules(Request... requests) {
+        List<MarketTerms.Listing> two =
+                List.of(TERMS.listings().get(0), new MarketTerms.Listing(2, InstrumentKind.SPOT, 1, 1, 1, 100));
+        Flow flow = new Flow(TERMS.with(two), true, List.of(requests)).underNewestRules();
+        assertNull(RandomFlowsTest.comparison(true).run(flow));
+        ReferenceExchange reference = Comparison.reference(flow);
+        List<Event> last = List.of();
+        for (Request request : requests) {
+            last = reference.ask(request);
+        }
+        return last;
+    }
+
+    private Request.New order(int account, Side side, OrdType type, Long price, StatedTerms terms) {
         TimeInForce time = terms.has(StatedTerm.EXPIRE_TIME) ? TimeInForce.GTD : TimeInForce.GTC;
         return new Request.New(account, account, 1, ++lastName, side, type, time, price, 1, 0, terms);
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
@@ -118,6 +119,8 @@ final class Shrinker {
             Request.New order = (Request.New) best.requests().get(at);
             order = order.with(order.terms().with(StatedTerm.EXPIRE_TIME, null));
             tryAt(at, with(order, order.price(), order.quantity(), TimeInForce.DAY));
+        } else if (best.requests().get(at) instanceof Request.Command command) {
+            simplifyGroups(at, command);
         } else if (best.requests().get(at) instanceof Request.Change change) {
             tryAt(at, with(change, null, change.price(), change.quantity()));
             change = (Request.Change) best.requests().get(at);
@@ -129,6 +132,17 @@ final class Shrinker {
                         && tryAt(at, with(change, change.clOrdId(), change.price(), quantity))) {
                     break;
                 }
+            }
+        }
+    }
+
+    private void simplifyGroups(int at, Request.Command command) {
+        for (String group : List.of("quotes", "steps", "ids")) {
+            for (int i = command.fields().group(group).size() - 1; i >= 0; i--) {
+                Fields fields = ((Request.Command) best.requests().get(at)).fields();
+                List<Fields> fewer = new ArrayList<>(fields.group(group));
+                fewer.remove(i);
+                tryAt(at, new Request.Command(command.sessionId(), fields.with(group, fewer)));
             }
         }
     }

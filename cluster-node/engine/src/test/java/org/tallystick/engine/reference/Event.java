@@ -131,4 +131,10 @@ public sealed interface Event {
 
     /** An operator's request was refused. */
     record Refused(RejectReason reason) implements Event {}
+
+    /** An event that version 3 of the rules has added, or the fields that it has added to the event before. */
+    record Told(Fields fields) implements Event {}
+
+    /** A report that version 3 has added. These follow all events of a request, sorted by their text. */
+    record Reported(int sessionId, Fields fields) implements Event {}
 }

@@ -27,7 +27,20 @@ public record MarketTerms(
         long maxFillsPerCommand,
         long maxWorkPerStep) {
     /** One instrument. */
-    public record Listing(int id, InstrumentKind kind, long tick, long lot, long minQty, long maxQty) {}
+    public record Listing(
+            int id,
+            InstrumentKind kind,
+            long tick,
+            long lot,
+            long minQty,
+            long maxQty,
+            int priceDecimals,
+            int qtyDecimals) {
+        /** One without decimals. */
+        public Listing(int id, InstrumentKind kind, long tick, long lot, long minQty, long maxQty) {
+            this(id, kind, tick, lot, minQty, maxQty, 0, 0);
+        }
+    }
 
     public MarketTerms with(List<Listing> others) {
         return new MarketTerms(

@@ -3,6 +3,7 @@ package org.tallystick.engine.reference;
 import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Objects;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
@@ -24,6 +25,7 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
             }
         } catch (ReferenceChecks.FailedCheck failed) {
             market.events.add(Event.ChangeRejected.of(request, failed.reason, failed.field));
+            market.tell(failed.detail);
         }
     }
 
@@ -56,9 +58,7 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         if (quantity >= order.open) {
             market.cancel(order, CancelReason.REDUCED_TO_ZERO);
         } else {
-            order.open -= quantity;
-            market.instrumentOf(order).touch();
-            market.events.add(new Event.Reduced(order.state(), quantity));
+            market.reduce(order, quantity);
         }
     }
 
@@ -69,7 +69,8 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         checkNames(request, order);
         refuseIf(request.price() != null && order.request.runsAsMarketOrder(), RejectReason.PRICE_NOT_ALLOWED);
         ReferenceChecks.checkPrice(instrument, request.price(), null);
-        boolean waitingStop = order.request.isStop() && order.standing != Standing.ACTIVE;
+        boolean waitingStop =
+                order.request.isStop() && order.standing != Standing.ACTIVE && order.standing != Standing.IN_AUCTION;
         refuseIf(request.stopPrice() != null && !waitingStop, RejectReason.FIELD_NOT_ALLOWED, OrderField.STOP_PX);
         ReferenceChecks.checkPrice(instrument, request.stopPrice(), OrderField.STOP_PX);
         refuseIf(
@@ -100,7 +101,7 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         int oldNames = 0;
         if (request.clOrdId() != null && !order.names.contains(request.clOrdId())) {
             refuseIf(market.named(request.accountId(), request.clOrdId()) != null, RejectReason.DUPLICATE_CL_ORD_ID);
-            refuseIf(!market.hasRoomFor(++oldNames), RejectReason.BOUND_REACHED);
+            refuseIf(!market.hasRoomFor(order.participantId(), ++oldNames), RejectReason.BOUND_REACHED);
         }
         ReferenceChecks.checkText(request.text());
         if (!request.text().isEmpty() && !order.names.contains(request.text())) {
@@ -109,7 +110,7 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
                     RejectReason.DUPLICATE_CL_ORD_ID,
                     OrderField.CL_ORD_TEXT);
             refuseIf(
-                    !order.terms.text().isEmpty() && !market.hasRoomFor(oldNames + 1),
+                    !order.terms.text().isEmpty() && !market.hasRoomFor(order.participantId(), oldNames + 1),
                     RejectReason.BOUND_REACHED,
                     OrderField.CL_ORD_TEXT);
         }
@@ -121,32 +122,31 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
             return;
         }
         ReferenceInstrument instrument = market.instrumentOf(order);
+        ReferenceOrder wanted = asReplaced(request, order, open);
+        boolean samePrice = Objects.equals(wanted.price, order.price);
+        boolean sameStop = Objects.equals(wanted.stopPrice(), order.stopPrice());
+        boolean keeps = samePrice && sameStop && open <= order.open;
+        if (!keeps) {
+            market.massCancels.checkNotBlocked(wanted, request.sessionId());
+            if (!samePrice) {
+                instrument.protection.checkCollar(wanted);
+            }
+            market.limits.check(wanted, order, List.of());
+            market.limits.takeTokens(order);
+        }
         instrument.touch();
         Event.OrderState before = order.state();
         order.clOrdId = request.clOrdId() == null ? order.clOrdId : request.clOrdId();
-        order.terms = request.text().isEmpty() ? order.terms : order.terms.named(request.text());
+        order.terms = request.text().isEmpty() ? wanted.terms : wanted.terms.named(request.text());
         market.name(order);
-        Long price = newLimit(request, order);
-        Standing standing = order.standing;
-        if (order.is(OrdType.PEGGED)) {
-            if (request.price() != null) {
-                order.set(StatedTerm.PEG_LIMIT, request.price());
-            }
-            price = ReferencePegs.of(instrument).priceOf(order);
-            standing = price == null ? Standing.PARKED : Standing.ACTIVE;
-        }
-        boolean newStop = request.stopPrice() != null && !request.stopPrice().equals(order.stopPrice());
-        if (newStop) {
-            order.set(StatedTerm.STOP_PRICE, request.stopPrice());
+        if (!sameStop) {
             order.bestTrade = null;
-            standing = standing == Standing.ELECTED ? Standing.SLEEPING : standing;
         }
-        boolean keeps = Objects.equals(price, order.price) && open <= order.open && !newStop;
         if (!keeps) {
             instrument.takeOut(order);
-            order.stand(standing);
+            order.stand(wanted.standing);
         }
-        order.price = price;
+        order.price(wanted.price);
         order.open = open;
         String previousText = order.terms.text().equals(before.terms().text())
                 ? ""
@@ -156,6 +156,25 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         if (!keeps) {
             market.trading.place(order);
         }
+    }
+
+    /** A copy of an order with the prices, quantity and standing that a replace would give it. */
+    private ReferenceOrder asReplaced(Request.Change request, ReferenceOrder order, long open) {
+        ReferenceOrder wanted = order.copy();
+        wanted.open = open;
+        wanted.price = newLimit(request, order);
+        if (order.is(OrdType.PEGGED)) {
+            if (request.price() != null) {
+                wanted.set(StatedTerm.PEG_LIMIT, request.price());
+            }
+            wanted.price = ReferencePegs.of(market.instrumentOf(order)).priceOf(wanted);
+            wanted.standing = wanted.price == null ? Standing.PARKED : Standing.ACTIVE;
+        }
+        if (request.stopPrice() != null && !request.stopPrice().equals(order.stopPrice())) {
+            wanted.set(StatedTerm.STOP_PRICE, request.stopPrice());
+            wanted.standing = order.standing == Standing.ELECTED ? Standing.SLEEPING : order.standing;
+        }
+        return wanted;
     }
 
     private Long newLimit(Request.Change request, ReferenceOrder order) {

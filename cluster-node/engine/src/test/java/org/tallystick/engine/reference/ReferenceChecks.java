@@ -18,8 +18,12 @@ final class ReferenceChecks {
         final RejectReason reason;
         final OrderField field;
 
-        FailedCheck(RejectReason reason, OrderField field) {
+        /** What the refusal says besides, or null. */
+        final transient Fields detail;
+
+        FailedCheck(RejectReason reason, OrderField field, Fields detail) {
             super(null, null, false, false);
+            this.detail = detail;
             this.reason = reason;
             this.field = field;
         }
@@ -33,8 +37,23 @@ final class ReferenceChecks {
 
     static void refuseIf(boolean fails, RejectReason reason, OrderField field) {
         if (fails) {
-            throw new FailedCheck(reason, field);
+            throw new FailedCheck(reason, field, null);
         }
+    }
+
+    /** Refuses a command for one of its fields. */
+    static void blameIf(boolean fails, RejectReason reason, String badField) {
+        if (fails) {
+            throw new FailedCheck(reason, null, Fields.of("blamed").with("badField", badField));
+        }
+    }
+
+    static ReferenceInstrument instrument(ReferenceMarket market, Fields command) {
+        blameIf(
+                !market.instruments.containsKey(command.id("instrumentId")),
+                RejectReason.UNKNOWN_INSTRUMENT,
+                "instrumentId");
+        return market.instruments.get(command.id("instrumentId"));
     }
 
     /** All that comes after the instrument and before the names. */

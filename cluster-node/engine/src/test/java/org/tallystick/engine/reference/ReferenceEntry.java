@@ -9,6 +9,7 @@ import java.util.Objects;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 
 /** New orders: single ones, pairs and brackets. */
@@ -26,36 +27,69 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
             for (; at < requests.size(); at++) {
                 orders.add(check(requests, at));
             }
-            for (at = 1; requests.size() == 3 && at < 3; at++) {
-                checkLeg(requests.get(0), requests.get(at), at == 1);
+            for (at = 1; isBracket(requests) && at < requests.size(); at++) {
+                checkLeg(requests, at);
+            }
+            for (at = 0; at < requests.size(); at++) {
+                checkControls(orders.get(at), orders.subList(0, at));
             }
         } catch (ReferenceChecks.FailedCheck failed) {
             for (int i = 0; i < requests.size(); i++) {
                 if (i == at) {
-                    reject(requests.get(i), failed.reason, failed.field);
+                    reject(requests.get(i), failed);
                 } else {
                     reject(requests.get(i), RejectReason.LINKED_ORDER_REJECTED, null);
                 }
             }
             return;
         }
-        market.lastOrderId += orders.size();
-        if (orders.size() > 1) {
-            ReferenceLinks.link(orders);
-        }
-        for (ReferenceOrder order : orders) {
-            market.add(order);
-            market.name(order);
-            market.events.add(new Event.Accepted(order.state()));
-        }
+        ReferenceLinks.link(orders, isBracket(requests));
+        orders.forEach(this::accept);
         List<ReferenceOrder> held = those(orders, order -> order.standing == Standing.HELD);
         held.forEach(market.trading::place);
         orders.removeAll(held);
+        place(orders);
+    }
+
+    /** Checks and accepts one side of a mass quote, without placing it. */
+    ReferenceOrder acceptQuote(Request.New side) {
+        ReferenceOrder order = check(List.of(side), 0);
+        checkControls(order, List.of());
+        accept(order);
+        return order;
+    }
+
+    private void accept(ReferenceOrder order) {
+        market.lastOrderId++;
+        market.limits.takeTokens(order);
+        market.add(order);
+        market.name(order);
+        market.events.add(new Event.Accepted(order.state()));
+    }
+
+    void place(List<ReferenceOrder> orders) {
         for (ReferenceOrder order : orders) {
             if (order.open > 0) {
                 market.trading.place(order);
             }
         }
+    }
+
+    private static boolean isBracket(List<Request.New> all) {
+        return all.size() == 3 || all.get(0).terms().contingency() == StatedLink.ONE_TRIGGERS_OTHER;
+    }
+
+    private void checkControls(ReferenceOrder order, List<ReferenceOrder> earlier) {
+        market.massCancels.checkNotBlocked(order, order.request.sessionId());
+        if (!order.is(OrdType.MARKET) && !order.is(OrdType.MARKET_TO_LIMIT)) {
+            market.instrumentOf(order).protection.checkCollar(order);
+        }
+        market.limits.check(order, null, earlier);
+    }
+
+    void reject(Request.New request, ReferenceChecks.FailedCheck failed) {
+        reject(request, failed.reason, failed.field);
+        market.tell(failed.detail);
     }
 
     private void reject(Request.New request, RejectReason reason, OrderField field) {
@@ -65,11 +99,19 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
     /** Checks one order of a message, and answers it as it would be accepted. */
     private ReferenceOrder check(List<Request.New> all, int index) {
         Request.New request = all.get(index);
+        StatedTerms link = all.get(0).terms();
+        refuseIf(
+                request.terms().has(StatedTerm.CONTINGENCY_TYPE)
+                        && (all.size() == 1
+                                || request.terms().contingency() != link.contingency()
+                                || all.size() == 3 && link.contingency() == StatedLink.ONE_TRIGGERS_OTHER),
+                RejectReason.FIELD_NOT_ALLOWED,
+                OrderField.CONTINGENCY_TYPE);
         refuseIf(
                 request.instrumentId() != all.get(0).instrumentId(),
                 RejectReason.LINK_ACROSS_INSTRUMENTS,
                 OrderField.INSTRUMENT);
-        if (all.size() == 2 || index > 0) {
+        if (all.size() == 2 && !isBracket(all) || index > 0) {
             refuseIf(
                     request.ordType() == OrdType.MARKET || request.ordType() == OrdType.MARKET_TO_LIMIT,
                     RejectReason.CANNOT_REST,
@@ -80,10 +122,21 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, request.instrumentId());
         ReferenceChecks.checkOrder(market, instrument, request);
         checkNames(request, all.subList(0, index));
-        ReferenceOrder order = prepare(instrument, new ReferenceOrder(market.lastOrderId + 1 + index, request));
+        ReferenceOrder order = new ReferenceOrder(market.lastOrderId + 1 + index, request);
+        order.set(StatedTerm.CONTINGENCY_TYPE, link.get(StatedTerm.CONTINGENCY_TYPE));
+        boolean isHeld = index > 0 && isBracket(all);
+        boolean trailsLater = isHeld && order.is(OrdType.TRAILING_STOP) && ReferenceLinks.reduces(order.terms);
+        if (trailsLater) {
+            order.stand(Standing.HELD);
+        } else {
+            prepare(instrument, order);
+        }
+        order.beginValue(instrument);
         checkBounds(instrument, order, all.size());
         refuseIf(order.type == OrdType.DARK, RejectReason.NO_REFERENCE_PRICE);
-        refuseIf(order.is(OrdType.TRAILING_STOP) && order.stopPrice() == null, RejectReason.NO_REFERENCE_PRICE);
+        refuseIf(
+                order.is(OrdType.TRAILING_STOP) && order.stopPrice() == null && !trailsLater,
+                RejectReason.NO_REFERENCE_PRICE);
         refuseIf(
                 order.is(OrdType.MARKET) && order.isForOneAuction() && instrument.lastTradePrice == null,
                 RejectReason.NO_REFERENCE_PRICE);
@@ -93,16 +146,34 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
                         && order.standing == Standing.ACTIVE
                         && instrument.wouldTrade(order.isBuy(), order.price),
                 RejectReason.WOULD_TRADE);
+        if (isHeld) {
+            order.stand(Standing.HELD);
+        }
         return order;
     }
 
-    private static void checkLeg(Request.New entry, Request.New leg, boolean takeProfit) {
-        List<OrdType> types = takeProfit ? List.of(OrdType.LIMIT) : List.of(OrdType.STOP, OrdType.STOP_LIMIT);
+    private static void checkLeg(List<Request.New> all, int index) {
+        Request.New entry = all.get(0);
+        Request.New leg = all.get(index);
+        boolean takeProfit = all.size() == 3 ? index == 1 : leg.ordType() == OrdType.LIMIT;
+        boolean reduces = ReferenceLinks.reduces(entry.terms());
+        List<OrdType> stops = reduces
+                ? List.of(OrdType.STOP, OrdType.STOP_LIMIT, OrdType.TRAILING_STOP)
+                : List.of(OrdType.STOP, OrdType.STOP_LIMIT);
+        List<OrdType> types = takeProfit ? List.of(OrdType.LIMIT) : stops;
         refuseIf(leg.side() == entry.side(), RejectReason.BAD_BRACKET, OrderField.SIDE);
         refuseIf(!types.contains(leg.ordType()), RejectReason.BAD_BRACKET, OrderField.ORD_TYPE);
         refuseIf(leg.quantity() != entry.quantity(), RejectReason.BAD_BRACKET, OrderField.ORDER_QTY);
         refuseIf(leg.isAtOpeningOrClose(), RejectReason.BAD_BRACKET, OrderField.TIME_IN_FORCE);
         refuseIf(leg.has(Request.New.POST_ONLY), RejectReason.BAD_BRACKET, OrderField.FLAGS);
+        Long level = takeProfit ? leg.price() : leg.terms().get(StatedTerm.STOP_PRICE);
+        if (reduces && entry.price() != null && level != null) {
+            boolean mustBeAbove = takeProfit == (entry.side() == Side.BUY);
+            refuseIf(
+                    mustBeAbove ? level <= entry.price() : level >= entry.price(),
+                    RejectReason.BAD_BRACKET,
+                    takeProfit ? OrderField.PRICE : OrderField.STOP_PX);
+        }
     }
 
     private void checkNames(Request.New request, List<Request.New> before) {
@@ -118,23 +189,31 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
     }
 
     private void checkBounds(ReferenceInstrument instrument, ReferenceOrder order, int count) {
-        long auctionRoom = market.terms.maxAuctionOrders() - count;
+        int participant = order.participantId();
         boolean follows = order.is(OrdType.PEGGED) || order.is(OrdType.TRAILING_STOP);
+        ReferenceShares shares = market.shares;
         refuseIf(
-                !market.hasRoomFor(count)
-                        || instrument.isCall() && instrument.restingOrders() > auctionRoom
+                !market.hasRoomFor(participant, count)
+                        || instrument.isCall() && !shares.allowsInCall(instrument, participant, count)
                         || order.isForOneAuction()
-                                && those(instrument.live, ReferenceOrder::isForOneAuction)
-                                                .size()
-                                        > auctionRoom
+                                && !shares.allows(
+                                        market.terms.maxAuctionOrders(),
+                                        those(instrument.live, ReferenceOrder::isForOneAuction),
+                                        participant,
+                                        count)
                         || follows
-                                && instrument.ofType(order.request.ordType()).size() + count
-                                        > market.terms.maxWorkPerStep(),
+                                && !shares.allows(
+                                        market.terms.maxWorkPerStep(),
+                                        those(
+                                                instrument.ofType(order.request.ordType()),
+                                                other -> other.standing != Standing.IN_AUCTION),
+                                        participant,
+                                        count),
                 RejectReason.BOUND_REACHED);
     }
 
     /** Gives an order its standing, and the prices that it takes from the market. */
-    private static ReferenceOrder prepare(ReferenceInstrument instrument, ReferenceOrder order) {
+    private static void prepare(ReferenceInstrument instrument, ReferenceOrder order) {
         if (Objects.equals(order.terms.get(StatedTerm.DISPLAY_QTY), order.open)) {
             order.set(StatedTerm.DISPLAY_QTY, null);
         }
@@ -157,6 +236,5 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
             order.price = ReferencePegs.of(instrument).priceOf(order);
             order.stand(order.price == null ? Standing.PARKED : Standing.ACTIVE);
         }
-        return order;
     }
 }

@@ -11,8 +11,8 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * A market by the rules of {@code docs/matching-rules.md}, as plainly as they can be written. Requests are asked one by
- * one, each is answered with its events.
+ * A market by the rules of {@code docs/matching-rules.md} and {@code docs/protection.md}, as plainly as they can be
+ * written. Requests are asked one by one, each is answered with its events.
  */
 public final class ReferenceExchange {
     private static final int SHARD_SHIFT = 51;
@@ -28,8 +28,8 @@ public final class ReferenceExchange {
     private final ReferenceMarket market;
     private final ReferenceEntry entry;
     private final ReferenceChanges changes;
-    private final ReferenceWorks works;
-    private final ReferencePhases phases;
+    private final ReferenceControls controls;
+
     private long clockNs;
     private long firings;
     private ReferenceAuction.Rule auctionRule;
@@ -40,8 +40,7 @@ public final class ReferenceExchange {
         market = new ReferenceMarket(terms);
         entry = new ReferenceEntry(market, access);
         changes = new ReferenceChanges(market, access);
-        works = new ReferenceWorks(market);
-        phases = new ReferencePhases(market, works);
+        controls = new ReferenceControls(market, new ReferenceQuotes(market, entry));
     }
 
     /** The first order id and the first trade id of a shard. */
@@ -53,15 +52,29 @@ public final class ReferenceExchange {
     public List<Event> ask(Request request) {
         market.events = new ArrayList<>();
         auctionRule = null;
-        boolean unknown = market.rulesVersion == 1 && request.needsNewMessage();
+        boolean unknown = market.rulesVersion < request.firstRules();
+        market.reports.clear();
+        market.rareCases.clear();
         if (request instanceof Request.Wait wait) {
             clockNs = wait.untilNs();
-        } else if (request instanceof Request.Upgrade) {
-            market.rulesVersion = Math.max(market.rulesVersion, 2);
+        } else if (request instanceof Request.Upgrade upgrade) {
+            market.rulesVersion = Math.max(market.rulesVersion, upgrade.version());
         } else if (!(unknown || request instanceof Request.Restore || request instanceof Request.Repeat)) {
             transact(request);
         }
+        market.reports.sort(Comparator.comparing(Event::toString));
+        market.events.addAll(market.reports);
         return market.events;
+    }
+
+    /** Tells the hash over all events so far, from which a random end is drawn. */
+    public void runningHash(long hash) {
+        market.runningHash = hash;
+    }
+
+    /** The rare cases that the last request has reached. */
+    public Set<RareCase> rareCases() {
+        return market.rareCases;
     }
 
     private void transact(Request request) {
@@ -70,15 +83,19 @@ public final class ReferenceExchange {
         if (statesTime || !market.terms.flowClock()) {
             market.nowNs = clockNs;
         }
+
+        market.limits.beginTransaction();
         expireDueOrders(byTimer);
+        market.schedules.takeDueSteps(byTimer);
         try {
             apply(request);
         } catch (ReferenceChecks.FailedCheck failed) {
             market.events.add(new Event.Refused(failed.reason));
+            market.tell(failed.detail);
         }
         new ReferenceSettling(market, byTimer).settle();
         if (byTimer) {
-            phases.publishIndicatives(++firings);
+            market.phases.publishIndicatives(++firings);
         }
     }
 
@@ -112,19 +129,21 @@ public final class ReferenceExchange {
         } else if (request instanceof Request.Change change) {
             changes.change(change);
         } else if (request instanceof Request.MassCancel cancel) {
-            works.massCancel(cancel, access.check(cancel.sessionId(), cancel.accountId()));
+            market.works.massCancel(cancel, access.check(cancel.sessionId(), cancel.accountId()));
         } else if (request instanceof Request.ChangePhase change) {
-            phases.change(change);
+            market.phases.change(change);
         } else if (request instanceof Request.Uncross uncross) {
-            auctionRule = phases.uncross(uncross);
+            auctionRule = market.phases.uncross(uncross);
         } else if (request instanceof Request.AskIndicative ask) {
-            phases.askIndicative(ask);
+            market.phases.askIndicative(ask);
         } else if (request instanceof Request.SetSelfTradeDefault set) {
             market.selfTradeDefaults.put(set.participantId(), set.mode());
         } else if (request instanceof Request.StayAway stayAway) {
-            works.disconnect(stayAway.sessionId());
+            market.works.disconnect(stayAway.sessionId());
+        } else if (request instanceof Request.Command command) {
+            controls.apply(command.sessionId(), command.fields());
         } else {
-            works.step();
+            market.works.onTimer();
         }
     }
 
@@ -152,9 +171,9 @@ public final class ReferenceExchange {
         return order == null ? null : order.state();
     }
 
-    /** Whether the bound of live orders is reached. */
+    /** Whether the bound of live orders is reached for somebody. */
     public boolean isFull() {
-        return !market.hasRoomFor(1);
+        return !market.hasRoomFor(VenueAccess.OPERATOR, 1) || !market.hasRoomFor(VenueAccess.TRADER, 1);
     }
 
     /** Present phase of an instrument; null where there is no such instrument. */

@@ -21,6 +21,9 @@ final class ReferenceInstrument {
     final long lot;
     final long minQty;
     final long maxQty;
+    final MarketTerms.Listing listing;
+    final ReferenceProtection protection = new ReferenceProtection(this);
+    final ReferenceTimetable timetable = new ReferenceTimetable();
     TradingPhase phase = TradingPhase.CLOSED;
     Long lastTradePrice;
     /** What the timer last said in the present call; in the beginning of a call, that nothing would trade. */
@@ -32,7 +35,9 @@ final class ReferenceInstrument {
     /** Whether this transaction has to settle it. */
     boolean unsettled;
 
+    /** Whether it waits for the next timer event, with overdue orders or an overdue step. */
     boolean dueOrdersLeft;
+
     boolean electedOrdersLeft;
 
     /** Its live orders, in order of entry. */
@@ -45,20 +50,28 @@ final class ReferenceInstrument {
 
     final TreeMap<Long, List<ReferenceOrder>> sells = new TreeMap<>();
 
-    ReferenceInstrument(int id, InstrumentKind kind, long tick, long lot, long minQty, long maxQty) {
-        this.id = id;
-        this.kind = kind;
-        this.tick = tick;
-        this.lot = lot;
-        this.minQty = minQty;
-        this.maxQty = maxQty;
+    ReferenceInstrument(MarketTerms.Listing listing) {
+        this.listing = listing;
+        id = listing.id();
+        kind = listing.kind();
+        tick = listing.tick();
+        lot = listing.lot();
+        minQty = listing.minQty();
+        maxQty = listing.maxQty();
     }
 
     /** Whether orders are collected for an auction. */
     boolean isCall() {
-        return phase == TradingPhase.PRE_OPEN
-                || phase == TradingPhase.OPENING_AUCTION
-                || phase == TradingPhase.CLOSING_AUCTION;
+        return isCall(phase);
+    }
+
+    static boolean isCall(TradingPhase phase) {
+        return phase != TradingPhase.CONTINUOUS && phase != TradingPhase.HALTED && phase != TradingPhase.CLOSED;
+    }
+
+    /** What the exchange will do to it by itself, or null. */
+    ReferenceStep nextStep() {
+        return timetable.next(phase);
     }
 
     int restingOrders() {

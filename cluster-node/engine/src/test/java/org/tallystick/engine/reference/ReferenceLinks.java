@@ -5,10 +5,12 @@ import static org.tallystick.engine.reference.StatedTerm.OCO_ORDER_ID;
 
 import java.util.List;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
 
-/** Pairs and brackets: sections 15 and 16 of the matching rules. */
+/** Pairs and brackets: sections 15, 16 and 21 of the matching rules. */
 final class ReferenceLinks {
     private final ReferenceMarket market;
 
@@ -16,29 +18,41 @@ final class ReferenceLinks {
         this.market = market;
     }
 
-    /** Links a pair, or entry, take-profit and stop. */
-    static void link(List<ReferenceOrder> orders) {
-        ReferenceOrder first = orders.get(orders.size() - 2);
-        ReferenceOrder second = orders.get(orders.size() - 1);
-        first.set(OCO_ORDER_ID, second.id);
-        second.set(OCO_ORDER_ID, first.id);
-        if (orders.size() == 3) {
-            orders.get(0).set(BRACKET_ORDER_ID, first.id);
-            for (ReferenceOrder leg : List.of(first, second)) {
-                leg.set(BRACKET_ORDER_ID, orders.get(0).id);
-                leg.stand(Standing.HELD);
-            }
+    /** Links a pair, or an entry and its legs. */
+    static void link(List<ReferenceOrder> orders, boolean isBracket) {
+        List<ReferenceOrder> legs = orders.subList(isBracket ? 1 : 0, orders.size());
+        if (legs.size() == 2) {
+            legs.get(0).set(OCO_ORDER_ID, legs.get(1).id);
+            legs.get(1).set(OCO_ORDER_ID, legs.get(0).id);
         }
+        if (isBracket) {
+            orders.get(0).set(BRACKET_ORDER_ID, legs.get(0).id);
+            legs.forEach(leg -> leg.set(BRACKET_ORDER_ID, orders.get(0).id));
+        }
+    }
+
+    /** Whether the rules of section 21 hold for an order with these terms. */
+    static boolean reduces(StatedTerms terms) {
+        return terms.has(StatedTerm.CONTINGENCY_TYPE) && terms.contingency() != StatedLink.ONE_CANCELS_OTHER;
+    }
+
+    /** An entry comes before its legs. */
+    private static boolean isLeg(ReferenceOrder order) {
+        return order.terms.has(OCO_ORDER_ID)
+                || order.terms.has(BRACKET_ORDER_ID) && order.terms.get(BRACKET_ORDER_ID) < order.id;
     }
 
     private ReferenceOrder linked(ReferenceOrder order, StatedTerm link) {
         return order.terms.has(link) ? market.live.get(order.terms.get(link)) : null;
     }
 
-    /** Take-profit and stop of an entry; nothing for any other order. */
+    /** The legs of an entry; nothing for any other order. */
     private List<ReferenceOrder> legsOf(ReferenceOrder order) {
-        ReferenceOrder takeProfit = order.terms.has(OCO_ORDER_ID) ? null : linked(order, BRACKET_ORDER_ID);
-        return takeProfit == null ? List.of() : List.of(takeProfit, linked(takeProfit, OCO_ORDER_ID));
+        ReferenceOrder first = isLeg(order) ? null : linked(order, BRACKET_ORDER_ID);
+        if (first == null) {
+            return List.of();
+        }
+        return first.terms.has(OCO_ORDER_ID) ? List.of(first, linked(first, OCO_ORDER_ID)) : List.of(first);
     }
 
     private static void unlink(ReferenceOrder... orders) {
@@ -63,18 +77,67 @@ final class ReferenceLinks {
 
     void traded(ReferenceOrder order, long quantity) {
         for (ReferenceOrder leg : legsOf(order)) {
-            long before = leg.standing == Standing.HELD ? 0 : leg.open;
-            leg.open = before + Math.min(quantity, market.instrumentOf(leg).maxQty - before);
-            market.move(leg, leg.request.isStop() ? Standing.SLEEPING : Standing.ELECTED, RestateReason.ENTRY_FILLED);
+            if (leg.open > 0 && !market.massCancels.cancelIfKilled(leg, RareCase.KILLED_WHEN_GROWING)) {
+                grow(leg, quantity);
+            }
         }
-        tradedOrElected(order);
+        if (isLeg(order) && reduces(order.terms)) {
+            reduceOther(order, quantity);
+        } else {
+            endWith(order);
+        }
         if (order.open == 0) {
             ended(order);
         }
     }
 
-    void tradedOrElected(ReferenceOrder order) {
-        if (order.terms.has(OCO_ORDER_ID)) {
+    private void grow(ReferenceOrder leg, long quantity) {
+        boolean wakes = leg.standing == Standing.HELD;
+        long before = wakes ? 0 : leg.open;
+        leg.open = before + Math.min(quantity, market.instrumentOf(leg).maxQty - before - leg.filled);
+        if (!leg.terms.has(OCO_ORDER_ID)) {
+            market.note(RareCase.SINGLE_LEG_GROWN);
+        }
+        if (wakes && leg.is(OrdType.TRAILING_STOP)) {
+            beginTrailing(market.instrumentOf(leg), leg);
+        }
+        market.move(leg, leg.request.isStop() ? Standing.SLEEPING : Standing.ELECTED, RestateReason.ENTRY_FILLED);
+    }
+
+    private void beginTrailing(ReferenceInstrument instrument, ReferenceOrder leg) {
+        market.note(RareCase.TRAILING_LEG_ACTIVATED);
+        leg.bestTrade = instrument.lastTradePrice;
+        leg.isJustWoken = true;
+        ReferenceSettling.tighten(instrument, leg);
+        if (leg.stopPrice() == null) {
+            market.note(RareCase.TRAILING_LEG_AT_FURTHEST_PRICE);
+            long highest = Long.MAX_VALUE - Long.MAX_VALUE % instrument.tick;
+            long lowest = instrument.kind == InstrumentKind.SPREAD ? -highest : instrument.tick;
+            leg.set(StatedTerm.STOP_PRICE, leg.isBuy() ? highest : lowest);
+        }
+    }
+
+    private void reduceOther(ReferenceOrder leg, long quantity) {
+        ReferenceOrder other = linked(leg, OCO_ORDER_ID);
+        if (other == null ? leg.open == 0 : other.open <= quantity) {
+            endWith(leg);
+        } else if (other != null) {
+            ReferenceOrder entry = linked(leg, BRACKET_ORDER_ID);
+            if (leg.open == 0) {
+                market.note(RareCase.LEG_OUTLIVES_LINK);
+                unlink(leg, other, entry);
+            }
+            other.open -= quantity;
+            market.events.add(new Event.Restated(other.state(), RestateReason.OTHER_FILLED));
+            if (leg.open == 0 && entry != null) {
+                market.cancel(entry, CancelReason.OCO);
+            }
+        }
+    }
+
+    /** If the order is a leg, cancels the other leg and the rest of the entry. */
+    void endWith(ReferenceOrder order) {
+        if (isLeg(order)) {
             ReferenceOrder entry = linked(order, BRACKET_ORDER_ID);
             cancelOther(order);
             if (entry != null) {
@@ -86,19 +149,19 @@ final class ReferenceLinks {
     void ended(ReferenceOrder order) {
         List<ReferenceOrder> legs = legsOf(order);
         legs.forEach(leg -> leg.set(BRACKET_ORDER_ID, null));
-        if (order.terms.has(OCO_ORDER_ID)) {
+        if (isLeg(order)) {
             cancelOther(order);
         } else if (!legs.isEmpty() && legs.get(0).standing == Standing.HELD) {
-            unlink(legs.get(0), legs.get(1));
+            legs.forEach(ReferenceLinks::unlink);
             legs.forEach(leg -> market.cancel(leg, CancelReason.OCO));
         }
     }
 
     private void cancelOther(ReferenceOrder leg) {
         ReferenceOrder other = linked(leg, OCO_ORDER_ID);
-        boolean stays = !other.terms.has(OCO_ORDER_ID);
+        boolean goes = other != null && other.terms.has(OCO_ORDER_ID);
         unlink(leg, other, linked(leg, BRACKET_ORDER_ID));
-        if (!stays) {
+        if (goes) {
             market.cancel(other, CancelReason.OCO);
         }
     }

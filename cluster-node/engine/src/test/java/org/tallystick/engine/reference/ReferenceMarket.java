@@ -1,11 +1,12 @@
 package org.tallystick.engine.reference;
 
-import static org.tallystick.engine.reference.ReferenceInstrument.those;
-
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RestateReason;
@@ -22,11 +23,22 @@ final class ReferenceMarket {
     final Map<Integer, SelfTradePrevention> selfTradeDefaults = new HashMap<>();
     final ReferenceLinks links = new ReferenceLinks(this);
     final ReferenceTrading trading = new ReferenceTrading(this);
+    final ReferenceWorks works = new ReferenceWorks(this);
+    final ReferencePhases phases = new ReferencePhases(this);
+    final ReferenceShares shares = new ReferenceShares(this);
+    final ReferenceLimits limits = new ReferenceLimits(this);
+    final ReferenceMassCancels massCancels = new ReferenceMassCancels(this);
+    final ReferenceSchedules schedules = new ReferenceSchedules(this);
+    final Map<Long, Event.Trade> recentTrades = new HashMap<>();
+    final Set<Long> bustedTrades = new HashSet<>();
+    final List<Event> reports = new ArrayList<>();
+    final Set<RareCase> rareCases = EnumSet.noneOf(RareCase.class);
     private final Map<Name, ReferenceOrder> names = new HashMap<>();
 
     List<Event> events = new ArrayList<>();
     int rulesVersion;
     long nowNs;
+    long runningHash;
     long lastOrderId;
     long lastTradeId;
 
@@ -34,15 +46,7 @@ final class ReferenceMarket {
         this.terms = terms;
         rulesVersion = terms.rulesVersion();
         for (MarketTerms.Listing listing : terms.listings()) {
-            instruments.put(
-                    listing.id(),
-                    new ReferenceInstrument(
-                            listing.id(),
-                            listing.kind(),
-                            listing.tick(),
-                            listing.lot(),
-                            listing.minQty(),
-                            listing.maxQty()));
+            instruments.put(listing.id(), new ReferenceInstrument(listing));
         }
         lastOrderId = ReferenceExchange.firstId(terms.shard()) - 1;
         lastTradeId = lastOrderId;
@@ -53,11 +57,27 @@ final class ReferenceMarket {
         ReferenceMarket copy = new ReferenceMarket(terms);
         copy.rulesVersion = rulesVersion;
         copy.selfTradeDefaults.putAll(selfTradeDefaults);
+        copy.massCancels.blocked.putAll(massCancels.blocked);
         instrumentOf(aggressor).live.forEach(order -> copy.add(order.copy()));
         instrumentOf(aggressor)
                 .placed()
                 .forEach(order -> copy.instrumentOf(order).rest(copy.live.get(order.id)));
         return copy;
+    }
+
+    /** Adds an event, or more fields of the last one. Null adds nothing. */
+    void tell(Fields fields) {
+        if (fields != null) {
+            events.add(new Event.Told(fields));
+        }
+    }
+
+    void report(int sessionId, Fields fields) {
+        reports.add(new Event.Reported(sessionId, fields));
+    }
+
+    void note(RareCase reached) {
+        rareCases.add(reached);
     }
 
     long stepBudget() {
@@ -87,11 +107,16 @@ final class ReferenceMarket {
         return names.get(new Name(accountId, numberOrText));
     }
 
-    /** Whether the bound of live orders and their old names allows so many more. */
-    boolean hasRoomFor(int more) {
-        int presentTexts =
-                those(live.values(), order -> !order.terms.text().isEmpty()).size();
-        return names.size() - presentTexts + more <= terms.maxOpenOrders();
+    /** Whether the bound of live orders and their old names allows a participant so many more. */
+    boolean hasRoomFor(int participantId, int more) {
+        long all = more;
+        long own = more;
+        for (ReferenceOrder order : live.values()) {
+            int counted = order.names.size() - (order.terms.text().isEmpty() ? 0 : 1);
+            all += counted;
+            own += order.participantId() == participantId ? counted : 0;
+        }
+        return shares.allows(terms.maxOpenOrders(), all, own);
     }
 
     /** Takes an order from its place, and says where it will stand. */
@@ -105,6 +130,13 @@ final class ReferenceMarket {
     void move(ReferenceOrder order, Standing standing, RestateReason reason) {
         restate(order, standing, reason);
         instrumentOf(order).rest(order);
+    }
+
+    /** Takes off less than is open. */
+    void reduce(ReferenceOrder order, long quantity) {
+        order.open -= quantity;
+        instrumentOf(order).touch();
+        events.add(new Event.Reduced(order.state(), quantity));
     }
 
     void cancel(ReferenceOrder order, CancelReason reason) {

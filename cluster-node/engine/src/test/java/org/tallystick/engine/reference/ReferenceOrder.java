@@ -29,6 +29,12 @@ final class ReferenceOrder {
     /** Of a trailing stop, the best trade price since its entry or its last replace. */
     Long bestTrade;
 
+    /** Of a trailing leg: whether only the last trade counts, because trailing stops have not moved since it woke. */
+    boolean isJustWoken;
+
+    /** What it is valued at while it has neither a price nor a stop price. */
+    private long lastPrice;
+
     ReferenceOrder(long id, Request.New request) {
         this.id = id;
         this.request = request;
@@ -39,7 +45,7 @@ final class ReferenceOrder {
         open = request.quantity();
     }
 
-    /** For a trial of what would trade. */
+    /** For a trial of what would trade, or of what a replace would make of it. */
     ReferenceOrder copy() {
         ReferenceOrder copy = new ReferenceOrder(id, request);
         copy.terms = terms;
@@ -48,6 +54,27 @@ final class ReferenceOrder {
         copy.open = open;
         copy.slice = slice;
         return copy;
+    }
+
+    int participantId() {
+        return VenueAccess.sessionOf(request.accountId());
+    }
+
+    /** It is entered, or its participant gets its first limit. */
+    void beginValue(ReferenceInstrument instrument) {
+        lastPrice = instrument.lastTradePrice == null ? 0 : instrument.lastTradePrice;
+        lastPrice = valuePrice();
+    }
+
+    /** The price at which it counts for limits. */
+    long valuePrice() {
+        return price != null ? price : stopPrice() != null ? stopPrice() : lastPrice;
+    }
+
+    /** Takes another price, or none. */
+    void price(Long other) {
+        lastPrice = valuePrice();
+        price = other;
     }
 
     boolean isBuy() {
@@ -71,8 +98,9 @@ final class ReferenceOrder {
         boolean opening = phase == TradingPhase.PRE_OPEN || phase == TradingPhase.OPENING_AUCTION;
         boolean closing = phase == TradingPhase.CLOSING_AUCTION;
         boolean joins = opening && request.timeInForce() != TimeInForce.AT_THE_CLOSE
-                || closing && request.timeInForce() != TimeInForce.AT_THE_OPENING;
-        return !joins ? Standing.AWAITING_AUCTION : is(OrdType.MARKET) ? Standing.IN_AUCTION : Standing.ACTIVE;
+                || closing && request.timeInForce() != TimeInForce.AT_THE_OPENING
+                || ReferenceInstrument.isCall(phase) && !request.isAtOpeningOrClose();
+        return !joins ? Standing.AWAITING_AUCTION : request.runsAsMarketOrder() ? Standing.IN_AUCTION : Standing.ACTIVE;
     }
 
     Long stopPrice() {

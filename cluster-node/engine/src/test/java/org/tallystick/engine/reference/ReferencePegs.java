@@ -6,12 +6,14 @@ import org.tallystick.codecs.types.OrdType;
 /**
  * The prices that pegs follow: section 12 of the matching rules.
  *
- * @param bid best of the unpegged orders, in ticks; null where there is none
+ * @param bid best of the unpegged orders, in ticks; null where there is none, and in a call phase
  * @param ask likewise
  */
 record ReferencePegs(ReferenceInstrument instrument, BigInteger bid, BigInteger ask) {
     static ReferencePegs of(ReferenceInstrument instrument) {
-        return new ReferencePegs(instrument, best(instrument, true), best(instrument, false));
+        return instrument.isCall()
+                ? new ReferencePegs(instrument, null, null)
+                : new ReferencePegs(instrument, best(instrument, true), best(instrument, false));
     }
 
     private static BigInteger best(ReferenceInstrument instrument, boolean buy) {
@@ -35,7 +37,7 @@ record ReferencePegs(ReferenceInstrument instrument, BigInteger bid, BigInteger 
                                 .add(peg.isBuy() ? BigInteger.ZERO : BigInteger.ONE)
                                 .shiftRight(1);
         };
-        if (followed == null || instrument.isCall()) {
+        if (followed == null) {
             return null;
         }
         long offset = peg.terms.has(StatedTerm.PEG_OFFSET) ? peg.terms.get(StatedTerm.PEG_OFFSET) : 0;

@@ -10,23 +10,36 @@ import java.util.List;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** Phases, auctions and the orders for one of them: sections 3, 6 and 13 of the matching rules. */
-record ReferencePhases(ReferenceMarket market, ReferenceWorks works) {
+record ReferencePhases(ReferenceMarket market) {
     void change(Request.ChangePhase request) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, request.instrumentId());
         TradingPhase phase = request.phase();
+        refuseIf(market.rulesVersion < 3 && phase.value() > TradingPhase.CLOSED.value(), RejectReason.BAD_ENUM);
         refuseIf(instrument.expiring, RejectReason.WORK_PENDING);
         refuseIf(phase == TradingPhase.CONTINUOUS && instrument.isCrossedOrLocked(), RejectReason.BOOK_CROSSED);
+        enter(instrument, phase, null, null);
+        market.schedules.tellNext(instrument);
+    }
+
+    /** Sets a phase; the reason is null where an operator does. */
+    void enter(ReferenceInstrument instrument, TradingPhase phase, PhaseReason reason, Long triggerPrice) {
+        instrument.timetable.auctionEnd = null;
+        instrument.timetable.haltedByOperator = phase == TradingPhase.HALTED && reason == null;
         if (!instrument.isCall()) {
             instrument.published = ReferenceAuction.NOTHING;
         }
         market.events.add(new Event.PhaseChanged(instrument.id, phase, instrument.phase));
 
+        if (reason != null) {
+            market.tell(Fields.of("cause").with("phaseReason", reason).with("triggerPrice", triggerPrice));
+        }
         instrument.phase = phase;
         instrument.touch();
         for (ReferenceOrder order : those(instrument.live, ReferenceOrder::isForOneAuction)) {
@@ -34,22 +47,44 @@ record ReferencePhases(ReferenceMarket market, ReferenceWorks works) {
                 continue;
             }
             if (order.standing == Standing.AWAITING_AUCTION) {
-                market.move(order, order.standingIn(phase), RestateReason.ACTIVATED);
+                if (!market.massCancels.cancelIfKilled(order, RareCase.KILLED_WHEN_JOINING)) {
+                    market.move(order, order.standingIn(phase), RestateReason.ACTIVATED);
+                }
             } else if (phase != TradingPhase.HALTED) {
                 market.cancel(order, CancelReason.AUCTION_REMAINDER);
             }
         }
+        if (reason != PhaseReason.PRICE_BAND) {
+            parkPegs(instrument);
+        }
+        if (phase == TradingPhase.CLOSED) {
+            expireDayOrders(instrument);
+        }
+    }
+
+    void parkPegs(ReferenceInstrument instrument) {
         for (ReferenceOrder peg : instrument.ofType(OrdType.PEGGED)) {
             if (instrument.isCall() && peg.standing == Standing.ACTIVE) {
                 instrument.takeOut(peg);
-                peg.price = null;
+                peg.price(null);
                 market.move(peg, Standing.PARKED, RestateReason.PARKED);
             }
         }
-        if (phase == TradingPhase.CLOSED) {
-            instrument.expiring = true;
-            works.begin(ReferenceWork.expiry(instrument, instrument.placed()));
+    }
+
+    void expireDayOrders(ReferenceInstrument instrument) {
+        instrument.expiring = true;
+        market.works.begin(ReferenceWork.expiry(instrument, instrument.placed()));
+    }
+
+    /** Uncrosses until the book is not crossed, and sets the next phase. */
+    void leaveCall(ReferenceInstrument instrument, TradingPhase next, PhaseReason reason) {
+        uncross(instrument, null);
+        for (int count = 2; instrument.isCrossedOrLocked(); count++) {
+            market.note(RareCase.SECOND_UNCROSS);
+            uncross(instrument, count < 9 ? null : instrument.sells.firstKey());
         }
+        enter(instrument, next, reason, null);
     }
 
     /** Answers what decided the price. */
@@ -57,11 +92,15 @@ record ReferencePhases(ReferenceMarket market, ReferenceWorks works) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, request.instrumentId());
         refuseIf(instrument.dueOrdersLeft || instrument.expiring && market.rulesVersion > 1, RejectReason.WORK_PENDING);
         ReferenceChecks.checkPrice(instrument, request.price(), null);
+        return uncross(instrument, request.price());
+    }
+
+    private ReferenceAuction.Rule uncross(ReferenceInstrument instrument, Long price) {
         ReferenceAuction auction = ReferenceAuction.best(instrument);
         if (auction.price() == null) {
             market.events.add(new Event.Uncrossed(instrument.id, null, 0, 0));
         } else {
-            auction = request.price() == null ? auction : ReferenceAuction.at(instrument, request.price());
+            auction = price == null ? auction : ReferenceAuction.at(instrument, price);
             allocate(instrument, auction.price());
         }
         for (ReferenceOrder order : those(instrument.live, ReferenceOrder::isForOneAuction)) {

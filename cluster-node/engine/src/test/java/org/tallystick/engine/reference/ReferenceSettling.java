@@ -39,18 +39,20 @@ final class ReferenceSettling {
     }
 
     private void settle(ReferenceInstrument instrument) {
-        if (instrument.phase != TradingPhase.CONTINUOUS) {
-            instrument.electedOrdersLeft = false;
-            trail(instrument);
-            return;
-        }
-        if (work > 0) {
+        if (isTrading(instrument) && work > 0) {
             followPegs(instrument);
         }
         do {
             runStops(instrument);
         } while (trail(instrument));
-        instrument.electedOrdersLeft = !instrument.queue(Standing.ELECTED).isEmpty();
+        market.phases.parkPegs(instrument);
+        instrument.electedOrdersLeft =
+                isTrading(instrument) && !instrument.queue(Standing.ELECTED).isEmpty();
+    }
+
+    /** A price band may end continuous trading in the middle of settling. */
+    private static boolean isTrading(ReferenceInstrument instrument) {
+        return instrument.phase == TradingPhase.CONTINUOUS;
     }
 
     private void followPegs(ReferenceInstrument instrument) {
@@ -62,7 +64,11 @@ final class ReferenceSettling {
             if (peg.open == 0) {
                 continue;
             }
-            peg.price = pegs.priceOf(peg);
+            if (pegs.priceOf(peg) != null && market.massCancels.cancelIfKilled(peg, RareCase.KILLED_WHEN_PEGGED)) {
+                work--;
+                continue;
+            }
+            peg.price(pegs.priceOf(peg));
             if (peg.price == null) {
                 market.restate(peg, Standing.PARKED, RestateReason.PARKED);
             } else {
@@ -75,11 +81,15 @@ final class ReferenceSettling {
     private void runStops(ReferenceInstrument instrument) {
         elect(instrument);
         while (work > 0
+                && isTrading(instrument)
                 && (byTimer || !instrument.electedOrdersLeft)
                 && !instrument.queue(Standing.ELECTED).isEmpty()) {
             ReferenceOrder order = instrument.queue(Standing.ELECTED).get(0);
-            market.restate(order, Standing.ACTIVE, RestateReason.ACTIVATED);
-            work -= 1 + market.trading.place(order);
+            work--;
+            if (!market.massCancels.cancelIfKilled(order, RareCase.KILLED_WHEN_ELECTED)) {
+                market.restate(order, Standing.ACTIVE, RestateReason.ACTIVATED);
+                work -= market.trading.place(order);
+            }
             elect(instrument);
         }
     }
@@ -88,10 +98,10 @@ final class ReferenceSettling {
         Long last = instrument.lastTradePrice;
         for (ReferenceOrder stop : instrument.stops()) {
             boolean reached = last != null && (stop.awaitsRise() ? last >= stop.stopPrice() : last <= stop.stopPrice());
-            if (reached && stop.open > 0 && elections > 0) {
+            if (reached && isTrading(instrument) && stop.open > 0 && elections > 0) {
                 elections--;
                 market.move(stop, Standing.ELECTED, RestateReason.TRIGGERED);
-                market.links.tradedOrElected(stop);
+                market.links.endWith(stop);
             }
         }
     }
@@ -100,6 +110,7 @@ final class ReferenceSettling {
     private boolean trail(ReferenceInstrument instrument) {
         boolean moved = false;
         for (ReferenceOrder stop : instrument.ofType(OrdType.TRAILING_STOP)) {
+            stop.isJustWoken = false;
             if (stop.standing == Standing.SLEEPING && tighten(instrument, stop)) {
                 market.move(stop, Standing.SLEEPING, RestateReason.TRAILED);
                 work--;
@@ -110,7 +121,9 @@ final class ReferenceSettling {
     }
 
     static void see(ReferenceOrder stop, long tradePrice) {
-        if (stop.bestTrade == null || (stop.isBuy() ? tradePrice < stop.bestTrade : tradePrice > stop.bestTrade)) {
+        if (stop.bestTrade == null
+                || stop.isJustWoken
+                || (stop.isBuy() ? tradePrice < stop.bestTrade : tradePrice > stop.bestTrade)) {
             stop.bestTrade = tradePrice;
         }
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Standing;
@@ -17,6 +18,9 @@ final class ReferenceTrading {
     /** How many orders the present aggressor has met. */
     private long met;
 
+    /** The price at which the bands have stopped the present aggressor, or null. */
+    private Long stoppedAt;
+
     ReferenceTrading(ReferenceMarket market) {
         this.market = market;
     }
@@ -24,15 +28,51 @@ final class ReferenceTrading {
     /** An order without a place trades if it may, and then rests or ends. Answers how many orders it met. */
     long place(ReferenceOrder order) {
         met = 0;
+        stoppedAt = null;
         ReferenceInstrument instrument = market.instrumentOf(order);
         boolean trades = order.standing == Standing.ACTIVE && instrument.phase == TradingPhase.CONTINUOUS;
         CancelReason reason = trades ? run(order) : null;
+        if (stoppedAt != null && instrument.protection.settings.has("auctionSeconds")) {
+            reason = beginAuction(instrument, order);
+        }
         if (order.open > 0 && reason != null) {
             market.cancel(order, reason);
         } else if (order.open > 0) {
             instrument.rest(order);
         }
         return met;
+    }
+
+    /** Answers why the rest of the aggressor does not take part, or null. */
+    private CancelReason beginAuction(ReferenceInstrument instrument, ReferenceOrder order) {
+        market.phases.enter(instrument, TradingPhase.VOLATILITY_AUCTION, PhaseReason.PRICE_BAND, stoppedAt);
+        market.schedules.endAfter(
+                instrument, instrument.protection.settings.number("auctionSeconds"), PhaseReason.AUCTION_END);
+        if (order.request.canRest()) {
+            return null;
+        }
+        if (order.request.isIocOrFok() || order.price != null || instrument.lastTradePrice == null) {
+            return CancelReason.PRICE_BAND;
+        }
+        if (order.request.isStop()) {
+            market.note(RareCase.STOP_JOINS_VOLATILITY_AUCTION);
+        }
+        market.restate(order, Standing.IN_AUCTION, RestateReason.ACTIVATED);
+        return null;
+    }
+
+    private ReferenceProtection.Range bandsFor(ReferenceOrder aggressor) {
+        ReferenceInstrument instrument = market.instrumentOf(aggressor);
+        ReferenceOrder best = instrument.bestAgainst(aggressor.isBuy());
+        ReferenceProtection.Range bands = best == null ? null : instrument.protection.bands(best.price, 1);
+        if (bands != null && aggressor.accepts(best.price)) {
+            if (instrument.protection.reference == null) {
+                market.note(RareCase.BANDS_AROUND_BEST_PRICE);
+            } else if (aggressor.isBuy() ? best.price < bands.lower() : best.price > bands.upper()) {
+                market.note(RareCase.BEST_PRICE_BEYOND_FAR_EDGE);
+            }
+        }
+        return bands;
     }
 
     /** Answers why the remainder does not rest, or null. */
@@ -49,8 +89,9 @@ final class ReferenceTrading {
         if (reason != null) {
             return reason;
         }
-        if (!match(order)) {
-            return CancelReason.FILL_LIMIT;
+        reason = match(order, bandsFor(order));
+        if (reason != null) {
+            return reason;
         }
         if (order.request.runsAsMarketOrder()) {
             return CancelReason.MARKET_REMAINDER;
@@ -60,32 +101,49 @@ final class ReferenceTrading {
 
     /** What would really trade is what does trade in a copy of the market. Answers why that is too little, or null. */
     private CancelReason tryOut(ReferenceOrder order, long least, CancelReason tooLittle) {
-        if (ReferenceInstrument.sum(market.instrumentOf(order).wouldMeet(order)).compareTo(BigInteger.valueOf(least))
-                < 0) {
+        ReferenceProtection.Range bands = bandsFor(order);
+        CancelReason within = tryOut(order, least, tooLittle, bands);
+        if (within != null && bands != null && tryOut(order, least, tooLittle, null) == null) {
+            market.note(RareCase.ALL_OR_NOTHING_AT_BAND);
+            return CancelReason.PRICE_BAND;
+        }
+        return within;
+    }
+
+    private CancelReason tryOut(
+            ReferenceOrder order, long least, CancelReason tooLittle, ReferenceProtection.Range bands) {
+        List<ReferenceOrder> reached = market.instrumentOf(order).wouldMeet(order).stream()
+                .takeWhile(other -> bands == null || bands.has(other.price))
+                .toList();
+        if (ReferenceInstrument.sum(reached).compareTo(BigInteger.valueOf(least)) < 0) {
             return tooLittle;
         }
         ReferenceMarket trial = market.copyFor(order);
         ReferenceOrder copy = trial.live.get(order.id);
-        boolean withinBound = trial.trading.match(copy);
+        boolean withinBound = trial.trading.match(copy, bands) != CancelReason.FILL_LIMIT;
         return copy.filled >= least ? null : withinBound ? tooLittle : CancelReason.FILL_LIMIT;
     }
 
-    /** False where the bound of fills stops it. */
-    private boolean match(ReferenceOrder aggressor) {
+    /** Answers what has stopped it, the bands or the bound of fills, or null. */
+    private CancelReason match(ReferenceOrder aggressor, ReferenceProtection.Range bands) {
         while (aggressor.open > 0) {
             ReferenceOrder resting = market.instrumentOf(aggressor).bestAgainst(aggressor.isBuy());
             if (resting == null || !aggressor.accepts(resting.price)) {
                 break;
             }
+            if (bands != null && !bands.has(resting.price)) {
+                stoppedAt = resting.price;
+                return CancelReason.PRICE_BAND;
+            }
             if (met == market.terms.maxFillsPerCommand()) {
-                return false;
+                return CancelReason.FILL_LIMIT;
             }
             met++;
             if (!market.links.keepApart(resting, aggressor)) {
                 meet(aggressor, resting);
             }
         }
-        return true;
+        return null;
     }
 
     private void meet(ReferenceOrder aggressor, ReferenceOrder resting) {
@@ -146,8 +204,9 @@ final class ReferenceTrading {
         fill(buy, quantity, aggressor != AggressorSide.BUY);
         fill(sell, quantity, aggressor != AggressorSide.SELL);
         instrument.lastTradePrice = price;
+        instrument.protection.traded(price, aggressor == AggressorSide.NONE);
         instrument.ofType(OrdType.TRAILING_STOP).forEach(stop -> ReferenceSettling.see(stop, price));
-        market.events.add(new Event.Trade(
+        Event.Trade trade = new Event.Trade(
                 ++market.lastTradeId,
                 instrument.id,
                 price,
@@ -155,7 +214,13 @@ final class ReferenceTrading {
                 Event.TradeSide.of(buy.state()),
                 Event.TradeSide.of(sell.state()),
                 aggressor,
-                haveOneOwner(buy, sell)));
+                haveOneOwner(buy, sell));
+        market.events.add(trade);
+        if (market.rulesVersion >= 3) {
+            market.recentTrades.put(trade.tradeId(), trade);
+        }
+        market.limits.traded(trade.tradeId(), buy, price, quantity);
+        market.limits.traded(trade.tradeId(), sell, price, quantity);
         market.links.traded(buy, quantity);
         market.links.traded(sell, quantity);
         for (ReferenceOrder order : List.of(buy, sell)) {

@@ -40,7 +40,7 @@ final class ReferenceWorks {
     void begin(ReferenceWork work) {
         works.add(work);
         if (works.size() == 1) {
-            step();
+            step(market.stepBudget());
         }
     }
 
@@ -59,9 +59,14 @@ final class ReferenceWorks {
         begin(ReferenceWork.disconnect(sessionId, orders));
     }
 
-    /** Visits as many orders as one step may, those of the oldest work first. */
-    void step() {
-        long left = market.stepBudget();
+    /** A timer event: mass cancels by conditions come first. */
+    void onTimer() {
+        step(market.stepBudget() - market.massCancels.step(!works.isEmpty()));
+    }
+
+    /** Visits so many orders, those of the oldest work first. */
+    private void step(long budget) {
+        long left = budget;
         while (left > 0 && !works.isEmpty()) {
             ReferenceWork work = works.peek();
             work.waiting.removeIf(order -> order.open == 0);

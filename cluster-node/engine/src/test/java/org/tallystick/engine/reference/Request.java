@@ -16,6 +16,15 @@ public sealed interface Request {
         return this instanceof Linked || this instanceof SetSelfTradeDefault;
     }
 
+    /** The first version of the rules that knows its message. */
+    default int firstRules() {
+        if (this instanceof Linked linked) {
+            return linked.orders().stream().mapToInt(Request::firstRules).reduce(2, Math::max);
+        }
+        boolean isTagged = this instanceof New order && order.terms().has(StatedTerm.CONTINGENCY_TYPE);
+        return isTagged || this instanceof Command ? 3 : needsNewMessage() ? 2 : 1;
+    }
+
     /** Whether it has a value that version 1 of the rules does not know. */
     default boolean hasNewValue() {
         return false;
@@ -38,6 +47,7 @@ public sealed interface Request {
         public static final int POST_ONLY = 1;
         public static final int REDUCE_ONLY = 2;
         public static final int SHORT = 4;
+        public static final int QUOTE = 8;
 
         public boolean has(int flag) {
             return (flags & flag) != 0;
@@ -102,6 +112,21 @@ public sealed interface Request {
                     others);
         }
 
+        public New at(Long otherPrice) {
+            return new New(
+                    sessionId,
+                    accountId,
+                    instrumentId,
+                    clOrdId,
+                    side,
+                    ordType,
+                    timeInForce,
+                    otherPrice,
+                    quantity,
+                    flags,
+                    terms);
+        }
+
         /** As its rejection repeats it. */
         public New asRejected(int rulesVersion) {
             return with(
@@ -156,8 +181,11 @@ public sealed interface Request {
     /** The self-trade prevention for orders of a participant that state none. */
     record SetSelfTradeDefault(int participantId, SelfTradePrevention mode) implements Request {}
 
-    /** Version 2 of the rules holds from here on. */
-    record Upgrade() implements Request {}
+    /** This version of the rules holds from here on, unless a later one does. */
+    record Upgrade(int version) implements Request {}
+
+    /** A message that version 3 of the rules has added, or a request for all pages of one of its lists. */
+    record Command(int sessionId, Fields fields) implements Request {}
 
     /** Nothing is asked: the clock, which begins at 0 and otherwise stands still, moves on. */
     record Wait(long untilNs) implements Request {}

@@ -1,6 +1,6 @@
 package org.tallystick.engine.reference;
 
-/** The numbers of {@code orderTerms} in the schema. Enumerations are held by their value. */
+/** The numbers of {@code orderTerms} in the schema, and the tagged terms that the rules look at. Enumerations are held by their value. */
 public enum StatedTerm {
     STOP_PRICE,
     DISPLAY_QTY,
@@ -16,5 +16,6 @@ public enum StatedTerm {
     BRACKET_ORDER_ID,
     SELF_TRADE_GROUP,
     SELF_TRADE_PREVENTION,
-    STANDING
+    STANDING,
+    CONTINGENCY_TYPE
 }

@@ -47,6 +47,11 @@ public record StatedTerms(Map<StatedTerm, Long> values, String text) {
         return SelfTradePrevention.get(code(StatedTerm.SELF_TRADE_PREVENTION));
     }
 
+    /** Null where none is stated. */
+    public StatedLink contingency() {
+        return has(StatedTerm.CONTINGENCY_TYPE) ? StatedLink.values()[code(StatedTerm.CONTINGENCY_TYPE) - 1] : null;
+    }
+
     public Standing standing() {
         return has(StatedTerm.STANDING) ? Standing.get(code(StatedTerm.STANDING)) : Standing.ACTIVE;
     }

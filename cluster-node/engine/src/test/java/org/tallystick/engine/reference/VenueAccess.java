@@ -3,11 +3,20 @@ package org.tallystick.engine.reference;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Who may use what in flows through the whole engine: session 1 is that of the operator, who may trade, session 2 that of
+ * Who may use what in flows through the whole engine: session 1 is that of the operator, who may trade, sessions 2 and 4 those of
  * a trader, session 3 that of an auditor, who may not. Accounts belong to the operator and the trader in turn.
  */
 public record VenueAccess(int accounts) implements ReferenceExchange.Access {
+    public static final int OPERATOR = 1;
+    public static final int TRADER = 2;
     public static final int AUDITOR = 3;
+
+    /** The number of sessions, and the id of the trader's second one. */
+    public static final int SESSIONS = 4;
+
+    public static int participantOf(int sessionId) {
+        return sessionId == SESSIONS ? TRADER : sessionId;
+    }
 
     /** Whether an account is the one of its participant that has no name. */
     public static boolean isAnonymous(int account) {
@@ -27,6 +36,6 @@ public record VenueAccess(int accounts) implements ReferenceExchange.Access {
         if (accountId < 1 || accountId > accounts) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        return sessionId == sessionOf(accountId) ? RejectReason.NONE : RejectReason.NOT_OWNER;
+        return participantOf(sessionId) == sessionOf(accountId) ? RejectReason.NONE : RejectReason.NOT_OWNER;
     }
 }

@@ -21,7 +21,9 @@ import org.tallystick.engine.undertest.EngineUnderTest;
 @Tag("slow")
 public class FastPathTest {
     private static final List<Flow> FLOWS = IntStream.rangeClosed(1, 30)
-            .mapToObj(seed -> FlowMaker.make(seed, 500, true).underNewestRules())
+            .mapToObj(seed -> seed % 3 == 0
+                    ? FlowMaker.makeControlled(seed, 500)
+                    : FlowMaker.make(seed, 500, true).underNewestRules())
             .toList();
     private static final MutantCompiler COMPILER = new MutantCompiler();
     private static final String FREQUENT = "market/FrequentRequests.java";

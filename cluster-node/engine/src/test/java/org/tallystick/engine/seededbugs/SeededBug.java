@@ -16,6 +16,9 @@ final class SeededBug {
 
     int firstSeed = 1;
 
+    /** Whether only flows with the requests of version 3 of the rules can show it. */
+    boolean needsControls;
+
     SeededBug(String name) {
         this.name = name;
     }
@@ -41,6 +44,7 @@ final class SeededBug {
         addSessions(bugs);
         addCancelOnDisconnect(bugs);
         OrderTypeBugs.addTo(bugs);
+        ControlBugs.addTo(bugs);
         return bugs;
     }
 

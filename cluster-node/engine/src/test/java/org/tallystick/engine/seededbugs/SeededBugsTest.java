@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.engine.randomflows.Flow;
@@ -20,24 +21,35 @@ import org.tallystick.engine.randomflows.FlowMaker;
 /** Mistakes that somebody could make, each in a copy of the engine: every one of them is found. */
 @Tag("slow")
 class SeededBugsTest {
-    private static final int LEAST_BUGS = 60;
+    private static final int LEAST_BUGS = 100;
     private static final int FLOWS = 300;
     private static final int REQUESTS = 500;
     private static final int MAX_SECONDS = 60;
 
-    private final Map<Integer, Flow> made = new ConcurrentHashMap<>();
-    /** Each is made when the first search comes to it. Every other one goes through the whole engine. */
-    private final List<Flow> flows = new AbstractList<>() {
+    /** Each is made when the first search comes to it. */
+    private static final class Flows extends AbstractList<Flow> {
+        final Map<Integer, Flow> made = new ConcurrentHashMap<>();
+        private final Function<Integer, Flow> ofSeed;
+
+        Flows(Function<Integer, Flow> ofSeed) {
+            this.ofSeed = ofSeed;
+        }
+
         @Override
         public Flow get(int index) {
-            return made.computeIfAbsent(index + 1, seed -> FlowMaker.make(seed, REQUESTS, seed % 2 == 0));
+            return made.computeIfAbsent(index + 1, ofSeed);
         }
 
         @Override
         public int size() {
             return FLOWS;
         }
-    };
+    }
+
+    /** Every other one goes through the whole engine. */
+    private final Flows flows = new Flows(seed -> FlowMaker.make(seed, REQUESTS, seed % 2 == 0));
+
+    private final Flows controlled = new Flows(seed -> FlowMaker.makeControlled(seed, REQUESTS));
 
     @Test
     void shouldFindEveryBug() {
@@ -45,7 +57,7 @@ class SeededBugsTest {
         assertTrue(bugs.size() >= LEAST_BUGS);
         MutantCompiler compiler = new MutantCompiler();
         List<String> found = bugs.parallelStream()
-                .map(bug -> look(compiler.load(bug), flows, bug.firstSeed))
+                .map(bug -> look(compiler.load(bug), bug.needsControls ? controlled : flows, bug.firstSeed))
                 .toList();
         List<String> unseen = new ArrayList<>();
         StringBuilder table = new StringBuilder("seeded bugs");
@@ -58,7 +70,9 @@ class SeededBugsTest {
         }
         System.out.println(table);
         assertEquals(List.of(), unseen, "bugs that were not found");
-        assertNull(BugDetector.look(List.copyOf(made.values()), 1), "the same flows without a bug");
+        for (Flows tried : List.of(flows, controlled)) {
+            assertNull(BugDetector.look(List.copyOf(tried.made.values()), 1), "the same flows without a bug");
+        }
     }
 
     /** Looks in a thread of its own: a bug may be one that never ends. */

@@ -61,7 +61,7 @@ class WaysIntoTheBookTest {
                         new SeededBug("a leg that grows")
                                 .in(
                                         "market/LinkedOrders.java",
-                                        "checks.move(OrderCandidate.Way.GROWN, leg, standing, grown)",
+                                        "checks.move(OrderCandidate.Way.GROWN, leg, standing, orders.price(leg), grown)",
                                         "null"),
                         new SeededBug("the effect of an uncross")
                                 .in(

@@ -6,8 +6,8 @@ import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
-import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
@@ -47,7 +47,7 @@ import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** Turns requests into the bytes of a log, with a connection and a session for each participant of {@link VenueAccess}. */
+/** Turns requests into the bytes of a log, with a connection for each session of {@link VenueAccess}. */
 final class CommandBytes {
     /** One input of the log. */
     @FunctionalInterface
@@ -56,9 +56,9 @@ final class CommandBytes {
     }
 
     private static final int OPERATOR = 1;
-    private static final String[] PARTICIPANTS = {"", "OPS", "TRADER", "AUDITOR"};
+    private static final String[] PARTICIPANTS = {"", "OPS", "TRADER", "AUDITOR", "TRADER"};
     private static final int NODE_CONNECTION = 9;
-    private static final int MAX_MESSAGE_LENGTH = 1024;
+    private static final int MAX_MESSAGE_LENGTH = 2048;
 
     private final MarketTerms terms;
     private final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[MAX_MESSAGE_LENGTH]);
@@ -68,11 +68,13 @@ final class CommandBytes {
     private long position;
     private long timeNs;
     private int rulesVersion;
+    private int schemaVersion;
     private Input last = engine -> {};
 
     CommandBytes(MarketTerms terms) {
         this.terms = terms;
         rulesVersion = terms.rulesVersion();
+        schemaVersion = rulesVersion - 1;
     }
 
     private static long token(int session) {
@@ -83,11 +85,14 @@ final class CommandBytes {
     List<Input> opening() {
         List<Input> inputs = new ArrayList<>();
         inputs.add(connect(OPERATOR, PARTICIPANTS[OPERATOR]));
-        inputs.add(connect(NODE_CONNECTION, new NodePrincipal.KnownRules(0, 1, 2).principal()));
+        inputs.add(connect(
+                NODE_CONNECTION, new NodePrincipal.KnownRules(0, 1, MessageLimits.MAX_RULES_VERSION).principal()));
         inputs.add(genesis());
         inputs.addAll(attach(OPERATOR));
         for (int id = OPERATOR + 1; id < PARTICIPANTS.length; id++) {
-            inputs.add(participant(id));
+            if (id == VenueAccess.participantOf(id)) {
+                inputs.add(participant(id));
+            }
             inputs.add(connect(id, PARTICIPANTS[id]));
             inputs.addAll(attach(id));
         }
@@ -141,7 +146,7 @@ final class CommandBytes {
                 .attachId(attachId)
                 .token(token(session))
                 .participant(PARTICIPANTS[session])
-                .session("main");
+                .session(session == VenueAccess.participantOf(session) ? "main" : "second");
         Input negotiated = message(session, negotiate.encodedLength());
         EstablishEncoder establish = new EstablishEncoder().wrapAndApplyHeader(buffer, 0, header);
         establish
@@ -180,8 +185,8 @@ final class CommandBytes {
                 .lotSize(listing.lot())
                 .minQty(listing.minQty())
                 .maxQty(listing.maxQty())
-                .priceDecimals((short) 0)
-                .qtyDecimals((short) 0)
+                .priceDecimals((short) listing.priceDecimals())
+                .qtyDecimals((short) listing.qtyDecimals())
                 .kind(listing.kind())
                 .symbol("I" + listing.id())
                 .description("");
@@ -194,12 +199,15 @@ final class CommandBytes {
             timeNs = wait.untilNs();
             return engine -> {};
         }
-        if (request instanceof Request.Upgrade) {
-            rulesVersion = Math.max(rulesVersion, 2);
+        if (request instanceof Request.Upgrade upgrade) {
+            rulesVersion = Math.max(rulesVersion, upgrade.version());
+            // Older rules must be able to read it.
+            schemaVersion = 1;
             RulesUpgradeEncoder message = new RulesUpgradeEncoder().wrapAndApplyHeader(buffer, 0, header);
             return message(OPERATOR, message.rulesVersion(rulesVersion).encodedLength());
         }
-        if (rulesVersion == 1 && request.needsNewMessage()) {
+        schemaVersion = Math.max(rulesVersion - 1, request.firstRules() == 3 ? TaggedTerms.VERSION : 0);
+        if (rulesVersion < request.firstRules()) {
             // A message that is not known takes no number of its session.
             long[] before = clientSeqs.clone();
             Input unknown = encoded(request);
@@ -237,6 +245,11 @@ final class CommandBytes {
             return order.needsNewMessage() ? extended(order) : newOrder(order);
         } else if (request instanceof Request.Linked linked) {
             return linked.orders().size() == 2 ? pair(linked.orders()) : bracket(linked.orders());
+        } else if (request instanceof Request.Command command) {
+            int length = WireFields.write(command.fields(), buffer);
+            fill(new CommandHeaderEncoder().wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH), command.sessionId());
+            header.wrap(buffer, 0);
+            return message(command.sessionId(), length);
         } else if (request instanceof Request.SetSelfTradeDefault set) {
             SelfTradeDefaultRequestEncoder message =
                     new SelfTradeDefaultRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -342,6 +355,7 @@ final class CommandBytes {
 
     private static void write(Request.New order, OrderFlagsEncoder to) {
         to.clear()
+                .quote(order.has(Request.New.QUOTE))
                 .postOnly(order.has(Request.New.POST_ONLY))
                 .reduceOnly(order.has(Request.New.REDUCE_ONLY))
                 .shortSale(order.has(Request.New.SHORT));
@@ -439,7 +453,7 @@ final class CommandBytes {
     /** Where the rules allow it, most orders that have terms anyway get a tagged one, which changes nothing else. */
     private Input tagged(List<Request.New> orders, int blockLength) {
         int session = orders.get(0).sessionId();
-        if (!new Rules(rulesVersion).has(Rules.Feature.TAGGED_TERMS)) {
+        if (schemaVersion < TaggedTerms.VERSION) {
             return message(session, blockLength);
         }
         int group = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
@@ -451,13 +465,14 @@ final class CommandBytes {
             long algoId = order.clOrdId() % 4;
             end = new TaggedTerms()
                     .set(OrderField.ALGO_ID, hasTerms && algoId > 0 ? algoId : TaggedTerms.ABSENT)
+                    .set(OrderField.CONTINGENCY_TYPE, orAbsent(order.terms().get(StatedTerm.CONTINGENCY_TYPE)))
                     .appendTo(buffer, group, leg);
         }
         return message(session, end - MessageHeaderEncoder.ENCODED_LENGTH);
     }
 
     private Input message(int connection, int bodyLength) {
-        header.version(rulesVersion - 1);
+        header.version(schemaVersion);
         byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + bodyLength];
         buffer.getBytes(0, bytes);
         UnsafeBuffer message = new UnsafeBuffer(bytes);

@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.Xxh64;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
@@ -18,6 +20,7 @@ import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.MarketView;
 import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.VenueAccess;
 import org.tallystick.engine.snapshot.StateCopy;
 
 /**
@@ -26,12 +29,15 @@ import org.tallystick.engine.snapshot.StateCopy;
  */
 public final class EngineUnderTest implements MarketUnderTest {
     private static final int STATE_INTERVAL = 50;
-    private static final int SESSIONS = 3;
 
     /** An engine with what it says. */
     static final class Node implements FrameSink, EgressSink {
         private final List<byte[]> said = new ArrayList<>();
+        final ControlReports reports = new ControlReports();
         ExchangeEngine engine;
+
+        /** Only one of two equal nodes needs to read its reports. */
+        boolean readsReports;
 
         Node(long indexSeed) {
             engine = new ExchangeEngine(this, this, indexSeed);
@@ -47,6 +53,17 @@ public final class EngineUnderTest implements MarketUnderTest {
             require(complete[0], "a snapshot ends with its footer");
         }
 
+        /** The records of its snapshot, as a reader would write them down. */
+        List<String> records() {
+            List<String> records = new ArrayList<>();
+            engine.writeSnapshot((buffer, offset, length) -> {
+                int templateId = new MessageHeaderDecoder().wrap(buffer, offset).templateId();
+                records.add(WireFields.read(WireSchema.snapshot().message(templateId), buffer, offset)
+                        .toString());
+            });
+            return records;
+        }
+
         @Override
         public void onFrame(DirectBuffer buffer, int offset, int length) {
             byte[] frame = new byte[length];
@@ -58,7 +75,11 @@ public final class EngineUnderTest implements MarketUnderTest {
         public void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {}
 
         @Override
-        public void onReportsReady(int sessionId) {}
+        public void onReportsReady(int sessionId) {
+            if (readsReports) {
+                reports.onReport(engine, sessionId);
+            }
+        }
 
         @Override
         public void onSendFrom(int sessionId, long connectionId, long fromReportSeq) {}
@@ -89,6 +110,7 @@ public final class EngineUnderTest implements MarketUnderTest {
     /** {@code equip} adds rules to both markets, and again after each restore. */
     public EngineUnderTest(MarketTerms terms, Consumer<Exchange> equip) {
         this.equip = equip;
+        through.readsReports = true;
         commands = new CommandBytes(terms);
         commands.opening().forEach(this::apply);
         equip.accept(through.engine.venue().exchange());
@@ -110,7 +132,9 @@ public final class EngineUnderTest implements MarketUnderTest {
             compareStates();
             return List.of();
         }
-        apply(commands.of(request));
+        for (Request page = request; page != null; page = through.reports.nextPage(page)) {
+            apply(commands.of(page));
+        }
         require(through.said.size() == restored.said.size(), "number of frames");
         List<Event> happened = new ArrayList<>();
         for (int i = 0; i < through.said.size(); i++) {
@@ -119,6 +143,8 @@ public final class EngineUnderTest implements MarketUnderTest {
         }
         through.said.clear();
         restored.said.clear();
+
+        through.reports.drainTo(happened);
         if (++asked % STATE_INTERVAL == 0) {
             compareStates();
         }
@@ -141,11 +167,20 @@ public final class EngineUnderTest implements MarketUnderTest {
 
     private void compareStates() {
         compareCopy();
-        require(hashAtCopy == restored.engine.stateHash(), "states are the same after a snapshot");
+        if (hashAtCopy != restored.engine.stateHash()) {
+            throw new SnapshotDifference("states are the same after a snapshot" + firstDifference());
+        }
         require(through.engine.marketHash() == restored.engine.marketHash(), "markets are the same after a snapshot");
-        for (int session = 1; session <= SESSIONS; session++) {
+        for (int session = 1; session <= VenueAccess.SESSIONS; session++) {
             compareReports(session);
         }
+    }
+
+    private String firstDifference() {
+        List<String> records = through.records();
+        List<String> others = restored.records();
+        int at = Arrays.mismatch(records.toArray(), others.toArray());
+        return at < 0 ? "" : "\n  expected " + records.get(at) + "\n  but was  " + others.get(at);
     }
 
     private void compareReports(int session) {
@@ -182,7 +217,7 @@ public final class EngineUnderTest implements MarketUnderTest {
         return through.engine.stateHash();
     }
 
-    /** Running hash over all events. */
+    @Override
     public long runningHash() {
         return through.engine.runningHash();
     }

@@ -95,8 +95,8 @@ public final class ExchangeUnderTest implements MarketUnderTest {
         events = new ArrayList<>();
         if (request instanceof Request.Wait wait) {
             clockNs = wait.untilNs();
-        } else if (request instanceof Request.Upgrade) {
-            rulesVersion = Math.max(rulesVersion, 2);
+        } else if (request instanceof Request.Upgrade upgrade) {
+            rulesVersion = Math.max(rulesVersion, upgrade.version());
             exchange.follow(rulesVersion, new VenueOwners());
         } else if (request instanceof Request.Restore restore) {
             Exchange saved = exchange;
@@ -105,7 +105,7 @@ public final class ExchangeUnderTest implements MarketUnderTest {
         } else if (request instanceof Request.Timer) {
             exchange.advanceByTimer(engineTime(false));
             exchange.onTimer(++firings);
-        } else if (rulesVersion > 1 || !request.needsNewMessage()) {
+        } else if (rulesVersion >= request.firstRules()) {
             exchange.advance(engineTime(!(request instanceof Request.StayAway)));
             apply(request);
             exchange.settle();

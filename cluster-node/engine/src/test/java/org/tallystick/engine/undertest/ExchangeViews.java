@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.collections.LongArrayList;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.SpecialTerms;
@@ -51,7 +52,8 @@ final class ExchangeViews {
         }
         SpecialTerms terms = new SpecialTerms();
         orders.terms().read(order, terms);
-        return terms(terms);
+        long link = orders.terms().get(order, OrderField.CONTINGENCY_TYPE);
+        return terms(terms).with(StatedTerm.CONTINGENCY_TYPE, link == SpecialTerms.ABSENT ? null : link);
     }
 
     static StatedTerms terms(SpecialTerms from) {

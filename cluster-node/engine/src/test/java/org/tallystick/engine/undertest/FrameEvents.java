@@ -2,9 +2,11 @@ package org.tallystick.engine.undertest;
 
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
@@ -23,18 +25,38 @@ import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.reference.Event;
+import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
 
 /** Reads the events of the market back from frames. */
 final class FrameEvents {
+    private static final Set<String> READ_BY_NAME = Set.of(
+            "MassCancelEnded",
+            "TradeBusted",
+            "ProtectionSet",
+            "ReferencePriceSet",
+            "CalendarSet",
+            "ScheduleSet",
+            "StepOverridden",
+            "LimitChanged",
+            "TraderStatusChanged",
+            "SharesSet",
+            "NextPhaseSet");
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
+    /** The tagged link of the event that is being read. */
+    private Long contingency;
 
     /** Adds the market's events of a frame to a list. */
     void read(byte[] frame, List<Event> events) {
@@ -42,12 +64,36 @@ final class FrameEvents {
         int offset =
                 MessageHeaderDecoder.ENCODED_LENGTH + header.wrap(buffer, 0).blockLength();
         while (offset < frame.length) {
-            Event event = event(buffer, offset + EventStreamFormat.EVENT_PREFIX_LENGTH);
+            int start = offset + EventStreamFormat.EVENT_PREFIX_LENGTH;
+            WireMessage message =
+                    WireSchema.events().message(header.wrap(buffer, start).templateId());
+            contingency = message.hasTaggedTerms()
+                    ? orNull(TaggedTerms.find(buffer, start, 0, OrderField.CONTINGENCY_TYPE))
+                    : null;
+            Event event = event(buffer, start);
             if (event != null) {
                 events.add(event);
             }
+            Fields told = told(message, buffer, start);
+            if (told != null) {
+                events.add(new Event.Told(told));
+            }
             offset += buffer.getShort(offset + EventStreamFormat.EVENT_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
         }
+    }
+
+    /** What version 3 of the rules has added to an event, or null. */
+    private Fields told(WireMessage message, UnsafeBuffer buffer, int offset) {
+        return switch (message.name()) {
+            case "OrderRejected", "OrderChangeRejected" ->
+                WireFields.read("refusal", refusalOf(message), buffer, offset);
+            case "CommandRejected" -> WireFields.read("blamed", List.of(message.field("badField")), buffer, offset);
+            case "PhaseChanged" ->
+                WireFields.read(
+                        "cause", List.of(message.field("triggerPrice"), message.field("phaseReason")), buffer, offset);
+
+            default -> READ_BY_NAME.contains(message.name()) ? WireFields.read(message, buffer, offset) : null;
+        };
     }
 
     private Event event(UnsafeBuffer buffer, int offset) {
@@ -107,6 +153,14 @@ final class FrameEvents {
         };
     }
 
+    private static List<WireField> refusalOf(WireMessage message) {
+        return message.fields().stream()
+                .filter(field -> "refusal".equals(field.name()))
+                .findFirst()
+                .orElseThrow()
+                .parts();
+    }
+
     private static Long orNull(long value) {
         return value == CommandValidator.ABSENT ? null : value;
     }
@@ -127,12 +181,13 @@ final class FrameEvents {
         return code == Standing.NULL_VAL.value() ? null : code;
     }
 
-    private static StatedTerms terms(OrderTermsDecoder terms) {
+    private StatedTerms terms(OrderTermsDecoder terms) {
         if (terms == null) {
             return StatedTerms.NONE;
         }
         return StatedTerms.NONE
                 .named(terms.clOrdText())
+                .with(StatedTerm.CONTINGENCY_TYPE, contingency)
                 .with(StatedTerm.STOP_PRICE, orNull(terms.stopPx()))
                 .with(StatedTerm.DISPLAY_QTY, orNull(terms.displayQty()))
                 .with(StatedTerm.EXPIRE_TIME, orNull(terms.expireTime()))
@@ -150,7 +205,7 @@ final class FrameEvents {
                 .with(StatedTerm.STANDING, orNull(terms.standingRaw()));
     }
 
-    private static Event.OrderState state(OrderStateDecoder order, OrderTermsDecoder terms) {
+    private Event.OrderState state(OrderStateDecoder order, OrderTermsDecoder terms) {
         return new Event.OrderState(
                 order.orderId(),
                 order.clOrdId(),
@@ -167,7 +222,7 @@ final class FrameEvents {
                 terms(terms));
     }
 
-    private static Event rejected(OrderRejectedDecoder event) {
+    private Event rejected(OrderRejectedDecoder event) {
         Request.New request = new Request.New(
                 event.sessionId(),
                 event.accountId(),
@@ -185,7 +240,7 @@ final class FrameEvents {
         return new Event.Rejected(request, event.reason(), orNull(event.rejectField()));
     }
 
-    private static Event replaced(OrderReplacedDecoder event) {
+    private Event replaced(OrderReplacedDecoder event) {
         return new Event.Replaced(
                 state(event.order(), event.terms()),
                 event.previousClOrdId(),

@@ -1,0 +1,56 @@
+package org.tallystick.engine.randomflows;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.engine.reference.Event;
+import org.tallystick.engine.reference.Fields;
+import org.tallystick.engine.reference.MarketTerms;
+
+/** Follows the bands from the events alone, as a reader of the stream does. No aggressor trades outside them. */
+final class BandAudit {
+    private final Map<Integer, PriceProtection> protections = new HashMap<>();
+
+    /** The bands of the present aggressor. */
+    private long lower;
+
+    private long upper;
+
+    BandAudit(MarketTerms terms) {
+        terms.listings().forEach(listing -> protections.put(listing.id(), new PriceProtection(listing.tick())));
+    }
+
+    void note(Fields event) {
+        if ("ProtectionSet".equals(event.message())) {
+            PriceProtection protection = protections.get(event.id("instrumentId"));
+            protection.set(new PriceProtection.Settings(
+                    event.number("collar", PriceProtection.ABSENT),
+                    event.number("dynamicBand", PriceProtection.ABSENT),
+                    event.number("staticBand", PriceProtection.ABSENT),
+                    (int) event.number("minTicks", PriceProtection.ABSENT_INT),
+                    PriceProtection.ABSENT_INT,
+                    PriceProtection.ABSENT_INT));
+            protection.references(
+                    event.number("referencePrice", PriceProtection.ABSENT),
+                    event.number("staticReferencePrice", PriceProtection.ABSENT));
+        } else if ("ReferencePriceSet".equals(event.message())) {
+            protections.get(event.id("instrumentId")).auctioned(event.number("price"));
+        }
+    }
+
+    /** Takes a trade, and answers whether the bands allowed it. */
+    boolean allows(Event.Trade trade, boolean isAggressorsFirst) {
+        PriceProtection protection = protections.get(trade.instrumentId());
+        if (trade.aggressor() == AggressorSide.NONE) {
+            protection.auctioned(trade.price());
+            return true;
+        }
+        if (isAggressorsFirst) {
+            lower = protection.band(false);
+            upper = protection.band(true);
+        }
+        protection.traded(trade.price());
+        return lower == PriceProtection.ABSENT || trade.price() >= lower && trade.price() <= upper;
+    }
+}

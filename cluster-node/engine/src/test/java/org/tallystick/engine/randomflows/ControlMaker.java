@@ -1,0 +1,425 @@
+package org.tallystick.engine.randomflows;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderIdKind;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.StepAction;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TraderStatus;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.reference.Event;
+import org.tallystick.engine.reference.Fields;
+import org.tallystick.engine.reference.MarketTerms;
+import org.tallystick.engine.reference.ReferenceExchange;
+import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.StatedTerms;
+import org.tallystick.engine.reference.VenueAccess;
+
+/**
+ * Makes the random commands of {@code docs/protection.md}, and mass quotes, for one flow. Each flow favours some areas. Only a few
+ * commands are refused, and each of those for one reason.
+ */
+final class ControlMaker {
+    /** The clock mostly moves by multiples of it, so that times collide. */
+    static final long BEAT_NS = 250_000_000L;
+
+    private static final long SECOND_NS = 4 * BEAT_NS;
+    private static final long HOUR_NS = 3_600 * SECOND_NS;
+    private static final long ONE = 10_000;
+    private static final List<String> CALENDARS = List.of("A", "A", "A", "B");
+    private static final List<TradingPhase> SCHEDULED = List.of(
+            TradingPhase.CONTINUOUS,
+            TradingPhase.PRE_OPEN,
+            TradingPhase.OPENING_AUCTION,
+            TradingPhase.CLOSING_AUCTION,
+            TradingPhase.CLOSED,
+            TradingPhase.HALTED);
+
+    private enum Area {
+        LIMITS,
+        BLOCKS,
+        MASS_CANCELS,
+        BANDS,
+        SCHEDULES,
+        QUOTES,
+        SHARES
+    }
+
+    private final Dice dice;
+    private final OrderMaker orders;
+    private final MarketTerms terms;
+    private final ReferenceExchange shadow;
+    private final LimitMaker limits;
+    private final Set<Area> favoured = EnumSet.noneOf(Area.class);
+    private final List<Fields> blocked = new ArrayList<>();
+    private final List<Event.Trade> trades = new ArrayList<>();
+    private final Map<Integer, Fields> lastQuotes = new HashMap<>();
+
+    ControlMaker(Dice dice, OrderMaker orders, MarketTerms terms, ReferenceExchange shadow) {
+        this.dice = dice;
+        this.orders = orders;
+        this.terms = terms;
+        this.shadow = shadow;
+        limits = new LimitMaker(dice, orders, terms);
+        for (Area area : Area.values()) {
+            if (dice.percent(area == Area.LIMITS || area == Area.BANDS ? 55 : 35)) {
+                favoured.add(area);
+            }
+        }
+    }
+
+    /** Learns what a request has led to. */
+    void note(List<Event> events) {
+        for (Event event : events) {
+            if (event instanceof Event.Trade trade) {
+                trades.add(trade);
+            } else if (event instanceof Event.Told told
+                    && "TraderStatusChanged".equals(told.fields().message())) {
+                Fields release = new Fields("ReleaseRequest", told.fields().values()).with("status", null);
+                blocked.remove(release);
+                if (told.fields().choice("status", TraderStatus.class) != TraderStatus.ACTIVE) {
+                    blocked.add(release);
+                }
+            }
+        }
+    }
+
+    /** Moves the clock on. */
+    Request later() {
+        orders.nowNs += waitNs();
+        return new Request.Wait(orders.nowNs);
+    }
+
+    private long waitNs() {
+        return switch (dice.weighted(60, 30, 5, favoured.contains(Area.LIMITS) ? 4 : 1)) {
+            case 0 -> BEAT_NS;
+            case 1 -> dice.between(2, 12) * BEAT_NS;
+            case 2 -> dice.percent(50) ? BEAT_NS - 1 : dice.between(1, BEAT_NS);
+            default ->
+                dice.between(1, 24) * HOUR_NS
+                        - orders.nowNs % HOUR_NS
+                        - dice.between(0, 1) * Math.min(BEAT_NS, HOUR_NS - orders.nowNs % HOUR_NS);
+        };
+    }
+
+    private int weight(Area area, int usual) {
+        return favoured.contains(area) ? usual : dice.percent(10) ? 1 : 0;
+    }
+
+    /** One command, or a few that belong together. */
+    List<Request> requests(MarketTerms.Listing listing) {
+        if (dice.between(1, 150) == 1 && favoured.contains(Area.MASS_CANCELS)) {
+            // More than a participant may have unfinished; none of them ends an order.
+            Fields idle = Fields.of("MassCancelRequest")
+                    .with("instrumentId", listing.id())
+                    .with("side", Side.SELL);
+            return Collections.nCopies(18, new Request.Command(VenueAccess.OPERATOR, idle));
+        }
+        if (favoured.contains(Area.BLOCKS) && !terms.flowClock() && terms.maxWorkPerStep() < 10 && dice.percent(5)) {
+            return slowKill(listing);
+        }
+        if (CallPhases.include(shadow.phase(listing.id())) && dice.percent(5)) {
+            return dice.percent(85) ? timePasses() : crossedPairs(listing);
+        }
+        return List.of(request(listing));
+    }
+
+    /** A kill that has not reached the newest orders of its owner, while another account trades. */
+    private List<Request> slowKill(MarketTerms.Listing listing) {
+        int account = dice.between(1, terms.accounts());
+        int session = VenueAccess.sessionOf(account);
+        List<Request> requests = new ArrayList<>();
+        for (int i = 0; i < 6 + 2 * terms.maxWorkPerStep(); i++) {
+            requests.add(orders.request(session, account, listing.id(), listing));
+        }
+        Request kill =
+                operator(Fields.of("KillRequest").with("participantId", session).with("accountId", account));
+        requests.add(kill);
+        int other = account % terms.accounts() + 1;
+        for (int i = 0; i < 8; i++) {
+            requests.add(orders.request(VenueAccess.sessionOf(other), other, listing.id(), listing));
+        }
+        requests.add(dice.percent(30) ? kill : new Request.ChangePhase(listing.id(), dice.oneOf(SCHEDULED)));
+        return requests;
+    }
+
+    /** Pairs of buys, of which the auction price counts both orders, and the end of the call. */
+    private List<Request> crossedPairs(MarketTerms.Listing listing) {
+        List<Request> requests = new ArrayList<>(List.of(limit(listing, Side.SELL, 1, 20)));
+        for (int ticks = 2; ticks <= 4; ticks++) {
+            requests.add(new Request.Linked(
+                    List.of(limit(listing, Side.BUY, ticks, 2), limit(listing, Side.BUY, ticks, 20))));
+        }
+        requests.add(operator(about("AuctionEndRequest", listing)));
+        return requests;
+    }
+
+    private Request.New limit(MarketTerms.Listing listing, Side side, long ticks, long lots) {
+        return new Request.New(
+                VenueAccess.OPERATOR,
+                1,
+                listing.id(),
+                orders.name(),
+                side,
+                OrdType.LIMIT,
+                TimeInForce.DAY,
+                ticks * listing.tick(),
+                lots * listing.lot(),
+                0,
+                StatedTerms.NONE);
+    }
+
+    /** The timer events of a second or two, which may draw a random end. */
+    private List<Request> timePasses() {
+        List<Request> requests = new ArrayList<>();
+        for (int i = dice.between(4, 10); i > 0; i--) {
+            orders.nowNs += BEAT_NS;
+            requests.add(new Request.Wait(orders.nowNs));
+            requests.add(new Request.Timer());
+        }
+        return requests;
+    }
+
+    private Request request(MarketTerms.Listing listing) {
+        TradingPhase phase = shadow.phase(listing.id());
+        boolean isCall = CallPhases.include(phase);
+        return switch (dice.weighted(
+                weight(Area.LIMITS, 25),
+                weight(Area.BLOCKS, 7),
+                12 * blocked.size(),
+                weight(Area.MASS_CANCELS, 10),
+                weight(Area.BANDS, 8),
+                weight(Area.BANDS, 3),
+                weight(Area.SCHEDULES, 20),
+                weight(Area.QUOTES, 50),
+                weight(Area.SHARES, 3),
+                isCall ? 12 : 1,
+                2,
+                phase == TradingPhase.HALTED ? 40 : 1,
+                4,
+                12,
+                25)) {
+            case 0 -> operator(limits.limit(listing));
+            case 1 -> block();
+            case 2 -> operator(dice.percent(90) ? dice.oneOf(blocked) : limits.owner("ReleaseRequest"));
+            case 3 -> massCancel(listing);
+            case 4 -> operator(protection(listing));
+            case 5 -> operator(about("ReferencePriceRequest", listing).with("price", orders.price(listing)));
+            case 6 -> operator(schedule(listing));
+            case 7 -> massQuote();
+            case 8 -> operator(shares());
+            case 9 -> operator(about("AuctionEndRequest", listing).with("phase", sometimes(20, dice.oneOf(SCHEDULED))));
+            case 10 -> operator(dice.percent(25) ? Fields.of("HaltRequest") : about("HaltRequest", listing));
+            case 11 ->
+                operator((dice.percent(25) ? Fields.of("ResumeRequest") : about("ResumeRequest", listing))
+                        .with("auctionSeconds", sometimes(70, dice.between(1, 2))));
+            case 12 -> operator(bust(listing));
+            case 13 ->
+                new Request.Command(
+                        VenueAccess.OPERATOR,
+                        Fields.of("ListRequest")
+                                .with(
+                                        "list",
+                                        dice.oneOf(List.of(
+                                                ListKind.LIMITS,
+                                                ListKind.LIMITS,
+                                                ListKind.LIMITS,
+                                                ListKind.BLOCKS,
+                                                ListKind.PROTECTIONS))));
+            default -> later();
+        };
+    }
+
+    /** What the favoured areas need from the start. */
+    List<Request> opening() {
+        List<Fields> commands = new ArrayList<>();
+        if (favoured.contains(Area.SCHEDULES)) {
+            commands.add(calendar());
+        }
+        for (MarketTerms.Listing listing : terms.listings()) {
+            if (favoured.contains(Area.LIMITS) && dice.percent(30)) {
+                commands.add(limits.limit(listing));
+            }
+            if (favoured.contains(Area.BANDS) && dice.percent(80)) {
+                commands.add(protection(listing));
+            }
+            if (favoured.contains(Area.SCHEDULES) && dice.percent(80)) {
+                commands.add(about("ScheduleRequest", listing).with("calendar", "A"));
+            }
+        }
+        if (favoured.contains(Area.SHARES)) {
+            commands.add(shares());
+        }
+        return commands.stream().map(this::operator).toList();
+    }
+
+    private Object sometimes(int percent, Object value) {
+        return dice.percent(percent) ? value : null;
+    }
+
+    private Request operator(Fields command) {
+        return new Request.Command(
+                dice.percent(2) ? dice.between(2, VenueAccess.SESSIONS) : VenueAccess.OPERATOR, command);
+    }
+
+    private Fields about(String message, MarketTerms.Listing listing) {
+        return Fields.of(message).with("instrumentId", dice.percent(2) ? 9 : listing.id());
+    }
+
+    private Request block() {
+        Fields command = limits.owner(dice.percent(65) ? "KillRequest" : "BlockRequest");
+        if (!blocked.isEmpty() && dice.percent(30)) {
+            command = new Fields(command.message(), dice.oneOf(blocked).values());
+        }
+        return new Request.Command(
+                dice.percent(70) ? VenueAccess.OPERATOR : dice.between(2, VenueAccess.SESSIONS), command);
+    }
+
+    private Request massCancel(MarketTerms.Listing listing) {
+        int sender = dice.percent(55) ? VenueAccess.OPERATOR : dice.between(2, VenueAccess.SESSIONS);
+        Fields command = dice.percent(25) ? Fields.of("MassCancelRequest") : limits.owner("MassCancelRequest");
+        if (command.has("accountId") && dice.percent(20)) {
+            command = command.with("targetSessionId", VenueAccess.sessionOf(command.id("accountId")));
+        }
+        command = command.with("participantId", sometimes(60, command.number("participantId")))
+                .with("massCancelId", sometimes(70, dice.between(1, 1000)))
+                .with("allParticipants", sometimes(command.values().isEmpty() ? 50 : 3, 1))
+                .with("instrumentId", sometimes(50, about("", listing).id("instrumentId")))
+                .with("side", sometimes(50, dice.percent(50) ? Side.BUY : Side.SELL));
+        if (dice.percent(35) && shadow.liveCount() > 0) {
+            boolean byName = dice.percent(command.has("accountId") ? 60 : 5);
+            List<Fields> ids = new ArrayList<>();
+            for (int i = dice.between(0, 6); i > 0; i--) {
+                Event.OrderState order = shadow.live(dice.between(0, shadow.liveCount() - 1));
+                ids.add(Fields.of("ids")
+                        .with("listedId", (byName ? order.clOrdId() : order.orderId()) + dice.weighted(80, 20)));
+            }
+            command = command.with("ids", ids)
+                    .with("idKind", sometimes(96, byName ? OrderIdKind.CL_ORD_ID : OrderIdKind.ORDER_ID));
+        }
+        return new Request.Command(sender, command);
+    }
+
+    private Fields protection(MarketTerms.Listing listing) {
+        Fields command = about("ProtectionRequest", listing);
+        if (dice.percent(8)) {
+            return command;
+        }
+        return command.with("collar", sometimes(35, percent()))
+                .with("dynamicBand", sometimes(70, percent()))
+                .with("staticBand", sometimes(55, percent()))
+                .with("minTicks", sometimes(30, dice.percent(95) ? dice.between(1, 3) : Integer.MAX_VALUE))
+                .with("auctionSeconds", sometimes(65, dice.between(1, 2)))
+                .with("randomEndSeconds", sometimes(40, dice.between(1, 2)));
+    }
+
+    private long percent() {
+        return dice.percent(10)
+                ? dice.oneOf(List.of(1L, 100 * ONE))
+                : dice.percent(50) ? dice.between(1, 6) * 10 * ONE : dice.between(ONE, 70 * ONE);
+    }
+
+    private Fields shares() {
+        return Fields.of("SharesRequest")
+                .with("reservePercent", dice.percent(70) ? dice.between(0, 5) * 10 * ONE : dice.between(0, 55 * ONE))
+                .with("guaranteedPercent", dice.percent(50) ? 100 * ONE : dice.between(0, 110 * ONE));
+    }
+
+    private Fields bust(MarketTerms.Listing listing) {
+        if (trades.isEmpty() || dice.percent(10)) {
+            return about("TradeBustRequest", listing)
+                    .with("tradeId", ReferenceExchange.firstId(terms.shard()) + dice.between(0, trades.size() + 1));
+        }
+        Event.Trade trade = trades.get(Math.max(0, trades.size() - dice.between(1, 6)));
+        return Fields.of("TradeBustRequest")
+                .with("instrumentId", trade.instrumentId())
+                .with("tradeId", trade.tradeId());
+    }
+
+    private Fields schedule(MarketTerms.Listing listing) {
+        return switch (dice.weighted(45, 20, 35)) {
+            case 0 -> calendar();
+            case 1 -> about("ScheduleRequest", listing).with("calendar", sometimes(85, dice.oneOf(CALENDARS)));
+            default -> {
+                boolean moves = dice.percent(65);
+                yield about("StepRequest", listing)
+                        .with("stepAction", moves ? StepAction.MOVE : StepAction.SKIP)
+                        .with(
+                                "movedTo",
+                                sometimes(moves ? 96 : 4, Math.max(1, orders.nowNs + dice.between(-2, 20) * BEAT_NS)));
+            }
+        };
+    }
+
+    private Fields calendar() {
+        long timeNs = Math.max(0, orders.nowNs + dice.between(-8, 8) * BEAT_NS);
+        Fields command = Fields.of("CalendarRequest")
+                .with("calendar", dice.oneOf(CALENDARS))
+                .with("fromTime", sometimes(60, timeNs + BEAT_NS));
+        List<Fields> steps = new ArrayList<>();
+        boolean isOpen = dice.percent(50);
+        for (int i = dice.between(0, 8); i > 0; i--) {
+            timeNs += dice.percent(2) ? 0 : dice.between(1, isOpen ? 16 : 4) * BEAT_NS;
+            TradingPhase phase = !isOpen && dice.percent(65)
+                    ? TradingPhase.CONTINUOUS
+                    : SCHEDULED.get(dice.weighted(10, 20, 20, 25, 20, 5));
+            isOpen = phase == TradingPhase.CONTINUOUS;
+            Fields step = Fields.of("steps")
+                    .with("stepTime", timeNs)
+                    .with("phase", dice.percent(1) ? TradingPhase.VOLATILITY_AUCTION : phase)
+                    .with("randomEndSeconds", sometimes(isOpen ? 60 : 25, dice.between(1, 2)));
+            timeNs += step.number("randomEndSeconds", 0) * SECOND_NS;
+            steps.add(step);
+        }
+        return command.with("steps", steps);
+    }
+
+    private Request massQuote() {
+        int account = dice.between(1, terms.accounts() + (dice.percent(3) ? 1 : 0));
+        List<Fields> quotes = new ArrayList<>();
+        for (MarketTerms.Listing listing : terms.listings()) {
+            if (dice.percent(quotes.isEmpty() ? 90 : 60)) {
+                quotes.add(dice.percent(50) ? 0 : quotes.size(), quote(account, listing));
+            }
+        }
+        if (dice.percent(3) && !quotes.isEmpty()) {
+            quotes.add(quotes.get(0).with("instrumentId", dice.between(1, 9)));
+        }
+        int sender = dice.percent(3) ? dice.between(1, VenueAccess.SESSIONS) : VenueAccess.sessionOf(account);
+        return new Request.Command(
+                sender == VenueAccess.TRADER && dice.percent(15) ? VenueAccess.SESSIONS : sender,
+                Fields.of("MassQuote")
+                        .with("accountId", account)
+                        .with("quoteId", dice.percent(3) ? Long.MAX_VALUE - dice.between(0, 5) : orders.name())
+                        .with("flags", dice.percent(80) ? 0 : dice.oneOf(List.of(1, 1, 1, 4, 4, 5, 2)))
+                        .with("quotes", quotes));
+    }
+
+    private Fields quote(int account, MarketTerms.Listing listing) {
+        long one = orders.price(listing);
+        long other = orders.price(listing);
+        Fields last = lastQuotes.get(account * 10 + listing.id());
+        Fields quote = last != null && dice.percent(50)
+                ? last
+                : Fields.of("quotes")
+                        .with("instrumentId", listing.id())
+                        .with("bidPx", sometimes(97, Math.min(one, other)))
+                        .with("askPx", sometimes(97, Math.max(one, other)));
+        for (String quantity : List.of("bidQty", "askQty")) {
+            if (!quote.has(quantity) || dice.percent(60)) {
+                quote = quote.with(quantity, sometimes(90, orders.quantity(listing)));
+            }
+        }
+        lastQuotes.put(account * 10 + listing.id(), quote);
+        return quote;
+    }
+}

@@ -1,0 +1,166 @@
+package org.tallystick.engine.reference;
+
+import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
+import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.PhaseReason;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TraderStatus;
+import org.tallystick.codecs.types.TradingPhase;
+
+/** The commands that version 3 of the rules has added. Halts and busts are here: section 8 of {@code docs/protection.md}. */
+record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
+    private static final long REOPENING_SECONDS = 60;
+
+    void apply(int sender, Fields command) {
+        switch (command.message()) {
+            case "MassQuote" -> quotes.enter(sender, command);
+            case "MassCancelRequest" -> market.massCancels.massCancel(sender, command);
+            case "BlockRequest" -> market.massCancels.setStatus(sender, command, TraderStatus.BLOCKED);
+            case "KillRequest" -> market.massCancels.setStatus(sender, command, TraderStatus.KILLED);
+            case "ListRequest" ->
+                list(command.choice("list", ListKind.class)).forEach(entry -> market.report(sender, entry));
+            default -> {
+                refuseIf(sender != VenueAccess.OPERATOR, RejectReason.NOT_AUTHORIZED);
+                operate(command);
+            }
+        }
+    }
+
+    private void operate(Fields command) {
+        switch (command.message()) {
+            case "ReleaseRequest" -> market.massCancels.setStatus(VenueAccess.OPERATOR, command, TraderStatus.ACTIVE);
+            case "LimitRequest" -> market.limits.set(command);
+            case "SharesRequest" -> market.shares.set(command);
+            case "CalendarRequest" -> market.schedules.setCalendar(command);
+            case "ScheduleRequest" -> market.schedules.follow(command);
+            case "StepRequest" -> market.schedules.override(command);
+            case "ProtectionRequest" ->
+                market.tell(
+                        ReferenceChecks.instrument(market, command).protection.set(command));
+            case "ReferencePriceRequest" -> setReferencePrice(command);
+            case "AuctionEndRequest" -> endAuction(command);
+            case "HaltRequest" -> halt(command);
+            case "ResumeRequest" -> resume(command);
+            case "TradeBustRequest" -> bust(command);
+            default -> throw new IllegalArgumentException("the reference does not know " + command);
+        }
+    }
+
+    /** As the operator sees it. */
+    private List<Fields> list(ListKind kind) {
+        if (kind != ListKind.PROTECTIONS) {
+            return kind == ListKind.LIMITS ? market.limits.list() : market.massCancels.list();
+        }
+        List<Fields> entries = new ArrayList<>();
+        for (ReferenceInstrument instrument : market.instruments.values()) {
+            ReferenceTimetable timetable = instrument.timetable;
+            if (instrument.protection.isOn() || timetable.calendar != null || timetable.auctionEnd != null) {
+                entries.add(timetable
+                        .shownIn(instrument.protection.listed(), instrument.phase)
+                        .with("calendar", timetable.calendar)
+                        .with("calendarEnd", timetable.steps.isEmpty() ? null : timetable.steps.lastKey()));
+            }
+        }
+        return entries;
+    }
+
+    private void setReferencePrice(Fields command) {
+        ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
+        long price = command.number("price");
+        blameIf(price <= 0 && instrument.kind != InstrumentKind.SPREAD, RejectReason.PRICE_NOT_POSITIVE, "price");
+        blameIf(price % instrument.tick != 0, RejectReason.PRICE_OFF_TICK, "price");
+        instrument.protection.moveBoth(price);
+        market.tell(command.renamed("ReferencePriceSet"));
+    }
+
+    private void endAuction(Fields command) {
+        ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
+        refuseIf(!instrument.isCall(), RejectReason.NOT_ALLOWED_IN_PHASE);
+        refuseIf(instrument.dueOrdersLeft || instrument.expiring, RejectReason.WORK_PENDING);
+        TradingPhase usual =
+                instrument.phase == TradingPhase.CLOSING_AUCTION ? TradingPhase.CLOSED : TradingPhase.CONTINUOUS;
+        market.phases.leaveCall(
+                instrument, Objects.requireNonNullElse(command.choice("phase", TradingPhase.class), usual), null);
+        market.schedules.tellNext(instrument);
+    }
+
+    private void halt(Fields command) {
+        if (command.has("instrumentId")) {
+            halt(ReferenceChecks.instrument(market, command));
+            return;
+        }
+        for (ReferenceInstrument instrument : market.instruments.values()) {
+            if (!instrument.timetable.haltedByOperator
+                    && (instrument.phase != TradingPhase.CLOSED || instrument.timetable.calendar != null)) {
+                halt(instrument);
+            }
+        }
+    }
+
+    private void halt(ReferenceInstrument instrument) {
+        market.phases.enter(instrument, TradingPhase.HALTED, null, null);
+        market.schedules.tellNext(instrument);
+    }
+
+    private void resume(Fields command) {
+        if (command.has("instrumentId")) {
+            ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
+            refuseIf(instrument.phase != TradingPhase.HALTED, RejectReason.NOT_ALLOWED_IN_PHASE);
+            refuseIf(instrument.expiring, RejectReason.WORK_PENDING);
+        }
+        for (ReferenceInstrument instrument : market.instruments.values()) {
+            if (command.number("instrumentId", instrument.id) == instrument.id
+                    && instrument.phase == TradingPhase.HALTED
+                    && !instrument.expiring) {
+                resume(instrument, command);
+            }
+        }
+    }
+
+    private void resume(ReferenceInstrument instrument, Fields command) {
+        TradingPhase scheduled = instrument.timetable.scheduledPhase;
+        if (scheduled != null && scheduled != TradingPhase.CONTINUOUS) {
+            market.note(RareCase.RESUMED_INTO_SCHEDULED_PHASE);
+            market.phases.enter(instrument, scheduled, null, null);
+            instrument.timetable.haltedByOperator = false;
+            market.schedules.tellNext(instrument);
+        } else {
+            market.phases.enter(instrument, TradingPhase.REOPENING_AUCTION, null, null);
+            long usual = instrument.protection.settings.number("auctionSeconds", REOPENING_SECONDS);
+            market.schedules.endAfter(instrument, command.number("auctionSeconds", usual), PhaseReason.AUCTION_END);
+        }
+    }
+
+    private void bust(Fields command) {
+        ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
+        Event.Trade trade = market.recentTrades.get(command.number("tradeId"));
+        blameIf(trade == null || trade.instrumentId() != instrument.id, RejectReason.UNKNOWN_TRADE, "tradeId");
+        blameIf(!market.bustedTrades.add(trade.tradeId()), RejectReason.ALREADY_BUSTED, "tradeId");
+        market.limits.busted(trade.tradeId());
+        Fields busted = command.with("price", trade.price()).with("quantity", trade.quantity());
+        market.tell(busted.renamed("TradeBusted")
+                .with("buyOrderId", trade.buy().orderId())
+                .with("sellOrderId", trade.sell().orderId())
+                .with("buyClOrdId", trade.buy().clOrdId())
+                .with("sellClOrdId", trade.sell().clOrdId())
+                .with("buyAccountId", trade.buy().accountId())
+                .with("sellAccountId", trade.sell().accountId()));
+        for (Side side : List.of(Side.BUY, Side.SELL)) {
+            Event.TradeSide order = side == Side.BUY ? trade.buy() : trade.sell();
+            market.report(
+                    order.sessionId(),
+                    busted.renamed("TradeBustReport")
+                            .with("orderId", order.orderId())
+                            .with("clOrdId", order.clOrdId())
+                            .with("accountId", order.accountId())
+                            .with("side", side));
+        }
+    }
+}

@@ -1,0 +1,260 @@
+package org.tallystick.engine.reference;
+
+import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
+import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
+import static org.tallystick.engine.reference.ReferenceInstrument.those;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrderIdKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TraderStatus;
+
+/** Blocks, kills and mass cancels by conditions: sections 4 and 5 of {@code docs/protection.md}. */
+final class ReferenceMassCancels {
+    private static final int MOST_UNFINISHED = 16;
+
+    /** A mass cancel or a kill that has begun. */
+    private static final class Job {
+        final int sender;
+        final Fields conditions;
+        final CancelReason reason;
+
+        /** Null: all participants. */
+        final ReferenceOwner owner;
+
+        /** The orders that were live when it began, and have not had their turn. */
+        final List<ReferenceOrder> waiting = new ArrayList<>();
+
+        long cancelled;
+        long tooLate;
+
+        Job(int sender, Fields conditions, CancelReason reason, ReferenceOwner owner) {
+            this.sender = sender;
+            this.conditions = conditions;
+            this.reason = reason;
+            this.owner = owner;
+        }
+
+        boolean meets(ReferenceOrder order) {
+            return (owner == null || owner.owns(order))
+                    && (!conditions.has("instrumentId")
+                            || conditions.id("instrumentId") == order.request.instrumentId())
+                    && (!conditions.has("side") || conditions.choice("side", Side.class) == order.request.side());
+        }
+    }
+
+    final Map<ReferenceOwner, TraderStatus> blocked = new HashMap<>();
+    private final ReferenceMarket market;
+    private final Deque<Job> jobs = new ArrayDeque<>();
+
+    ReferenceMassCancels(ReferenceMarket market) {
+        this.market = market;
+    }
+
+    /** Refuses an order of a blocked owner, and one that a blocked session sends. */
+    void checkNotBlocked(ReferenceOrder order, int sender) {
+        ReferenceOwner.of(order.request).forEach(this::checkNotBlocked);
+        if (blocked.containsKey(ReferenceOwner.ofSession(sender))) {
+            market.note(RareCase.BLOCKED_SENDER_OF_REPLACE);
+        }
+        checkNotBlocked(ReferenceOwner.ofSession(sender));
+    }
+
+    private void checkNotBlocked(ReferenceOwner owner) {
+        if (blocked.containsKey(owner)) {
+            throw new ReferenceChecks.FailedCheck(
+                    RejectReason.BLOCKED, null, Fields.of("refusal").with("limitScope", owner.scope()));
+        }
+    }
+
+    /** Cancels an order that the exchange was about to move, if its owner is killed. Answers whether it did. */
+    boolean cancelIfKilled(ReferenceOrder order, RareCase where) {
+        boolean isKilled =
+                ReferenceOwner.of(order.request).stream().anyMatch(owner -> blocked.get(owner) == TraderStatus.KILLED);
+        if (isKilled) {
+            market.note(where);
+            market.cancel(order, CancelReason.KILLED);
+        }
+        return isKilled;
+    }
+
+    void setStatus(int sender, Fields command, TraderStatus wanted) {
+        boolean isOwn = command.id("participantId") == VenueAccess.participantOf(sender);
+        refuseIf(sender != VenueAccess.OPERATOR && !isOwn, RejectReason.NOT_AUTHORIZED);
+        ReferenceOwner owner = ReferenceOwner.named(market, command);
+        boolean isRunning = jobs.stream().anyMatch(job -> job.reason == CancelReason.KILLED && owner.equals(job.owner));
+        refuseIf(wanted == TraderStatus.ACTIVE && isRunning, RejectReason.WORK_PENDING);
+        if (wanted == TraderStatus.ACTIVE) {
+            blocked.remove(owner);
+        } else if (blocked.get(owner) != TraderStatus.KILLED) {
+            blocked.put(owner, wanted);
+        }
+        market.tell(owner.in("TraderStatusChanged").with("status", blocked.getOrDefault(owner, TraderStatus.ACTIVE)));
+        if (wanted == TraderStatus.KILLED && isRunning) {
+            market.note(RareCase.KILL_STILL_RUNNING);
+        } else if (wanted == TraderStatus.KILLED) {
+            begin(new Job(sender, command, CancelReason.KILLED, owner));
+        }
+    }
+
+    List<Fields> list() {
+        List<Fields> entries = new ArrayList<>();
+        blocked.forEach((owner, status) -> entries.add(owner.in("ListedBlock").with("status", status)));
+        return entries;
+    }
+
+    void massCancel(int sender, Fields command) {
+
+        ReferenceOwner owner = ownerOf(sender, command);
+        if (command.has("instrumentId")) {
+            ReferenceChecks.instrument(market, command);
+        }
+        OrderIdKind idKind = command.choice("idKind", OrderIdKind.class);
+        blameIf(idKind == null && !command.group("ids").isEmpty(), RejectReason.MISSING_FIELD, "idKind");
+        blameIf(idKind == OrderIdKind.CL_ORD_ID && !command.has("accountId"), RejectReason.MISSING_FIELD, "accountId");
+        Job job = new Job(sender, command, CancelReason.MASS_CANCEL, owner);
+        if (idKind == null) {
+            long unfinished = jobs.stream()
+                    .filter(other -> other.reason == CancelReason.MASS_CANCEL
+                            && VenueAccess.participantOf(other.sender) == VenueAccess.participantOf(sender))
+                    .count();
+            refuseIf(unfinished >= MOST_UNFINISHED, RejectReason.WORK_PENDING);
+            begin(job);
+        } else {
+            cancelListed(job, idKind);
+        }
+    }
+
+    private ReferenceOwner ownerOf(int sender, Fields command) {
+        Integer account = command.id("accountId");
+        Integer session = command.id("targetSessionId");
+        boolean isOperator = sender == VenueAccess.OPERATOR;
+        int participant = VenueAccess.participantOf(sender);
+        boolean asksForAll = command.number("allParticipants", 0) == 1
+                && !command.has("participantId")
+                && account == null
+                && session == null;
+        refuseIf(
+                !isOperator && (asksForAll || command.number("participantId", participant) != participant),
+                RejectReason.NOT_AUTHORIZED);
+        if (command.has("participantId")) {
+            participant = command.id("participantId");
+        } else if (isOperator && account != null && account <= market.terms.accounts()) {
+            participant = VenueAccess.sessionOf(account);
+        } else if (isOperator && account == null && session != null && session <= VenueAccess.SESSIONS) {
+            participant = VenueAccess.participantOf(session);
+        } else if (asksForAll) {
+            return null;
+        }
+        ReferenceOwner owner = new ReferenceOwner(participant, account, session);
+        owner.check(market);
+        return owner;
+    }
+
+    private void cancelListed(Job job, OrderIdKind idKind) {
+        Set<ReferenceOrder> found = new LinkedHashSet<>();
+        for (Fields entry : job.conditions.group("ids")) {
+            Long id = entry.number("listedId");
+            ReferenceOrder order =
+                    idKind == OrderIdKind.ORDER_ID ? market.live.get(id) : market.named(job.owner.accountId(), id);
+            if (order == null
+                    || found.contains(order)
+                    || job.owner != null && order.participantId() != job.owner.participantId()) {
+                job.tooLate++;
+            } else if (job.meets(order)) {
+                found.add(order);
+            }
+        }
+        job.cancelled = found.size();
+        for (ReferenceOrder order : found) {
+            if (order.open > 0) {
+                market.cancel(order, job.reason);
+            }
+        }
+        end(job);
+    }
+
+    private void begin(Job job) {
+        ReferenceOwner owner = job.owner;
+        if (owner != null && owner.sessionId() != null) {
+            job.waiting.addAll(those(market.live.values(), ReferenceOwner.ofSession(owner.sessionId())::owns));
+        } else {
+            job.waiting.addAll(those(market.live.values(), order -> owner == null || owner.owns(order)));
+            job.waiting.sort(Comparator.comparing(order -> order.request.accountId()));
+        }
+        run(job, market.stepBudget());
+    }
+
+    /** The jobs' part of a timer event. Answers how many orders they visited. */
+    long step(boolean isOtherWorkPending) {
+        long budget = market.terms.maxWorkPerStep();
+        if (isOtherWorkPending && !jobs.isEmpty()) {
+            market.note(RareCase.MASS_CANCEL_SHARES_STEP);
+            budget = (budget + 1) / 2;
+        }
+        long visits = 0;
+        while (visits < budget && !jobs.isEmpty()) {
+            visits += run(jobs.remove(), budget - visits);
+        }
+        return visits;
+    }
+
+    private long run(Job job, long budget) {
+        long late = dropEnded(job);
+        if (late > 0) {
+            market.note(RareCase.MASS_CANCEL_TOO_LATE);
+            job.tooLate += late;
+        }
+        long visits = 0;
+        while (visits < budget && !job.waiting.isEmpty()) {
+            visits++;
+            ReferenceOrder order = job.waiting.remove(0);
+            if (job.meets(order)) {
+                market.cancel(order, job.reason);
+                long linked = dropEnded(job);
+                if (linked > 0) {
+                    market.note(RareCase.MASS_CANCEL_OF_LINKED_ORDER);
+                }
+                job.cancelled += 1 + linked;
+            }
+        }
+        if (job.waiting.isEmpty()) {
+            end(job);
+        } else {
+            jobs.add(job);
+        }
+        return visits;
+    }
+
+    /** Answers how many of the orders that have ended meet the conditions. */
+    private static long dropEnded(Job job) {
+        long count =
+                those(job.waiting, order -> order.open == 0 && job.meets(order)).size();
+        job.waiting.removeIf(order -> order.open == 0);
+        return count;
+    }
+
+    private void end(Job job) {
+        Fields report = job.conditions
+                .as("MassCancelReport", "massCancelId", "accountId", "targetSessionId", "instrumentId", "side")
+                .with("participantId", job.owner == null ? null : job.owner.participantId())
+                .with("found", job.cancelled + job.tooLate)
+                .with("cancelled", job.cancelled)
+                .with("tooLate", job.tooLate);
+        market.tell(
+                report.renamed("MassCancelEnded").with("sessionId", job.sender).with("reason", job.reason));
+        if (job.reason == CancelReason.MASS_CANCEL) {
+            market.report(job.sender, report);
+        }
+    }
+}

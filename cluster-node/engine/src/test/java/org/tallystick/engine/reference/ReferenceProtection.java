@@ -1,0 +1,112 @@
+package org.tallystick.engine.reference;
+
+import java.math.BigInteger;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Standing;
+
+/** Collar and price bands of one instrument: section 6 of {@code docs/protection.md}. */
+final class ReferenceProtection {
+    private static final BigInteger HUNDRED_PERCENT = BigInteger.valueOf(1_000_000);
+    private static final Fields NOTHING = Fields.of("settings");
+
+    /** The prices that may trade, edges included. */
+    record Range(long lower, long upper) {
+        boolean has(long price) {
+            return price >= lower && price <= upper;
+        }
+    }
+
+    /** As {@code ProtectionRequest} stated them, without the instrument. */
+    Fields settings = NOTHING;
+
+    Long reference;
+    private Long staticReference;
+    private final ReferenceInstrument instrument;
+
+    ReferenceProtection(ReferenceInstrument instrument) {
+        this.instrument = instrument;
+    }
+
+    /** Answers the event. */
+    Fields set(Fields command) {
+        settings = command.renamed(NOTHING.message()).with("instrumentId", null);
+        if (settings.equals(NOTHING)) {
+            moveBoth(null);
+        } else if (reference == null) {
+            moveBoth(instrument.lastTradePrice);
+        }
+        return shownIn("ProtectionSet");
+    }
+
+    void moveBoth(Long price) {
+        reference = price;
+        staticReference = price;
+    }
+
+    boolean isOn() {
+        return reference != null || !settings.equals(NOTHING);
+    }
+
+    void traded(long price, boolean inAuction) {
+        if (isOn()) {
+            staticReference = inAuction || reference == null ? price : staticReference;
+            reference = price;
+        }
+    }
+
+    private Range around(Long price, String setting, int widths) {
+        if (price == null || !settings.has(setting)) {
+            return null;
+        }
+        BigInteger ticks = instrument.ticksOf(price);
+        BigInteger width = ticks.abs()
+                .multiply(BigInteger.valueOf(settings.number(setting)))
+                .divide(HUNDRED_PERCENT)
+                .max(BigInteger.valueOf(settings.number("minTicks", 1)))
+                .multiply(BigInteger.valueOf(widths));
+        BigInteger most = instrument.ticksOf(Long.MAX_VALUE);
+        return new Range(
+                ticks.subtract(width).max(most.negate()).longValue() * instrument.tick,
+                ticks.add(width).min(most).longValue() * instrument.tick);
+    }
+
+    /** What both bands allow, or null. Without a reference price they lie around the substitute, if there is one. */
+    Range bands(Long substitute, int widths) {
+        Range dynamic = around(reference == null ? substitute : reference, "dynamicBand", widths);
+        Range fixed = around(reference == null ? substitute : staticReference, "staticBand", widths);
+        if (dynamic == null || fixed == null) {
+            return dynamic == null ? fixed : dynamic;
+        }
+        return new Range(Math.max(dynamic.lower, fixed.lower), Math.min(dynamic.upper, fixed.upper));
+    }
+
+    void checkCollar(ReferenceOrder order) {
+        Range collar = around(reference, "collar", 1);
+        boolean entersBook = order.standing == Standing.ACTIVE || order.standing == Standing.AWAITING_AUCTION;
+        if (collar != null && order.price != null && entersBook) {
+            long edge = order.isBuy() ? collar.upper : collar.lower;
+            if (order.price != edge && order.accepts(edge)) {
+                throw new ReferenceChecks.FailedCheck(
+                        RejectReason.PRICE_COLLAR, null, Fields.of("refusal").with("collarPrice", edge));
+            }
+        }
+    }
+
+    private Fields shownIn(String message) {
+        return settings.renamed(message)
+                .with("instrumentId", instrument.id)
+                .with("referencePrice", reference)
+                .with("staticReferencePrice", staticReference);
+    }
+
+    /** Its part of an entry of the list {@code PROTECTIONS}. */
+    Fields listed() {
+        Range bands = bands(null, 1);
+        Range collar = around(reference, "collar", 1);
+        return shownIn("ListedProtection")
+                .with("lowerBand", bands == null ? null : bands.lower)
+                .with("upperBand", bands == null ? null : bands.upper)
+                .with("lowerCollar", collar == null ? null : collar.lower)
+                .with("upperCollar", collar == null ? null : collar.upper);
+    }
+}

@@ -1,0 +1,67 @@
+package org.tallystick.engine.reference;
+
+import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
+
+import java.util.List;
+import org.tallystick.codecs.types.RejectReason;
+
+/** The reserve of the common bounds: section 2 of {@code docs/protection.md}. */
+final class ReferenceShares {
+    private static final long ONE_PERCENT = 10_000;
+    private static final long ALL = 100 * ONE_PERCENT;
+
+    private final ReferenceMarket market;
+    private long reservePercent = 10 * ONE_PERCENT;
+    private long guaranteedPercent = ONE_PERCENT;
+
+    ReferenceShares(ReferenceMarket market) {
+        this.market = market;
+    }
+
+    void set(Fields command) {
+        blameIf(command.number("reservePercent") > ALL / 2, RejectReason.BAD_VALUE, "reservePercent");
+        blameIf(command.number("guaranteedPercent") > ALL, RejectReason.BAD_VALUE, "guaranteedPercent");
+        reservePercent = command.number("reservePercent");
+        guaranteedPercent = command.number("guaranteedPercent");
+        market.tell(command.renamed("SharesSet"));
+    }
+
+    private long reserve(long bound) {
+        return market.rulesVersion < 3 ? 0 : bound * reservePercent / ALL;
+    }
+
+    private boolean isGuaranteed(long bound, long own) {
+        return market.rulesVersion >= 3 && own <= Math.max(4, reserve(bound) * guaranteedPercent / ALL);
+    }
+
+    /** Whether a bound allows that all have so many, and one participant so many of them. */
+    boolean allows(long bound, long all, long own) {
+        if (all <= bound - reserve(bound) || all > bound) {
+            return all <= bound;
+        }
+        market.note(isGuaranteed(bound, own) ? RareCase.RESERVE_GRANTED : RareCase.RESERVE_REFUSED);
+        return isGuaranteed(bound, own);
+    }
+
+    /** Whether a bound on some orders has room for more of a participant. */
+    boolean allows(long bound, List<ReferenceOrder> counted, int participantId, int more) {
+        return allows(bound, counted.size() + more, countOf(counted, participantId) + more);
+    }
+
+    boolean allowsInCall(ReferenceInstrument instrument, int participantId, int more) {
+        long bound = market.terms.maxAuctionOrders();
+        long all = instrument.restingOrders() + more;
+        long own = countOf(instrument.live, participantId) + more;
+        if (all > bound && isGuaranteed(bound, own)) {
+            market.note(RareCase.FULL_BOOK_GRANTED);
+            return true;
+        }
+        return allows(bound, all, own);
+    }
+
+    private static long countOf(List<ReferenceOrder> orders, int participantId) {
+        return orders.stream()
+                .filter(order -> order.participantId() == participantId)
+                .count();
+    }
+}

@@ -1,0 +1,127 @@
+package org.tallystick.engine.seededbugs;
+
+import java.util.List;
+
+/** Mistakes in what version 3 of the rules has added. */
+final class ControlBugs {
+    private ControlBugs() {}
+
+    static void addTo(List<SeededBug> bugs) {
+        addShares(bugs);
+        addLimits(bugs);
+        addKills(bugs);
+        addBands(bugs);
+        addSchedules(bugs);
+        addLinksAndQuotes(bugs);
+    }
+
+    private static SeededBug bug(List<SeededBug> bugs, String name) {
+        SeededBug bug = SeededBug.bug(bugs, name);
+        bug.needsControls = true;
+        return bug;
+    }
+
+    private static void addShares(List<SeededBug> bugs) {
+        bug(bugs, "the reserve is open to everybody").in("risk/Shares.java", "&& own + more <= guaranteed(bound)", "");
+        bug(bugs, "earlier ids do not count for a share")
+                .in("market/LiveOrders.java", "shares.countIds(participantId, oldIds() - oldIds);", "");
+        bug(bugs, "a full book in a call refuses the guaranteed share")
+                .in("market/OrderShares.java", "return more <= guaranteed &&", "return used + more <= bound &&");
+    }
+
+    private static void addLimits(List<SeededBug> bugs) {
+        bug(bugs, "a limit refuses what just reaches it")
+                .in("risk/LimitSet.java", "asked > most &&", "asked >= most &&")
+                .in(
+                        "risk/LimitSet.java",
+                        "maxOpenOrders - openOrders - more.orders",
+                        "maxOpenOrders - openOrders - more.orders - 1");
+        bug(bugs, "the general limit beats the instrument's")
+                .in(
+                        "risk/Limits.java",
+                        "own != null && own.get(kind) != null ? own : general",
+                        "general != null && general.get(kind) != null ? general : own");
+        bug(bugs, "a replace counts on top of its order")
+                .in("risk/Limits.java", "if (order.order != Orders.NONE) {", "if (false) {");
+        bug(bugs, "values are rounded down").in("risk/Amounts.java", "if (last % divisor != 0) {", "if (false) {");
+        bug(bugs, "a new day keeps the traded value").in("risk/LimitSet.java", "dayValue = 0;", "");
+        bug(bugs, "each side of a mass quote takes a token").in("risk/LimitSet.java", "&& message != paidMessage", "");
+        bug(bugs, "a bust leaves the holding").in("market/Controls.java", "live.limits().busted(trade);", "");
+        bug(bugs, "used tokens lost in the snapshot")
+                .in("risk/LimitSet.java", "spentTokens = history.spentTokens;", "");
+    }
+
+    private static void addKills(List<SeededBug> bugs) {
+        bug(bugs, "a block lifts a kill")
+                .in(
+                        "market/Controls.java",
+                        "blocks.statusOf(owner.scope(), owner.id()) != TraderStatus.KILLED",
+                        "true");
+        bug(bugs, "a blocked session replaces the orders of another")
+                .in("risk/TraderBlocks.java", "|| refuses(Scope.SESSION, order.senderId, order)", "");
+        bug(bugs, "the stops of a killed owner run")
+                .in("market/PreTradeChecks.java", "checks.length == 0 && blocks.count() == 0", "checks.length == 0");
+        bug(bugs, "an unfinished mass cancel keeps its turn")
+                .in("market/CancelJobs.java", "} else { turns.add(job);", "} else { turns.addFirst(job);");
+        bug(bugs, "orders that ended before their turn count as cancelled")
+                .in(
+                        "market/CancelJobs.java",
+                        "job.filter.cancelled += job.equals(running) ? 1 : 0;",
+                        "job.filter.cancelled++;");
+    }
+
+    private static void addBands(List<SeededBug> bugs) {
+        bug(bugs, "the collar refuses its edge")
+                .in(
+                        "market/PreTradeChecks.java",
+                        "buy ? price > edge : price < edge",
+                        "buy ? price >= edge : price <= edge");
+        bug(bugs, "a buy trades below the lower band").in("market/Executions.java", "best < lower ? best - 1 :", "");
+        bug(bugs, "an auction does not move the static band")
+                .in(
+                        "market/PostTradeEffects.java",
+                        "instrument.traded(price, aggressor == AggressorSide.NONE);",
+                        "instrument.traded(price, false);");
+        bug(bugs, "fill-or-kill counts orders beyond the bands")
+                .in(
+                        "market/Executions.java",
+                        "whyNotFillable(instrument.book(), taker, furthest, limit)",
+                        "whyNotFillable(instrument.book(), taker, limit, limit)");
+        bug(bugs, "a volatility auction is prolonged again and again")
+                .in("market/ScheduledSteps.java", "&& !schedule.isProlonged", "");
+    }
+
+    private static void addSchedules(List<SeededBug> bugs) {
+        bug(bugs, "a step ends an operator's halt")
+                .in("market/ScheduledSteps.java", "if (schedule.isHeld) {", "if (false) {");
+        bug(bugs, "an operator's phase keeps the end of the auction")
+                .in(
+                        "market/TradingPhases.java",
+                        "if (instrument.schedule() != null) {",
+                        "if (instrument.schedule() != null && !org.tallystick.codecs.CallPhases.include(phase)) {");
+        bug(bugs, "an instrument trades while its step waits")
+                .in("market/ScheduledSteps.java", "expiries.postpone(instrument);", "");
+        bug(bugs, "a moved step keeps its time")
+                .in("market/Schedule.java", "step.timeNs() == movedStepNs ? movedToNs :", "");
+        bug(bugs, "a trade is busted twice").in("market/Controls.java", "effects.recent().bust(tradeId);", "");
+    }
+
+    private static void addLinksAndQuotes(List<SeededBug> bugs) {
+        bug(bugs, "a fill cancels the leg that it should reduce")
+                .in("market/LinkedOrders.java", "!reduces(leg) ||", "true ||");
+        bug(bugs, "the entry outlives a leg that was filled")
+                .in(
+                        "market/LinkedOrders.java",
+                        "reduce(partner, quantity); } cancel(entry);",
+                        "reduce(partner, quantity); }");
+        bug(bugs, "a trailing leg ignores its stated stop price")
+                .in("market/TrailingStops.java", "tighter(buy, terms.get(leg, Term.STOP_PRICE), behind)", "behind");
+        bug(bugs, "a quote that grows keeps its place")
+                .in("market/Quotes.java", "&& quantity <= orders.leavesQty(old)", "");
+        bug(bugs, "a locked quote is accepted")
+                .in(
+                        "market/Quotes.java",
+                        "quote.prices[bid] >= quote.prices[ask]",
+                        "quote.prices[bid] > quote.prices[ask]");
+    }
+}

@@ -1,0 +1,60 @@
+package org.tallystick.engine.undertest;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.reference.Event;
+import org.tallystick.engine.reference.Fields;
+import org.tallystick.engine.reference.Request;
+
+/** Collects the reports that version 3 of the rules has added, as soon as they are written: a ring holds only a few. */
+final class ControlReports {
+    private static final Set<String> COMPARED = Set.of(
+            "MassQuoteReport", "MassCancelReport", "TradeBustReport", "ListedLimit", "ListedBlock", "ListedProtection");
+    private static final WireMessage LIST_END = WireSchema.orderEntry().message("ListEnd");
+
+    private final List<Event> reports = new ArrayList<>();
+    private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
+
+    /** The cursor of a list that has another page; else null. */
+    private Fields cursor;
+
+    void onReport(ExchangeEngine engine, int sessionId) {
+        engine.pollReport(sessionId, engine.nextReportSeq(sessionId) - 1, report);
+        WireMessage message = WireSchema.orderEntry()
+                .message(new MessageHeaderDecoder().wrap(report, 0).templateId());
+        if (message.templateId() == LIST_END.templateId()) {
+            Fields end = WireFields.read(message, report, 0);
+            cursor = end.number("lastPage") == 1 ? null : (Fields) end.values().get("cursor");
+        } else if (COMPARED.contains(message.name())) {
+            reports.add(new Event.Reported(sessionId, WireFields.read(message, report, 0)));
+        }
+    }
+
+    /** The request for the next page of a list, or null where there is none. */
+    Request nextPage(Request request) {
+        if (cursor == null || !(request instanceof Request.Command command)) {
+            return null;
+        }
+        Map<String, Object> values = new HashMap<>(command.fields().values());
+        values.putAll(cursor.values());
+        cursor = null;
+        return new Request.Command(
+                command.sessionId(), new Fields(command.fields().message(), values));
+    }
+
+    void drainTo(List<Event> events) {
+        reports.sort(Comparator.comparing(Event::toString));
+        events.addAll(reports);
+        reports.clear();
+        cursor = null;
+    }
+}
