@@ -82,6 +82,10 @@ class EngineAllocationTest {
                 .order(1, 2, 1007, Side.BUY, 1000, 10, TimeInForce.DAY)
                 .order(1, 2, 1008, Side.SELL, 1000, 10, TimeInForce.DAY)
                 .uncross(2, 1000)
+                .quote(1, 2000, 950, 3_000_000)
+                .quote(1, 2002, 950, 3_000_001)
+                .cancel(1, 1, 2000)
+                .cancel(1, 1, 2003)
                 .cancel(1, 1, 1001)
                 .cancel(1, 1, 1002)
                 .sequence(5);
@@ -96,9 +100,21 @@ class EngineAllocationTest {
             names = {"LOG", "FLOW"})
     void shouldAllocateNothingInTheSteadyState(ClockMode clockMode) {
         EngineFixture log = new EngineFixture(clockMode);
-        log.rulesVersion = 2;
+        log.rulesVersion = 3;
         log.open();
         log.instrument(2, "XYZ").phase(2, TradingPhase.OPENING_AUCTION);
+        log.command("LimitRequest", "participantId", 1, "limitKind", "order-quantity", "limitValue", 99);
+        log.command(
+                "LimitRequest",
+                "participantId",
+                1,
+                "accountId",
+                1,
+                "limitKind",
+                "message-rate",
+                "limitValue",
+                1_000_000);
+        log.command("ProtectionRequest", "instrumentId", 1, "collar", 50, "dynamicBand", 50);
         for (int i = 0; i < 50; i++) {
             log.order(1, 1, 1 + i, Side.BUY, 900 - i, 10, TimeInForce.GTC);
         }

@@ -13,6 +13,7 @@ import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AlertCancelRequestEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
 import org.tallystick.codecs.entry.BlockHashEncoder;
+import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
@@ -22,6 +23,8 @@ import org.tallystick.codecs.entry.KeyListRequestEncoder;
 import org.tallystick.codecs.entry.KeyRegistrationEncoder;
 import org.tallystick.codecs.entry.KeyRevocationEncoder;
 import org.tallystick.codecs.entry.ListRequestEncoder;
+import org.tallystick.codecs.entry.MassCancelRequestEncoder;
+import org.tallystick.codecs.entry.MassQuoteEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
 import org.tallystick.codecs.entry.NewAlertEncoder;
@@ -29,6 +32,7 @@ import org.tallystick.codecs.entry.NewOrderExtendedEncoder;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
+import org.tallystick.codecs.entry.OrderEntryEncoder;
 import org.tallystick.codecs.entry.OrderMassCancelRequestEncoder;
 import org.tallystick.codecs.entry.OrderReduceRequestEncoder;
 import org.tallystick.codecs.entry.OrderStatusRequestEncoder;
@@ -42,11 +46,13 @@ import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -58,6 +64,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.engine.block.Blocks;
+import org.tallystick.engine.request.Step;
 
 /**
  * A log for an engine, as bytes: encodes the messages of clients, numbers them, and keeps every input, so that it can be
@@ -401,16 +408,28 @@ final class EngineFixture {
 
     /** A bid of one lot that expires in a distant year. */
     EngineFixture goodTillDate(int instrument, long clOrdId, long price, String text) {
+        return extended(
+                ACCOUNT,
+                instrument,
+                clOrdId,
+                order -> order.price(price)
+                        .expireTime(2 * START_NS)
+                        .timeInForce(TimeInForce.GTD)
+                        .clOrdText(text));
+    }
+
+    /** A bid of one lot without a price, unless the change says otherwise. */
+    private EngineFixture extended(int account, int instrument, long clOrdId, Consumer<OrderEntryEncoder> change) {
         NewOrderExtendedEncoder message = new NewOrderExtendedEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
-        message.accountId(ACCOUNT)
+        message.accountId(account)
                 .order()
                 .clOrdId(clOrdId)
-                .price(price)
+                .price(ABSENT)
                 .orderQty(1)
                 .stopPx(ABSENT)
                 .displayQty(ABSENT)
-                .expireTime(2 * START_NS)
+                .expireTime(ABSENT)
                 .minQty(ABSENT)
                 .trailOffset(ABSENT)
                 .pegOffset(ABSENT)
@@ -418,13 +437,14 @@ final class EngineFixture {
                 .instrumentId(instrument)
                 .side(Side.BUY)
                 .ordType(OrdType.LIMIT)
-                .timeInForce(TimeInForce.GTD)
+                .timeInForce(TimeInForce.GTC)
                 .trailUnit(TrailUnit.NULL_VAL)
                 .pegType(PegType.NULL_VAL)
                 .selfTradePrevention(SelfTradePrevention.NULL_VAL)
-                .clOrdText(text)
+                .clOrdText("")
                 .flags()
                 .clear();
+        change.accept(message.order());
         return send(message.encodedLength());
     }
 
@@ -520,6 +540,75 @@ final class EngineFixture {
                 .instrumentId(Integer.MIN_VALUE)
                 .side(Side.NULL_VAL);
         return send(message.encodedLength());
+    }
+
+    /** An operator command; the names of its fields and their values, as a user would write them, follow in turn. */
+    EngineFixture command(String name, Object... fields) {
+        OperatorCommand command = OperatorCommand.of(name);
+        for (int i = 0; i < fields.length; i += 2) {
+            command.set((String) fields[i], String.valueOf(fields[i + 1]));
+        }
+        return command(command);
+    }
+
+    EngineFixture command(OperatorCommand command) {
+        int length = command.encode(buffer, 0);
+        fill(new CommandHeaderEncoder().wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH));
+        return send(length - MessageHeaderEncoder.ENCODED_LENGTH);
+    }
+
+    EngineFixture calendar(String name, long fromNs, List<Step> steps) {
+        CalendarRequestEncoder message = new CalendarRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        CalendarRequestEncoder.StepsEncoder group =
+                message.calendar(name).fromTime(fromNs).stepsCount(steps.size());
+        steps.forEach(step -> group.next()
+                .stepTime(step.timeNs())
+                .randomEndSeconds(step.randomEndSeconds())
+                .phase(step.phase()));
+        return send(message.encodedLength());
+    }
+
+    /** One lot on each side. */
+    EngineFixture quote(int account, long quoteId, long bid, long ask) {
+        MassQuoteEncoder message = new MassQuoteEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        message.accountId(account).quoteId(quoteId).flags().clear();
+        message.quotesCount(1)
+                .next()
+                .instrumentId(INSTRUMENT)
+                .bidPx(bid)
+                .bidQty(1)
+                .askPx(ask)
+                .askQty(1);
+        return send(message.encodedLength());
+    }
+
+    /** All orders of the sender's participant, unless the change says otherwise. */
+    EngineFixture cancelWhere(Consumer<MassCancelRequestEncoder> change) {
+        MassCancelRequestEncoder message = new MassCancelRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        int none = Integer.MIN_VALUE;
+        message.massCancelId(ABSENT)
+                .participantId(none)
+                .accountId(none)
+                .targetSessionId(none)
+                .instrumentId(none);
+        message.side(Side.NULL_VAL)
+                .allParticipants((short) 0)
+                .idKind(OrderIdKind.NULL_VAL)
+                .idsCount(0);
+        change.accept(message);
+        return send(message.encodedLength());
+    }
+
+    /** One lot that follows the best bid. */
+    EngineFixture peg(int account, long clOrdId) {
+        return extended(
+                account,
+                INSTRUMENT,
+                clOrdId,
+                order -> order.ordType(OrdType.PEGGED).pegType(PegType.BID));
     }
 
     private void fill(CommandHeaderEncoder of) {

@@ -7,14 +7,17 @@ import static org.tallystick.engine.EngineFixture.CONNECTION;
 import static org.tallystick.engine.EngineFixture.INSTRUMENT;
 import static org.tallystick.engine.EngineFixture.TOKEN;
 
+import java.util.EnumSet;
 import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.PriceCondition;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
@@ -22,6 +25,8 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.index.RequestWindow;
 import org.tallystick.engine.request.KeyedRequest;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.request.Step;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.ReportRing;
@@ -42,7 +47,7 @@ class MemoryNeedTest {
 
     @BeforeEach
     void open() {
-        log.rulesVersion = 2;
+        log.rulesVersion = 3;
         log.maxOpenOrders = ORDERS;
         log.ringBytesPerSession = RingBudget.MIN_CAPACITY;
         log.ringBytesTotal = 1 << 30;
@@ -53,6 +58,7 @@ class MemoryNeedTest {
         log.negotiate(CONNECTION, 1, TOKEN, "OPS", "main");
         log.establish(CONNECTION, 1, TOKEN, 1);
         log.sessions = 1;
+        log.command("SharesRequest", "reservePercent", 0, "guaranteedPercent", 0);
         log.account(ACCOUNT, "").instrument(INSTRUMENT, "ABC").phase(INSTRUMENT, TradingPhase.CONTINUOUS);
         apply();
     }
@@ -161,6 +167,44 @@ class MemoryNeedTest {
         long bytes = growth(count, i -> log.alert(ACCOUNT, INSTRUMENT, PriceCondition.AT_OR_ABOVE, i + 1));
         assertEquals(count, engine.venue().alerts().lastId());
         assertEstimate("alerts", bytes, count, MemoryNeed::ofAlerts);
+    }
+
+    @Test
+    void shouldCoverLimits() {
+        int count = 200;
+        growth(count, i -> log.participant(i + 2, name(i), Participant.TRADER).account(i + 2, i + 2, ""));
+        IntConsumer limits = i -> {
+            for (LimitKind kind : EnumSet.range(LimitKind.MESSAGE_RATE, LimitKind.DAY_VALUE)) {
+                log.command(
+                        "LimitRequest",
+                        "participantId",
+                        i + 2,
+                        "accountId",
+                        i + 2,
+                        "instrumentId",
+                        INSTRUMENT,
+                        "limitKind",
+                        kind,
+                        "limitValue",
+                        5);
+            }
+        };
+        assertEstimate("limits", growth(count, limits), count, MemoryNeed::ofLimitSets);
+    }
+
+    @Test
+    void shouldCoverCalendars() {
+        int each = MessageLimits.MAX_STEPS_PER_MESSAGE;
+        long bytes = growth(20, i -> {
+            long from = 2 * EngineFixture.START_NS + (long) i * each;
+            log.calendar(
+                    "year",
+                    from,
+                    LongStream.range(from, from + each)
+                            .mapToObj(time -> new Step(time, Owner.NO_ID, TradingPhase.CLOSED))
+                            .toList());
+        });
+        assertEstimate("steps", bytes, 20 * each, MemoryNeed::ofSteps);
     }
 
     @Test

@@ -6,10 +6,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.entry.CommandHeaderEncoder;
-import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.engine.EngineFixture.Sender;
@@ -94,16 +90,7 @@ final class SessionStory {
 
     /** The operator sends a command. */
     void operate(OperatorCommand command) {
-        byte[] bytes = new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH];
-        UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-        int length = command.encode(buffer, 0);
-        new CommandHeaderEncoder()
-                .wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH)
-                .token(log.operator.token)
-                .clientSeq(++log.operator.clientSeq)
-                .transactTime(log.timeNs)
-                .sessionId(log.operator.sessionId);
-        log.raw(log.operator.connectionId, Arrays.copyOf(bytes, length));
+        log.as(log.operator).command(command);
     }
 
     /** The events of a removal. */
