@@ -36,6 +36,7 @@ import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.MassQuote;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Accounts;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
@@ -130,8 +131,12 @@ final class CommandDispatcher {
                 reason = setAlert(session, newAlert.wrap(buffer, body, blockLength, version));
             case AlertCancelRequestDecoder.TEMPLATE_ID ->
                 reason = cancelAlert(session, alertCancel.wrap(buffer, body, blockLength, version));
-            case MassQuoteDecoder.TEMPLATE_ID ->
-                reason = quote(session, massQuote.wrap(buffer, body, blockLength, version));
+            case MassQuoteDecoder.TEMPLATE_ID -> {
+                Problem problem = quote(session, massQuote.wrap(buffer, body, blockLength, version));
+                if (problem != null) {
+                    events.commandRejected(session.id(), templateId, EventSink.NO_ENTITY, problem);
+                }
+            }
             default -> {
                 if (ControlCommands.include(templateId)) {
                     controls.dispatch(session, templateId, buffer, body);
@@ -145,7 +150,7 @@ final class CommandDispatcher {
         }
     }
 
-    private RejectReason quote(Session session, MassQuoteDecoder message) {
+    private Problem quote(Session session, MassQuoteDecoder message) {
         quote.sessionId = session.id();
         quote.accountId = message.accountId();
         quote.quoteId = message.quoteId();
@@ -154,7 +159,7 @@ final class CommandDispatcher {
         MassQuoteDecoder.QuotesDecoder quotes = message.quotes();
         quote.count = quotes.count();
         if (reason != RejectReason.NONE || quote.count == 0 || quote.count > MessageLimits.MAX_QUOTES) {
-            return reason == RejectReason.NONE ? RejectReason.BAD_GROUP : reason;
+            return reason == RejectReason.NONE ? new Problem(RejectReason.BAD_GROUP, "quotes") : Problem.of(reason);
         }
         for (int i = 0; i < quote.count; i++) {
             quote.instrumentIds[i] = quotes.next().instrumentId();

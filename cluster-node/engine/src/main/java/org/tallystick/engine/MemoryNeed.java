@@ -64,11 +64,11 @@ public final class MemoryNeed {
     private static final long REQUEST_KEY_BYTES = 80 + INDEX_BYTES;
 
     /** With all its limits. */
-    private static final long LIMIT_SET_BYTES = 1_400;
+    private static final long LIMIT_SET_BYTES = 2_048;
 
     private static final long BLOCK_BYTES = 192;
     private static final long CANCEL_JOB_BYTES = 160;
-    private static final long STEP_BYTES = 48;
+    private static final long STEP_BYTES = 56;
 
     private MemoryNeed() {}
 

@@ -29,6 +29,7 @@ class LimitsTest {
                 .toArray();
         log.as(log.operator).command("LimitRequest", fields).as(alice);
         scenario.skip();
+        scenario.reports(alice.sessionId);
     }
 
     private void bid(long clOrdId, long price, long quantity) {

@@ -18,6 +18,7 @@ import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.MassQuote;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.Shares;
@@ -265,8 +266,8 @@ public final class Exchange {
         return reason;
     }
 
-    /** A mass quote with at least one instrument; answers why it is refused as a whole, or {@code NONE}. */
-    public RejectReason quote(MassQuote quote) {
+    /** A mass quote with at least one instrument; answers why it is refused as a whole, or null. */
+    public Problem quote(MassQuote quote) {
         return quotes.apply(quote);
     }
 

@@ -11,6 +11,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.MassQuote;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.request.Problem;
 
 /** Applies mass quotes. The sides are orders, which {@link LiveOrders} finds by account, instrument and side. */
 final class Quotes {
@@ -41,10 +42,10 @@ final class Quotes {
         this.events = events;
     }
 
-    RejectReason apply(MassQuote quote) {
-        RejectReason reason = check(quote);
-        if (reason != RejectReason.NONE) {
-            return reason;
+    Problem apply(MassQuote quote) {
+        Problem problem = check(quote);
+        if (problem != null) {
+            return problem;
         }
         accepted.clear();
         hasBreach = false;
@@ -60,20 +61,20 @@ final class Quotes {
             executions.place(instrument, accepted.getInt(i));
             instrument.touched();
         }
-        return RejectReason.NONE;
+        return null;
     }
 
-    private static RejectReason check(MassQuote quote) {
+    private static Problem check(MassQuote quote) {
         for (int i = 1; i < quote.count; i++) {
             for (int other = 0; other < i; other++) {
                 if (quote.instrumentIds[i] == quote.instrumentIds[other]) {
-                    return RejectReason.DUPLICATE_ID;
+                    return new Problem(RejectReason.DUPLICATE_ID, "instrumentId");
                 }
             }
         }
         return quote.quoteId - 1 > MessageLimits.MAX_CL_ORD_ID - 2L * quote.count
-                ? RejectReason.BAD_VALUE
-                : RejectReason.NONE;
+                ? new Problem(RejectReason.BAD_VALUE, "quoteId")
+                : null;
     }
 
     private void apply(MassQuote quote, int bid) {
