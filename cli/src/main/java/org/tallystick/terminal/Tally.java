@@ -32,6 +32,7 @@ import org.tallystick.terminal.log.LogCommand;
 import org.tallystick.terminal.order.AlertCommand;
 import org.tallystick.terminal.order.OrderCommand;
 import org.tallystick.terminal.reference.AccountCommand;
+import org.tallystick.terminal.reference.CalendarCommand;
 import org.tallystick.terminal.reference.DictionaryCommand;
 import org.tallystick.terminal.reference.InstrumentCommand;
 import org.tallystick.terminal.reference.ParticipantCommand;
@@ -57,6 +58,7 @@ import picocli.CommandLine.TypeConversionException;
             AlertCommand.class,
             BenchCommand.class,
             BookCommand.class,
+            CalendarCommand.class,
             ClusterCommand.class,
             DemoCommand.class,
             FlowCommand.class,

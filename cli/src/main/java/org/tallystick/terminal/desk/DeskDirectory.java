@@ -13,16 +13,25 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.protection.Block;
+import org.tallystick.client.protection.Limit;
+import org.tallystick.client.protection.Protection;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedBlockDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
+import org.tallystick.codecs.entry.ListedStepDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -92,6 +101,16 @@ public final class DeskDirectory {
                         .map(each -> new FirmAccount(each.accountId(), each.participantId(), each.name()))
                         .toList();
             case SESSIONS -> page.all(ListedSessionStateDecoder::new);
+            case LIMITS ->
+                page.all(ListedLimitDecoder::new).stream().map(Limit::of).toList();
+            case BLOCKS ->
+                page.all(ListedBlockDecoder::new).stream().map(Block::of).toList();
+            case PROTECTIONS ->
+                page.all(ListedProtectionDecoder::new).stream()
+                        .map(Protection::of)
+                        .toList();
+            case SCHEDULE ->
+                page.all(ListedStepDecoder::new).stream().map(ScheduledStep::of).toList();
             case ALERTS -> page.all(AlertReportDecoder::new);
             default -> page.all(ExecutionReportDecoder::new);
         };
@@ -206,6 +225,38 @@ public final class DeskDirectory {
                     "Several accounts are called " + name + ". Say whose, as in " + found.get(0));
         }
         return all.get(found.get(0));
+    }
+
+    /** An account of a participant, by NAME or OWNER/NAME. */
+    public FirmAccount account(Firm owner, String name) {
+        List<FirmAccount> all = accounts().stream()
+                .filter(each -> each.participantId == owner.id)
+                .toList();
+        String prefix = owner.name + '/';
+        boolean hasOwner = name.startsWith(prefix)
+                && all.stream().noneMatch(each -> each.label().equals(name));
+        return named(
+                all,
+                FirmAccount::label,
+                hasOwner ? name.substring(prefix.length()) : name,
+                "account",
+                RejectReason.UNKNOWN_ACCOUNT);
+    }
+
+    /** A session of a participant, by its name or its number. A name comes first, because it may consist of digits. */
+    public ListedSessionStateDecoder session(Firm owner, String name) {
+        List<ListedSessionStateDecoder> all =
+                desk.list(ListKind.SESSIONS, ListedSessionStateDecoder.class, each -> each.participantId() == owner.id);
+        return Stream.concat(
+                        all.stream().filter(each -> each.name().equals(name)),
+                        all.stream()
+                                .filter(each ->
+                                        Integer.toString(each.targetSessionId()).equals(name)))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(
+                        RejectReason.UNKNOWN_SESSION,
+                        owner.name + " has no session '" + name + "'. See 'tally participant sessions " + owner.name
+                                + "'."));
     }
 
     /** An own account; for null the default one. An operator without any gets the anonymous one. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
+import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestClient;
@@ -186,14 +187,24 @@ public final class TerminalSession implements AutoCloseable {
                     .filter(isWanted)
                     .toList();
         }
+        return list(ExchangeCommands.NO_ID, kind, type, isWanted, Integer.MAX_VALUE);
+    }
+
+    /** The first entries of an instrument's list. */
+    public <T> List<T> list(ListKind kind, int instrumentId, Class<T> type, int most) {
+        return list(instrumentId, kind, type, entry -> true, most);
+    }
+
+    private <T> List<T> list(int instrumentId, ListKind kind, Class<T> type, Predicate<T> isWanted, int most) {
         List<T> entries = new ArrayList<>();
-        Listing listing = session.listing().begin(kind);
-        while (!listing.isComplete()) {
+        Listing listing = session.listing().begin(kind).instrument(instrumentId);
+        while (!listing.isComplete() && entries.size() < most) {
             RequestOutcome page = ask(listing::requestPage);
             bounds.check(page, "CommandRejected", "The exchange gives no list.");
             DeskDirectory.entries(kind, page).stream()
                     .map(type::cast)
                     .filter(isWanted)
+                    .limit(most - entries.size())
                     .forEach(entries::add);
             listing.advance(page.first(ListEndDecoder::new));
         }
@@ -336,6 +347,11 @@ public final class TerminalSession implements AutoCloseable {
                 .with("participant.name", participant)
                 .with("session.participantId", participant)
                 .with("participant.roles", String.join(", ", directory.self().roleNames()));
+    }
+
+    /** The version of the rules that the exchange follows. */
+    public int rulesVersion() {
+        return rulesVersion;
     }
 
     /** Ends the command if the exchange follows older rules than these. */

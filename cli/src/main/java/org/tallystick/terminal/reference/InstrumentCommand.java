@@ -1,6 +1,7 @@
 package org.tallystick.terminal.reference;
 
 import java.util.List;
+import java.util.function.IntFunction;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
@@ -10,6 +11,7 @@ import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.console.CommandGroup;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -24,12 +26,19 @@ import picocli.CommandLine.Parameters;
 /** {@code tally instrument}. */
 @Command(
         name = "instrument",
-        description = "Adds and shows instruments, and sets their trading phases.",
+        description = "Adds and shows instruments, and sets their phases and protection.",
         subcommands = {
             InstrumentCommand.Add.class,
             InstrumentCommand.ListAll.class,
             InstrumentCommand.Show.class,
-            PhaseCommand.class
+            PhaseCommand.class,
+            PhaseCommand.EndAuction.class,
+            ProtectCommand.class,
+            ProtectCommand.ListAll.class,
+            OverrideCommands.Halt.class,
+            OverrideCommands.Resume.class,
+            OverrideCommands.Schedule.class,
+            OverrideCommands.Step.class
         })
 public final class InstrumentCommand extends CommandGroup {
     private static JsonFields json(Tradable instrument) {
@@ -56,6 +65,7 @@ public final class InstrumentCommand extends CommandGroup {
             },
             footer = {
                 "  tally instrument add ABC",
+                "  tally instrument add ABC --protect --reference 10.00 --calendar equities",
                 "  tally instrument add BTC-USD --tick 0.50 --lot 0.0001 --phase pre-open"
             })
     static final class Add extends DeskCommand {
@@ -83,7 +93,25 @@ public final class InstrumentCommand extends CommandGroup {
         private String description = "";
 
         @Option(names = "--phase", paramLabel = "PHASE", description = "Its first phase; default: continuous.")
-        private String phaseText = "continuous";
+        private String phaseText;
+
+        @Option(
+                names = "--protect",
+                description =
+                        "Set a collar, price bands and a volatility auction, as 'instrument protect --defaults' does.")
+        private boolean protects;
+
+        @Option(
+                names = "--reference",
+                paramLabel = "PRICE",
+                description = "With --protect: the price around which they lie until the first trade.")
+        private String reference;
+
+        @Option(
+                names = "--calendar",
+                paramLabel = "CALENDAR",
+                description = "A loaded calendar, which sets its phases.")
+        private String calendar;
 
         @Override
         protected boolean givesGenesis() {
@@ -94,7 +122,7 @@ public final class InstrumentCommand extends CommandGroup {
         protected int run() {
             checkName("symbol", symbol);
             checkText("--description", description, MessageLimits.MAX_DESCRIPTION_LENGTH);
-            TradingPhase phase = PhaseCommand.phase(phaseText);
+            TradingPhase phase = firstPhase();
             int priceDecimals = decimals(tickText);
             int qtyDecimals = decimals(lotText);
             long tick = positive("--tick", tickText, priceDecimals);
@@ -109,6 +137,20 @@ public final class InstrumentCommand extends CommandGroup {
                     "--min-qty and --max-qty: expected multiples of the lot " + lotText);
             check(min <= max, "--max-qty " + maxText + " is below the smallest order");
             InstrumentKind kind = isSpread ? InstrumentKind.SPREAD : InstrumentKind.SPOT;
+            IntFunction<Tradable> planned = number -> new Tradable(
+                    number,
+                    symbol,
+                    description,
+                    kind,
+                    priceDecimals,
+                    qtyDecimals,
+                    tick,
+                    lot,
+                    min,
+                    max,
+                    phase,
+                    ExchangeCommands.ABSENT);
+            checkControls(planned.apply(0));
             int id = directory()
                     .add(
                             "instrument",
@@ -132,26 +174,59 @@ public final class InstrumentCommand extends CommandGroup {
                         RejectReason.DUPLICATE_ID,
                         symbol + " exists already. See 'tally instrument show " + symbol + "'.");
             }
-            Tradable added = new Tradable(
-                    id,
-                    symbol,
-                    description,
-                    kind,
-                    priceDecimals,
-                    qtyDecimals,
-                    tick,
-                    lot,
-                    min,
-                    max,
-                    phase,
-                    ExchangeCommands.ABSENT);
-            if (phase != TradingPhase.CLOSED) {
-                PhaseCommand.set(desk(), added, phase);
+            return open(planned.apply(id));
+        }
+
+        private TradingPhase firstPhase() {
+            check(reference == null || protects, "--reference needs --protect");
+            if (calendar == null) {
+                return phaseText == null ? TradingPhase.CONTINUOUS : PhaseCommand.phase(phaseText);
             }
-            return isJson()
-                    ? print(json(added))
-                    : print("added " + symbol + ": tick " + added.priceText(tick) + ", lot " + added.quantityText(lot)
-                            + ", phase " + Wording.word(phase));
+            checkName("calendar", calendar);
+            check(phaseText == null, "--phase and --calendar exclude each other: the calendar sets the phase");
+            return TradingPhase.CLOSED;
+        }
+
+        /** An instrument cannot be removed, so what could fail afterwards is checked first. */
+        private void checkControls(Tradable planned) {
+            if (reference != null) {
+                check(
+                        Amounts.price(planned, reference) > 0 || isSpread,
+                        "--reference " + reference + ": expected a price above 0");
+            }
+            if (protects || calendar != null) {
+                desk().requireRules(OperatorRequest.CONTROL_RULES);
+            }
+        }
+
+        /** The protection comes before the first phase, so that no order is without it. */
+        private int open(Tradable added) {
+            if (protects) {
+                ProtectCommand.protect(desk(), added, reference);
+            }
+            if (calendar != null) {
+                OverrideCommands.Schedule.follow(
+                        desk(),
+                        added,
+                        calendar,
+                        symbol + " was added, and stays closed until 'tally instrument schedule' gives it a calendar.");
+            } else if (added.phase() != TradingPhase.CLOSED) {
+                PhaseCommand.set(desk(), added, added.phase());
+            }
+            Tradable now = calendar == null ? added : directory().instrument(symbol);
+            ProtectionView view = ProtectionView.of(desk(), now);
+            if (isJson()) {
+                return print(view.addTo(json(now)));
+            }
+            print("added " + symbol + ": tick " + now.priceText(now.tickSize()) + ", lot "
+                    + now.quantityText(now.lotSize()) + ", phase " + Wording.word(now.phase()));
+            if (protects || calendar != null) {
+                view.addTo(new TextTable("", "")).lines("").stream().skip(1).forEach(line -> say("  %s", line));
+            }
+            if (!protects) {
+                warn(symbol + " is unprotected: no collar, no price bands. See 'tally instrument protect --help'.");
+            }
+            return ExitCodes.DONE;
         }
 
         private static int decimals(String step) {
@@ -194,7 +269,7 @@ public final class InstrumentCommand extends CommandGroup {
 
     @Command(
             name = "show",
-            description = "Shows an instrument, and what an uncross would do.",
+            description = "Shows an instrument, its protection, its next phase, and what an uncross would do.",
             footer = "  tally instrument show ABC")
     static final class Show extends DeskCommand {
         @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
@@ -205,8 +280,9 @@ public final class InstrumentCommand extends CommandGroup {
             Tradable it = directory().instrument(symbol);
             Inbox.Indication auction = Inbox.Indication.of(
                     desk().ask(() -> desk().session().indicative(it.id())).first(AuctionIndicativeDecoder::new));
+            ProtectionView view = ProtectionView.of(desk(), it);
             if (isJson()) {
-                return print(json(it).put("indicative", auction == null ? null : auction.json(it)));
+                return print(view.addTo(json(it).put("indicative", auction == null ? null : auction.json(it))));
             }
             TextTable table = new TextTable("symbol", symbol);
             if (!it.description().isEmpty()) {
@@ -222,7 +298,10 @@ public final class InstrumentCommand extends CommandGroup {
             if (auction != null && auction.volume() > 0) {
                 table.row("indicative", auction.text(it));
             }
-            return print(table, "", "symbol", symbol);
+            if (!view.isProtected()) {
+                table.row("protection", "none");
+            }
+            return print(view.addTo(table), "", "symbol", symbol);
         }
     }
 }

@@ -3,33 +3,56 @@ package org.tallystick.terminal.reference;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.protection.Owner;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.schema.Reasons;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Scope;
 import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.ReasonFacts;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 
 /** An operator command as it was typed. Words and numbers are checked at once, names and amounts when it is sent. */
 final class OperatorRequest {
+    /** The version of the rules that brought limits, protection and schedules. */
+    static final int CONTROL_RULES = 3;
+
     private final OperatorCommand command;
     private final Map<CommandParameter, String> namesAndAmounts = new HashMap<>();
     private Tradable instrument;
+    private String ownerName;
 
     OperatorRequest(CommandDefinition definition) {
         command = new OperatorCommand(definition);
     }
 
+    OperatorRequest(String message) {
+        this(DataDictionary.operatorCommand(message));
+    }
+
     /** A request about an instrument that was already looked up. */
     OperatorRequest(String message, Tradable instrument) {
-        this(DataDictionary.operatorCommand(message));
+        this(message);
         this.instrument = instrument;
         command.set("instrumentId", instrument.id());
+    }
+
+    /** Sets whose limit or block it is. */
+    OperatorRequest of(Owner owner, String participant) {
+        ownerName = participant;
+        command.set("participantId", owner.participantId())
+                .set("accountId", owner.scope() == Scope.ACCOUNT ? owner.accountId() : OperatorCommand.ABSENT)
+                .set("targetSessionId", owner.scope() == Scope.SESSION ? owner.sessionId() : OperatorCommand.ABSENT);
+        return this;
     }
 
     OperatorRequest set(String field, String typed) {
@@ -52,6 +75,9 @@ final class OperatorRequest {
 
     /** Sends it and waits. A refusal ends the command, with {@code lead} before its reason. */
     void send(TerminalSession desk, String lead) {
+        if (command.definition().rules() >= CONTROL_RULES) {
+            desk.requireRules(command.definition().rules());
+        }
         ReasonFacts facts = desk.facts().needsRules(command.definition().rules());
         for (CommandParameter parameter : command.definition().parameters()) {
             String typed = namesAndAmounts.get(parameter);
@@ -62,17 +88,39 @@ final class OperatorRequest {
             facts.with("command." + parameter.wire().name(), understood(parameter));
         }
         long firstSeq = desk.eventSeq() + 1;
-        RequestOutcome answer = desk.request(
-                () -> desk.session().command(command),
-                () -> isShown()
-                        ? "instrument show " + instrument.symbol()
-                        : "watch --topic all --once --from-seq " + firstSeq);
-        (instrument == null ? facts : facts.of(instrument)).check(answer, "CommandRejected", lead);
+        RequestOutcome answer = desk.request(() -> desk.session().command(command), () -> findOut(firstSeq));
+        check(instrument == null ? facts : facts.of(instrument), command.definition(), answer, lead);
     }
 
-    /** Whether {@code instrument show} tells what became of it. */
-    private boolean isShown() {
-        return "instrument phase".equals(command.definition().terminal());
+    /** Ends the command if the exchange refused it, with the cause and the field that is to blame. */
+    static void check(ReasonFacts facts, CommandDefinition definition, RequestOutcome answer, String lead) {
+        if (answer.status() != RequestOutcome.Status.REFUSED) {
+            return;
+        }
+        RejectReason reason = answer.reason();
+        Optional<CommandParameter> blamed = definition.parameters().stream()
+                .filter(each -> each.wire().name().equals(answer.badField()))
+                .findFirst();
+        String field = blamed.map(CommandParameter::terminal).orElse(answer.badField());
+        String message = definition.message().name();
+        String cause = facts.with("field", field)
+                .sentence(Reasons.has(message, reason.name()) ? message : "CommandRejected", reason);
+        String hint = blamed.filter(each -> reason == RejectReason.BAD_VALUE)
+                .map(each -> " " + each.description() + ".")
+                .orElse(field == null || cause.contains(field) ? "" : " Field: " + field + ".");
+        throw new CommandFailure(reason, lead + " " + cause + hint);
+    }
+
+    /** The command that tells what became of it. */
+    private String findOut(long firstSeq) {
+        if (ownerName != null) {
+            return "participant limits " + ownerName;
+        }
+        boolean isShown = instrument != null
+                && command.definition()
+                        .terminal()
+                        .matches("instrument (phase|end-auction|halt|resume|protect|reference|schedule|step)");
+        return isShown ? "instrument show " + instrument.symbol() : "watch --topic all --once --from-seq " + firstSeq;
     }
 
     private long lookUp(TerminalSession desk, CommandParameter parameter, String typed) {

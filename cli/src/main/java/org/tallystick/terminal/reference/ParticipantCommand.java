@@ -22,6 +22,11 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             ParticipantCommand.Add.class,
             ParticipantCommand.ListAll.class,
+            LimitCommands.SetLimit.class,
+            LimitCommands.ListLimits.class,
+            LimitCommands.BlockOwner.class,
+            LimitCommands.Kill.class,
+            LimitCommands.Release.class,
             SessionCommands.ListAll.class,
             SessionCommands.Remove.class
         })

@@ -1,20 +1,10 @@
 package org.tallystick.terminal.reference;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.agrona.DirectBuffer;
-import org.tallystick.client.EventHandler;
-import org.tallystick.client.EventStreamException;
-import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.trading.Tradable;
-import org.tallystick.codecs.events.AuctionUncrossedDecoder;
-import org.tallystick.codecs.events.FrameHeaderDecoder;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
@@ -27,15 +17,15 @@ import picocli.CommandLine.Parameters;
         name = "phase",
         description = {
             "Sets the trading phase, or uncrosses an auction.",
-            "Orders rest without matching in pre-open and in the auctions. Closing ends the day orders."
+            "Orders rest without matching in pre-open and in the auctions. Closing ends the day orders.",
+            "With --uncross and a phase, a call ends in one command, so no order comes between."
         },
         footer = {
             "  tally instrument phase ABC halted",
             "  tally instrument phase ABC opening-auction",
             "  tally instrument phase ABC continuous --uncross"
         })
-final class PhaseCommand extends DeskCommand {
-    private record Uncrossed(String price, String volume, int trades) {}
+final class PhaseCommand extends UncrossingCommand {
 
     @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument.")
     private String symbol;
@@ -81,13 +71,20 @@ final class PhaseCommand extends DeskCommand {
         check(price == null || uncrosses, "--price needs --uncross");
         TradingPhase wanted = phaseText == null ? null : phase(phaseText);
         Tradable instrument = directory().instrument(symbol);
+        if (uncrosses
+                && price == null
+                && wanted != null
+                && CallPhases.include(instrument.phase())
+                && desk().rulesVersion() >= OperatorRequest.CONTROL_RULES) {
+            return endCall(instrument, wanted);
+        }
         long seqBefore = desk().eventSeq();
         if (uncrosses) {
             new OperatorRequest("UncrossRequest", instrument)
                     .set("price", price)
                     .send(desk(), symbol + " was not uncrossed.");
         }
-        // The phase follows at once, before new orders cross the book again.
+        // Outside a call, at a stated price and under older rules these are two commands, so the phase follows at once.
         CommandFailure failure = null;
         try {
             if (wanted != null) {
@@ -103,55 +100,27 @@ final class PhaseCommand extends DeskCommand {
         if (failure != null) {
             return fail(json, failure);
         }
-        TradingPhase now = wanted == null ? instrument.phase() : wanted;
-        return isJson()
-                ? print(json.put("phase", now).put("previousPhase", instrument.phase()))
-                : print(symbol + ": " + Wording.word(now)
-                        + (now == instrument.phase() ? "" : ", was " + Wording.word(instrument.phase())));
+        return tellPhase(instrument, wanted == null ? instrument.phase() : wanted, json);
     }
 
-    /** The answer to an uncross has no result; its event has. */
-    private void tellUncross(Tradable instrument, long seqBefore, JsonFields json) {
-        List<Uncrossed> results = new ArrayList<>();
-        EventHandler handler = new EventHandler() {
-            private boolean isOwn;
+    @Command(
+            name = "end-auction",
+            description = {"Uncrosses, and begins the next phase in the same step."},
+            footer = {"  tally instrument end-auction ABC", "  tally instrument end-auction ABC --phase halted"})
+    static final class EndAuction extends UncrossingCommand {
+        @Parameters(paramLabel = "SYMBOL", description = "The instrument, which must be in a call.")
+        private String symbol;
 
-            @Override
-            public void onBegin(FrameHeaderDecoder frame) {
-                isOwn = frame.causeSessionId() == desk().session().sessionId();
-            }
+        @Option(
+                names = "--phase",
+                paramLabel = "PHASE",
+                description = "Default: closed after a closing auction, else continuous.")
+        private String phaseText;
 
-            @Override
-            public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-                if (isOwn && templateId == AuctionUncrossedDecoder.TEMPLATE_ID) {
-                    AuctionUncrossedDecoder event = new AuctionUncrossedDecoder()
-                            .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-                    results.add(new Uncrossed(
-                            Amounts.priceOrNull(instrument, event.price()),
-                            instrument.quantityText(event.volume()),
-                            Math.toIntExact(event.tradeCount())));
-                }
-            }
-        };
-        try (EventStreamReader events =
-                new EventStreamReader(desk().exchange().eventStreamConfig().startAt(seqBefore + 1), handler)) {
-            desk().read(events::poll, events::nextSeq, () -> !results.isEmpty());
-        } catch (CommandFailure | EventStreamException e) {
-            warn(symbol + " was uncrossed, but the result could not be read. " + e.getMessage());
-            return;
-        }
-        Uncrossed result = results.get(0);
-        json.put(
-                "uncross",
-                new JsonFields()
-                        .put("price", result.price)
-                        .put("volume", result.volume)
-                        .put("trades", result.trades));
-        if (!isJson()) {
-            print(symbol + " uncrossed: "
-                    + (result.trades == 0
-                            ? "nothing traded"
-                            : result.volume + " at " + result.price + " in " + Wording.count(result.trades, "trade")));
+        @Override
+        protected int run() {
+            TradingPhase wanted = phaseText == null ? null : phase(phaseText);
+            return endCall(directory().instrument(symbol), wanted);
         }
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
 import org.tallystick.codecs.schema.CommandDefinition;
@@ -152,25 +151,12 @@ final class SessionCommands {
             check(isAllIdle == (session == null), "expected either a participant and a session, or --idle");
             check(isAllIdle || prefix == null, "--prefix needs --idle");
             check(participant != null || prefix != null && !prefix.isEmpty(), "--idle needs a participant or --prefix");
-            List<ListedSessionStateDecoder> all = sessions(desk(), participant);
+            desk().requireRules(REMOVAL.rules());
             return isAllIdle
-                    ? removeIdle(all.stream()
+                    ? removeIdle(sessions(desk(), participant).stream()
                             .filter(each -> prefix == null || each.name().startsWith(prefix))
                             .toList())
-                    : removeOne(find(all));
-        }
-
-        /** A name comes first, because it may consist of digits. */
-        private ListedSessionStateDecoder find(List<ListedSessionStateDecoder> all) {
-            return Stream.concat(
-                            all.stream().filter(each -> each.name().equals(session)),
-                            all.stream()
-                                    .filter(each -> Integer.toString(each.targetSessionId())
-                                            .equals(session)))
-                    .findFirst()
-                    .orElseThrow(() -> new CommandFailure(
-                            RejectReason.UNKNOWN_SESSION,
-                            participant + " has no session '" + session + "'. See 'tally " + findOut() + "'."));
+                    : removeOne(directory().session(directory().participant(participant), session));
         }
 
         private int removeOne(ListedSessionStateDecoder target) {

@@ -43,7 +43,16 @@ import picocli.CommandLine.ParameterException;
 /** Runs lines as commands on connections that stay. Between two commands, a thread of its own keeps them alive. */
 final class TradingShell implements AutoCloseable {
     static final List<String> COMMANDS = Stream.concat(
-                    Stream.of("order", "book", "watch", "alert", "instrument", "participant", "account", "keys"),
+                    Stream.of(
+                            "order",
+                            "book",
+                            "watch",
+                            "alert",
+                            "instrument",
+                            "participant",
+                            "account",
+                            "calendar",
+                            "keys"),
                     DictionaryCommand.byGroup().keySet().stream())
             .distinct()
             .toList();
@@ -66,6 +75,7 @@ final class TradingShell implements AutoCloseable {
             book ABC                     watch                        alert add|list|cancel
             instrument add|list|show     participant add|list
             account add|list|positions   keys ...
+            instrument protections       participant limits           calendar check|load|show
             %s
             as ALICE                     act for another participant from now on
             help COMMAND                 its options and examples

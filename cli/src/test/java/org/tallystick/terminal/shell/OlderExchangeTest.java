@@ -60,6 +60,8 @@ final class OlderExchangeTest {
             seat.type("instrument add ABC", "buy 10 ABC at 10", "replace 1 at 11")
                     .says("order 1: buy 10 ABC at 11.00");
             seat.type("buy 10 ABC at 10 id new").fails(1, "needs version 2");
+            seat.type("participant limits").fails(1, "needs version 3");
+            seat.type("instrument show ABC", "calendar show").says("no instrument follows");
         }
     }
 
@@ -71,6 +73,10 @@ final class OlderExchangeTest {
             seat.type("buy 10 ABC at 10 algo-id 7").fails(1, "needs version 3");
             seat.type("participant remove-session ALICE --idle").fails(1, "needs version 3");
             seat.type("buy 10 ABC at 10").says("order 1");
+            seat.type("instrument add NEW --protect").fails(1, "needs version 3");
+            seat.type("instrument halt ABC").fails(1, "needs version 3");
+            seat.type("instrument add NEW --phase pre-open", "instrument phase NEW continuous --uncross")
+                    .says("nothing traded", "was pre-open");
 
             Path data = dir.resolve("gateway");
             try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
