@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.door.ApiTokens;
@@ -24,8 +27,15 @@ public final class GatewayFixture implements AutoCloseable {
     private final List<Gateway> gateways = new CopyOnWriteArrayList<>();
 
     public GatewayFixture() {
-        setUp(market ->
-                market.instrument("ABC").participant("ALICE").participant("BOB").participant(OPERATOR, "main"));
+        this(Rules.NEWEST.version());
+    }
+
+    public GatewayFixture(int rulesVersion) {
+        GenesisParameters genesis =
+                GenesisParameters.of(System.nanoTime(), ClockMode.LOG, OPERATOR).rulesVersion(rulesVersion);
+        try (MarketSetup market = MarketSetup.on(admin(), genesis)) {
+            market.instrument("ABC").participant("ALICE").participant("BOB").participant(OPERATOR, "main");
+        }
     }
 
     public EmbeddedExchange exchange() {

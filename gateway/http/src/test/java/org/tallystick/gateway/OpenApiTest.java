@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -23,21 +24,35 @@ import org.tallystick.testing.WebClient;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenApiTest {
     private static final String BID = "{'side':'buy','type':'limit','qty':10,'limit':10,'oco':{'stopPrice':20}}";
-    private static final Map<String, String> BODIES = Map.of(
-            "makeOrder",
-            BID,
-            "replaceOrder",
-            "{'limit':11}",
-            "reduceOrder",
-            "{'qty':1}",
-            "cancelAfter",
-            "{'timeout':0}",
-            "makeAlert",
-            "{'triggerPrice':30}",
-            "selfTradeDefault",
-            "{'participant':'BOB','selfTradePrevention':'cancel_resting'}",
-            "setPhase",
-            "{'phase':'closing_auction'}");
+    private static final Map<String, String> BODIES = """
+            makeOrder BID
+            replaceOrder {'limit':11}
+            reduceOrder {'qty':1}
+            cancelAfter {'timeout':0}
+            makeAlert {'triggerPrice':30}
+            selfTradeDefault {'participant':'BOB','selfTradePrevention':'cancel_resting'}
+            setPhase {'phase':'closing_auction'}
+            massQuote {'quotes':[{'assetID':'ABC','bid':9,'bidQty':1,'ask':-1,'askQty':1}]}
+            protection {'collar':90,'dynamicBand':80,'staticBand':70,'minTicks':1,'auctionSeconds':9,'randomEndSeconds':1}
+            referencePrice {'price':11}
+            tradeBust {'tradeID':'TRADE'}
+            loadCalendar {'calendar':'all','text':'zone: UTC\\nweekdays: Mon-Sun\\nday:\\n00:00-23:00 continuous'}
+            schedule {'calendar':'all'}
+            step {'action':'skip'}
+            limit {'participant':'ALICE','account':'main','assetID':'ABC','limit':'day_value','value':5,'dayStartHour':6}
+            block {'participant':'ALICE'}
+            kill {'participant':'ALICE'}
+            release {'participant':'ALICE'}
+            sessionRemoval {'participant':'OPERATOR','session':'cancel-after'}
+            shares {'reservePercent':10,'guaranteedPercent':1}
+            """.replace("BID", BID)
+            .lines()
+            .map(line -> line.split(" ", 2))
+            .collect(Collectors.toMap(row -> row[0], row -> row[1]));
+
+    /** The phase that a command needs, where that is not continuous trading. */
+    private static final Map<String, String> PHASES =
+            Map.of("uncross", "closing_auction", "auctionEnd", "closing_auction", "resume", "halted");
 
     private final GatewayFixture fixture = new GatewayFixture();
     private final Gateway gateway = fixture.start();
@@ -74,10 +89,16 @@ class OpenApiTest {
     @Test
     void shouldDescribeWhatEveryRouteTakesAndAnswers() {
         fixture.user("BOB", gateway)
-                .post("/assets/ABC/orders/makeOrder", "{'side':'sell','type':'limit','qty':1000,'limit':11}")
+                .post(
+                        "/assets/ABC/orders/makeOrder",
+                        "{'side':'sell','type':'limit','qty':1000,'limit':11,'timeInForce':'gtc'}")
                 .ok();
         user.post("/assets/ABC/orders/makeOrder", "{'side':'buy','type':'market','qty':1,'clientOrderID':'mine'}")
                 .ok();
+        user.post("/admin/calendar", BODIES.get("loadCalendar")).ok();
+        user.post("/admin/limit", BODIES.get("limit")).ok();
+        user.post("/admin/block", BODIES.get("block")).ok();
+        user.post("/assets/ABC/admin/protection", BODIES.get("protection")).ok();
         assertAll(gateway.routes().all().stream()
                 .filter(route -> !route.path().endsWith("/ws"))
                 .map(route -> () -> check(route)));
@@ -87,12 +108,12 @@ class OpenApiTest {
         JsonNode operation =
                 api.get("paths").get(route.path()).get(route.method().toLowerCase(Locale.ROOT));
         String name = operation.get("operationId").asText();
-        user.post("/assets/ABC/admin/phase", name.equals("uncross") ? BODIES.get("setPhase") : "{'phase':'continuous'}")
-                .ok();
+        user.post("/assets/ABC/admin/phase", "{'phase':'continuous'}").ok();
         String path = route.path()
                 .substring(Routes.PREFIX.length())
                 .replace("{assetID}", "ABC")
                 .replace("{clientOrderID}", "mine")
+                .replace("{calendar}", "all")
                 .replace(
                         "{orderID}",
                         user.post("/assets/ABC/orders/makeOrder", BID).text("orderID"))
@@ -100,7 +121,12 @@ class OpenApiTest {
                         "{alertID}",
                         user.post("/assets/ABC/alerts/makeAlert", BODIES.get("makeAlert"))
                                 .text("alertID"));
-        String body = BODIES.getOrDefault(name, "");
+        if (PHASES.containsKey(name)) {
+            user.post("/assets/ABC/admin/phase", "{'phase':'" + PHASES.get(name) + "'}")
+                    .ok();
+        }
+        String body = BODIES.getOrDefault(name, "")
+                .replace("TRADE", user.get("/orders/by-client-id/mine").text("fills/0/tradeID"));
         if (!route.isPublic()) {
             WebClient.Answer refusal = new WebClient(gateway.address())
                     .send(route.method(), path, body)

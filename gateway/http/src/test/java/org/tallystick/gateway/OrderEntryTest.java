@@ -136,7 +136,7 @@ class OrderEntryTest {
                 'displayQty':200 | 400 DISPLAY_ABOVE_QUANTITY displayQty | 200
                 'type':'market','limit':null,'price':9 | 400 FIELD_NOT_ALLOWED price | worstPrice
                 'oco':{'stopPrice':11.01} | 400 PRICE_OFF_TICK oco.stopPrice | 11.01
-                'takeProfit':{'limit':12} | 400 MISSING_FIELD stopLoss | missing
+                'takeProfit':{'limit':12},'contingencyType':'one_cancels_other' | 400 MISSING_FIELD stopLoss | missing
                 """.lines().map(line -> line.split(" \\| ")).map(row -> () -> {
             WebClient.Answer answer =
                     alice.post(make, json(BID).setAll(json(row[0])).toString());

@@ -189,7 +189,8 @@ public final class StoreQueries {
                 "SELECT " + start + ", arg_min(price_units, seq), max(price_units), min(price_units),"
                         + " arg_max(price_units, seq), sum(qty_units), count(*), max(seq) FROM trades WHERE instrument_id = "
                         + instrumentId + " AND " + TIME + " >= " + range.fromNs() + " AND " + range.condition(start)
-                        + " AND trade_id NOT IN (SELECT trade_id FROM trade_busts) GROUP BY 1" + range.orderedBy("1"),
+                        + " AND trade_id NOT IN (SELECT trade_id FROM trade_busts WHERE seq <= " + range.lastSeq()
+                        + ") GROUP BY 1" + range.orderedBy("1"),
                 row -> new Candle(
                         row.getLong(1),
                         row.getLong(2),

@@ -83,6 +83,16 @@ public final class AccountPosition {
         basisQty.set(quantity);
     }
 
+    /** {@return a position with the same figures, which later fills of this one do not change} */
+    public AccountPosition copy() {
+        AccountPosition copy = new AccountPosition(accountId, book);
+        copy.quantity.set(quantity);
+        copy.cash.set(cash);
+        copy.basisCost.set(basisCost);
+        copy.basisQty.set(basisQty);
+        return copy;
+    }
+
     /** {@return the number of the account} */
     public int accountId() {
         return accountId;

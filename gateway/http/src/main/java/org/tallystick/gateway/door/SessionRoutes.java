@@ -73,12 +73,13 @@ public record SessionRoutes(GatewayConfig config, MarketState market, Identities
             ObjectNode user = answer.putObject("user")
                     .put("participant", party.name())
                     .put("participantID", party.id())
+                    .put("operator", market.isOperator(party.id()))
                     .putPOJO("roles", caller.roles());
             ArrayNode accounts = user.putArray("accounts");
             party.accounts()
                     .forEach(account ->
                             accounts.addObject().put("accountID", account.id()).put("name", account.name()));
-            user.set("commands", CommandApi.formsFor(caller));
+            user.set("commands", CommandApi.formsFor(caller, market.rulesVersion()));
             if (logIn != null) {
                 user.put("expires", Instant.ofEpochMilli(logIn.expiresMs()).toString());
             }
@@ -94,6 +95,7 @@ public record SessionRoutes(GatewayConfig config, MarketState market, Identities
                                 .filter(CallPhases::include)
                                 .toList())
                 .put("mode", config.exchange() == null ? "recorded" : "live")
+                .put("rulesVersion", market.rulesVersion())
                 .put("timeMs", config.clock().millis());
     }
 }

@@ -228,6 +228,15 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 });
     }
 
+    /** {@return what completes when the market has an event, and fails if that takes too long} */
+    CompletableFuture<Void> reached(long seq) {
+        return market.reached(seq)
+                .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .exceptionally(failure -> {
+                    throw PendingCommand.notSent();
+                });
+    }
+
     CompletableFuture<Void> cancelAfter(String participant, Duration window) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         post(() -> switches.computeIfAbsent(participant, name -> new DeadMansSwitch(connection, name))

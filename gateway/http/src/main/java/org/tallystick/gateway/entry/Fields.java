@@ -7,6 +7,8 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +84,8 @@ final class Fields {
 
     /** {@return the value of a field such as {@code stopLoss.limit}, for a message} */
     String asSent(String path) {
-        JsonNode value = values.at("/" + path.replace('.', '/'));
+        JsonNode value =
+                values.at("/" + (path.startsWith(prefix) ? path.substring(prefix.length()) : path).replace('.', '/'));
         return value.isBigDecimal() ? value.decimalValue().toPlainString() : value.asText(null);
     }
 
@@ -242,6 +245,38 @@ final class Fields {
             return new Fields(object, prefix + name + ".", meaning);
         }
         throw refusal("BAD_VALUE", name, "must be an object with the fields of an order");
+    }
+
+    /** {@return the objects of an array} */
+    List<Fields> objects(String name, int most) {
+        List<Fields> objects = new ArrayList<>();
+        for (JsonNode item : array(name, most)) {
+            String path = prefix + name + "." + objects.size();
+            if (!(item instanceof ObjectNode object)) {
+                throw ApiException.badValue(path, path + " must be an object");
+            }
+            objects.add(new Fields(object, path + ".", meaning));
+        }
+        return objects;
+    }
+
+    /** {@return the ids of an array} */
+    long[] ids(String name, int most) {
+        long[] ids = array(name, most)
+                .valueStream()
+                .mapToLong(id -> Call.wholeNumber(name(name), id.asText(), 1, Long.MAX_VALUE))
+                .toArray();
+        means(name, Arrays.toString(ids));
+        return ids;
+    }
+
+    private JsonNode array(String name, int most) {
+        require(name);
+        JsonNode array = value(name);
+        if (!array.isArray() || array.isEmpty() || array.size() > most) {
+            throw refusal("BAD_VALUE", name, "must be an array of 1 to " + most + " entries");
+        }
+        return array;
     }
 
     /** Refuses what was not read: a misspelt term must not make another order. */

@@ -55,6 +55,6 @@ record LookupRoutes(OrderRequests requests) {
     }
 
     private Object describe(OrderInfo order) {
-        return OrderRoutes.describe(order, requests.history().fills(order));
+        return OrderRoutes.describe(order, requests.history().fills(order), requests.market());
     }
 }

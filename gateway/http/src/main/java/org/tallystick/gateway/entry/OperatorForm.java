@@ -1,7 +1,6 @@
 package org.tallystick.gateway.entry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.tallystick.codecs.schema.CommandDefinition;
@@ -13,10 +12,11 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.CommandApi;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
-import org.tallystick.gateway.market.Party;
 
 /** Reads an operator command from a request. The answer repeats its parameters as they were understood. */
 final class OperatorForm {
@@ -24,15 +24,15 @@ final class OperatorForm {
     final OperatorCommand command;
 
     private final MarketState market;
-    private final Call call;
+    private final Owners owners;
     private final ObjectNode understood = ApiJson.object();
     private Asset asset;
 
     /** {@code fixed} has the values that the route itself gives, by their keys in JSON. */
     OperatorForm(MarketState market, Call call, CommandDefinition definition, Map<String, String> fixed) {
         this.market = market;
-        this.call = call;
         fields = Fields.of(call);
+        owners = new Owners(market, call.caller(), fields);
         command = new OperatorCommand(definition);
         for (CommandParameter parameter : definition.parameters()) {
             String name = parameter.http();
@@ -47,6 +47,9 @@ final class OperatorForm {
                 fields.require(name);
             }
         }
+        if (CommandApi.roles(definition).contains(RouteRole.TRADE)) {
+            owners.requireOwnOrReach(definition.first(FieldKind.PARTICIPANT) == null ? null : "participant");
+        }
     }
 
     private void readAsset(CommandParameter parameter, Asset named) {
@@ -58,47 +61,17 @@ final class OperatorForm {
     private void read(CommandParameter parameter, String text) {
         switch (parameter.kind()) {
             case INSTRUMENT -> readAsset(parameter, MarketRoutes.asset(market, text));
-            case PARTICIPANT -> readName(parameter, text, participants(text));
-            case ACCOUNT -> readName(parameter, text, accounts(parameter.http(), text));
+            case PARTICIPANT -> readName(parameter, owners.participant(parameter.http()));
+            case ACCOUNT -> readName(parameter, owners.account(parameter.http()));
+            case SESSION -> readName(parameter, owners.session(parameter.http()));
             case PRICE, QUANTITY -> readAmount(parameter);
             default -> readPlain(parameter, text);
         }
     }
 
-    private List<Integer> participants(String name) {
-        return market.visibleTo(call.caller().participantId()).stream()
-                .filter(party -> party.name().equals(name))
-                .map(Party::id)
-                .toList();
-    }
-
-    private List<Integer> accounts(String key, String text) {
-        boolean isNumber = "accountID".equals(fields.name(key));
-        return market.visibleTo(call.caller().participantId()).stream()
-                .flatMap(owner -> owner.accounts().stream()
-                        .filter(account -> isNumber
-                                ? text.equals(Integer.toString(account.id()))
-                                : text.equals(account.name()) || text.equals(owner.name() + '/' + account.name())))
-                .map(Party.Holding::id)
-                .toList();
-    }
-
-    private void readName(CommandParameter parameter, String text, List<Integer> found) {
-        String key = parameter.http();
-        if (found.isEmpty()) {
-            String kind = parameter.kind().name();
-            throw new ApiException(
-                    404,
-                    "UNKNOWN_" + kind,
-                    call.caller().participant() + " knows no " + kind.toLowerCase(Locale.ROOT) + " "
-                            + ApiException.quote(text),
-                    fields.name(key));
-        }
-        if (found.size() > 1) {
-            throw fields.refusal("BAD_VALUE", key, ApiException.quote(text) + " names several: write OWNER/NAME");
-        }
-        command.set(parameter, found.get(0));
-        understood.put(key, text);
+    private void readName(CommandParameter parameter, int id) {
+        command.set(parameter, id);
+        understood.put(parameter.http(), fields.text(parameter.http()));
     }
 
     private void readAmount(CommandParameter parameter) {
@@ -129,14 +102,19 @@ final class OperatorForm {
     }
 
     /** {@return the answer to a command that was applied; a refusal is thrown} */
-    ObjectNode answer(RejectReason reason) {
+    ObjectNode answer(PendingCommand.Receipt receipt) {
+        RejectReason reason = receipt.reason();
         if (reason == RejectReason.NONE) {
             return understood;
         }
         OrderField about = Rejections.fieldOf(reason, null);
-        CommandParameter amount = about == null || asset == null
-                ? null
+        CommandParameter blamed = about == null || asset == null
+                ? command.definition().parameters().stream()
+                        .filter(each ->
+                                each.wire().name().equals(receipt.outcome().badField()))
+                        .findFirst()
+                        .orElse(null)
                 : command.definition().first(about == OrderField.PRICE ? FieldKind.PRICE : FieldKind.QUANTITY);
-        throw Rejections.of(reason, amount == null ? null : amount.http(), fields, asset);
+        throw Rejections.ofCommand(reason, blamed == null ? null : fields.name(blamed.http()), fields, asset);
     }
 }

@@ -1,27 +1,49 @@
 package org.tallystick.gateway.entry;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.calendar.CalendarException;
+import org.tallystick.client.calendar.CalendarMessage;
+import org.tallystick.client.calendar.TradingCalendar;
+import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.CommandApi;
+import org.tallystick.gateway.http.Route;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.OwnTransaction;
 
-/** A route for each operator command of the data dictionary, and one that halts an asset. */
+/** A route for each operator command of the data dictionary, one that halts an asset, and one that loads a calendar. */
 record OperatorRoutes(OrderRequests requests) {
+    /** Like cancels, these pass whatever the caller's limit of requests says. */
+    private static final Set<String> STOP_TRADING = Set.of("BlockRequest", "KillRequest");
+
     void addTo(Routes routes) {
         for (CommandDefinition command : CommandApi.commands()) {
             boolean isUncross = command.message().templateId() == UncrossRequestEncoder.TEMPLATE_ID;
-            routes.post(command.http(), CommandApi.roles(command), requests.command(call -> {
+            Route route = routes.post(command.http(), CommandApi.roles(command), requests.command(call -> {
                 OperatorForm form = new OperatorForm(requests.market(), call, command, Map.of());
                 return isUncross ? uncross(call, form) : apply(call, form);
             }));
+            if (STOP_TRADING.contains(command.message().name())) {
+                route.cancels();
+            }
         }
         CommandDefinition phase = DataDictionary.operatorCommand("TradingPhaseRequest");
         routes.post(
@@ -29,6 +51,7 @@ record OperatorRoutes(OrderRequests requests) {
                 CommandApi.roles(phase),
                 requests.command(call ->
                         apply(call, new OperatorForm(requests.market(), call, phase, Map.of("phase", "HALTED")))));
+        routes.post("/admin/calendar", RouteRole.MARKET, this::loadCalendar);
     }
 
     private CompletableFuture<PendingCommand.Receipt> send(Call call, OperatorForm form, PendingCommand.Kind kind) {
@@ -37,8 +60,7 @@ record OperatorRoutes(OrderRequests requests) {
 
     private CompletableFuture<?> apply(Call call, OperatorForm form) {
         return send(call, form, PendingCommand.Kind.OPERATOR)
-                .thenApplyAsync(
-                        receipt -> form.answer(receipt.reason()), call.request().getContext());
+                .thenApplyAsync(form::answer, call.request().getContext());
     }
 
     /** Answers with the price and the volume, which only the event has. */
@@ -49,9 +71,10 @@ record OperatorRoutes(OrderRequests requests) {
                         receipt -> {
                             OwnTransaction done = requests.outcome(call, receipt);
                             OrderRequests.requireApplied(done, form.fields, asset, field -> "price");
+                            // A scheduled step of the same transaction comes before it.
                             EventRow auction = done.others().stream()
                                     .filter(row -> row.table() == ExportTable.AUCTIONS)
-                                    .findFirst()
+                                    .reduce((earlier, later) -> later)
                                     .orElseThrow();
                             return asset.named()
                                     .put("price", asset.price(auction.number("price")))
@@ -59,5 +82,62 @@ record OperatorRoutes(OrderRequests requests) {
                                     .put("seq", auction.seq());
                         },
                         call.request().getContext());
+    }
+
+    /** The file is checked as a whole before its first message goes out. */
+    private CompletableFuture<?> loadCalendar(Call call) {
+        Fields fields = Fields.of(call);
+        fields.require("text");
+        String name = fields.ascii("calendar", CalendarRequestEncoder.calendarLength());
+        List<CalendarMessage> messages = messagesOf(name, fields.means("text", fields.text("text")));
+        CompletableFuture<Void> sent = CompletableFuture.completedFuture(null);
+        for (int i = 0; i < messages.size(); i++) {
+            int part = i;
+            sent = sent.thenComposeAsync(
+                            before -> requests.send(
+                                    call,
+                                    fields,
+                                    "requestID",
+                                    part,
+                                    PendingCommand.Kind.OPERATOR,
+                                    messages.get(part)::send),
+                            call.request().getContext())
+                    .thenAccept(receipt -> {
+                        if (receipt.reason() != RejectReason.NONE) {
+                            ApiException refusal = Rejections.ofCommand(receipt.reason(), null, fields, null);
+                            refusal.body()
+                                    .put(
+                                            "loadedSteps",
+                                            stepsOf(messages.subList(0, part)).size());
+                            throw refusal;
+                        }
+                    });
+        }
+        List<ScheduledStep> steps = stepsOf(messages);
+        ObjectNode answer = ApiJson.object()
+                .put("calendar", messages.get(0).calendar())
+                .put("loadedSteps", steps.size())
+                .put("lastStep", EngineTime.text(steps.get(steps.size() - 1).timeNs()));
+        return sent.thenApplyAsync(done -> answer, call.request().getContext());
+    }
+
+    private static List<ScheduledStep> stepsOf(List<CalendarMessage> messages) {
+        return messages.stream().flatMap(message -> message.steps().stream()).toList();
+    }
+
+    private List<CalendarMessage> messagesOf(String name, String text) {
+        Instant now = Instant.EPOCH.plusNanos(requests.market().timeNs());
+        try {
+            TradingCalendar calendar = TradingCalendar.parse(Objects.requireNonNullElse(name, ""), text);
+            return CalendarMessage.of(Objects.requireNonNullElse(name, calendar.name()), now, calendar.steps(now));
+        } catch (CalendarException e) {
+            ApiException refusal = new ApiException(
+                    400,
+                    "BAD_CALENDAR",
+                    e.getMessage(),
+                    e.line() == 0 && "name".equals(e.field()) ? "calendar" : "text");
+            refusal.addSuppressed(e);
+            throw refusal;
+        }
     }
 }

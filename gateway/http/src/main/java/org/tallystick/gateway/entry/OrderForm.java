@@ -10,6 +10,7 @@ import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldDefinition.Role;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.PriceCondition;
@@ -20,6 +21,9 @@ import org.tallystick.gateway.market.Asset;
 /** One order of a request, read from its fields. The exchange judges whether its terms go together. */
 final class OrderForm {
     private static final long ABSENT = Fields.ABSENT;
+    private static final String TAKE_PROFIT = "takeProfit";
+    private static final String STOP_LOSS = "stopLoss";
+    private static final String LINK = "contingencyType";
 
     /** The optional numbers and enumerations of an order. */
     private static final List<FieldDefinition> TERMS = DataDictionary.fields().stream()
@@ -50,11 +54,9 @@ final class OrderForm {
         fields.require("side");
         fields.require("qty");
         OrderForm first = new OrderForm(fields, asset, null, false);
-        if (fields.has("takeProfit") || fields.has("stopLoss")) {
-            fields.require("takeProfit");
-            fields.require("stopLoss");
+        if (fields.has(TAKE_PROFIT) || fields.has(STOP_LOSS)) {
             fields.forbid("oco", "does not go with a bracket");
-            return List.of(first, first.leg("takeProfit", asset, true), first.leg("stopLoss", asset, true));
+            return first.bracket(asset);
         }
         return fields.has("oco") ? List.of(first, first.leg("oco", asset, false)) : List.of(first);
     }
@@ -64,6 +66,35 @@ final class OrderForm {
             order.write(order == orders.get(0) ? builder : builder.linkedOrder(asset.id()));
         }
         return builder.send();
+    }
+
+    /** One leg, and a stop that trails, exist only where one leg reduces the other. So they imply that link. */
+    private List<OrderForm> bracket(Asset asset) {
+        long link = terms.get(LINK);
+        if (link == ContingencyType.ONE_CANCELS_OTHER.value() || fields.has(TAKE_PROFIT) && fields.has(STOP_LOSS)) {
+            fields.require(TAKE_PROFIT);
+            fields.require(STOP_LOSS);
+            if (link == ABSENT && fields.object(STOP_LOSS).has("trailOffset")) {
+                link(ContingencyType.ONE_REDUCES_OTHER);
+            }
+            return List.of(this, leg(TAKE_PROFIT, asset, true), leg(STOP_LOSS, asset, true));
+        }
+        link(ContingencyType.ONE_TRIGGERS_OTHER);
+        boolean takesProfit = fields.has(TAKE_PROFIT);
+        OrderForm only = leg(takesProfit ? TAKE_PROFIT : STOP_LOSS, asset, true);
+        // The exchange knows a single leg by its type alone, and would take it for the other one.
+        if (takesProfit != (only.type == OrdType.LIMIT)) {
+            throw only.fields.refusal(
+                    "BAD_BRACKET",
+                    "type",
+                    takesProfit ? "must be limit" : "must be a stop: give stopPrice or trailOffset");
+        }
+        return List.of(this, only);
+    }
+
+    private void link(ContingencyType link) {
+        long value = link.value();
+        terms.put(LINK, value);
     }
 
     private OrderForm leg(String name, Asset asset, boolean closes) {

@@ -7,6 +7,7 @@ import java.util.function.ToLongFunction;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.door.SignedRequest;
@@ -31,6 +32,8 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         new AlertRoutes(this).addTo(routes);
         new ControlRoutes(this).addTo(routes);
         new OperatorRoutes(this).addTo(routes);
+        new MassRoutes(this).addTo(routes);
+        new LimitRoutes(this).addTo(routes);
     }
 
     /** A command does not wait for a barrier, unless it names something that this gateway has not heard of yet. */
@@ -189,7 +192,9 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                     case UNKNOWN_ALERT -> "alertID";
                     default -> null;
                 };
-        ApiException error = Rejections.of(reason, name, fields, asset);
+        Refusal refusal = OrderInfo.refusalOf(rejection);
+        ApiException error =
+                refusal == null ? Rejections.of(reason, name, fields, asset) : Rejections.of(refusal, asset, names);
         error.body().put("seq", rejection.seq());
         return error;
     }

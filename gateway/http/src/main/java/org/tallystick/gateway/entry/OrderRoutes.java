@@ -16,6 +16,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
@@ -48,7 +49,7 @@ record OrderRoutes(OrderRequests requests) {
                 .thenApply(done -> made(done, forms, fields, asset));
     }
 
-    private static ObjectNode made(OwnTransaction done, List<OrderForm> forms, Fields fields, Asset asset) {
+    private ObjectNode made(OwnTransaction done, List<OrderForm> forms, Fields fields, Asset asset) {
         OrderRequests.requireApplied(done, fields, asset, forms.get(0)::field);
         // The transaction may have touched older orders of the participant, too.
         List<OrderInfo> made = done.orders().stream()
@@ -150,15 +151,17 @@ record OrderRoutes(OrderRequests requests) {
         return other != null && fields.has(other) ? other : Rejections.nameOf(field);
     }
 
-    private static ObjectNode describe(OrderInfo order, OwnTransaction done) {
-        return describe(order, done.fills());
+    private ObjectNode describe(OrderInfo order, OwnTransaction done) {
+        return describe(order, done.fills(), requests.market());
     }
 
     /** {@return an order with those of the fills that are its own} */
-    static ObjectNode describe(OrderInfo order, List<OwnFill> fills) {
+    static ObjectNode describe(OrderInfo order, List<OwnFill> fills, MarketState market) {
         ObjectNode json = order.json();
         ArrayNode own = json.putArray("fills");
-        fills.stream().filter(fill -> fill.orderId() == order.orderId()).forEach(fill -> own.add(fill.json()));
+        fills.stream()
+                .filter(fill -> fill.orderId() == order.orderId())
+                .forEach(fill -> own.add(market.marked(fill.json(), fill.trade())));
         return json;
     }
 }

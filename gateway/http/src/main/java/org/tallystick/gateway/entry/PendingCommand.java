@@ -27,8 +27,9 @@ final class PendingCommand {
      * @param reason      why it was refused, or {@code NONE}; of a repetition, why the first was
      * @param number      of a list, the newest event; of a repetition, the first's first event; of a mass cancel, its orders
      * @param isRepeated  whether its key was known, so that nothing was done
+     * @param outcome     all its reports
      */
-    record Receipt(long logPosition, RejectReason reason, long number, boolean isRepeated) {
+    record Receipt(long logPosition, RejectReason reason, long number, boolean isRepeated, RequestOutcome outcome) {
         /** {@return this, unless it is a refusal} */
         Receipt checked() {
             if (reason != RejectReason.NONE) {
@@ -41,6 +42,7 @@ final class PendingCommand {
     enum Kind {
         ORDER,
         CANCEL,
+        QUOTE,
         MASS_CANCEL,
         OPERATOR,
         UNCROSS,
@@ -67,19 +69,24 @@ final class PendingCommand {
 
     /** {@return the receipt of the message that the writer sends; it fails with an {@link ApiException} if there is none} */
     CompletableFuture<Receipt> submit(RequestClient client, LongSupplier writer) {
-        return client.submit(writer, kind == Kind.ORDER ? MAX_UNDER_WAY : MAX_WITH_CANCELS, kind.isAboutOrder())
+        return client.submit(
+                        writer,
+                        kind == Kind.ORDER || kind == Kind.QUOTE ? MAX_UNDER_WAY : MAX_WITH_CANCELS,
+                        kind.isAboutOrder())
                 .thenApply(this::receipt);
     }
 
     private Receipt receipt(RequestOutcome outcome) {
         return switch (outcome.status()) {
-            case APPLIED, REFUSED -> new Receipt(outcome.logPosition(), outcome.reason(), number(outcome), false);
+            case APPLIED, REFUSED ->
+                new Receipt(outcome.logPosition(), outcome.reason(), number(outcome), false, outcome);
             case REPEATED ->
                 new Receipt(
                         0,
                         outcome.reason(),
                         outcome.first(RequestRepeatedDecoder::new).eventSeq(),
-                        true);
+                        true,
+                        outcome);
             case OVERLOADED ->
                 throw new ApiException(
                         503,

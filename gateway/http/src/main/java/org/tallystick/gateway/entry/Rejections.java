@@ -1,8 +1,11 @@
 package org.tallystick.gateway.entry;
 
+import java.util.function.Function;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.Reasons;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
@@ -29,9 +32,10 @@ final class Rejections {
             case UNKNOWN_ORDER -> "The order has ended.";
             case UNKNOWN_ALERT -> "You have no waiting alert with this id.";
             case DUPLICATE_CL_ORD_ID -> "A live order of the account has this id.";
-            case NOT_AUTHORIZED -> "Your participant lacks the role for this: trader for orders, operator for phases.";
+            case NOT_AUTHORIZED ->
+                "Your participant lacks the role for this: trader for orders, operator for the market, for limits and for other participants.";
             case MISSING_ROLE -> "The gateway's own key lacks the role for this.";
-            case WORK_PENDING -> "An earlier mass cancel or expiry has not ended; try again.";
+            case WORK_PENDING -> "An earlier mass cancel, kill or expiry has not ended; try again.";
             case DISPLAY_ABOVE_QUANTITY, MIN_QTY_ABOVE_QUANTITY -> field + " " + value + " is above qty.";
             case ICEBERG_CANNOT_REST -> "Only an order that can rest has a display quantity.";
             case UNSUPPORTED_RULES ->
@@ -42,6 +46,53 @@ final class Rejections {
                         .text(fact -> field == null ? null : fact(fact, field, value, fields, asset));
         };
         return new ApiException(status(reason), reason.name(), sentence.isEmpty() ? reason.name() : sentence, field);
+    }
+
+    /** {@return the error for an order that a limit, a block or the collar refused; {@code names} gives the request's fields} */
+    static ApiException of(Refusal refusal, Asset asset, Function<OrderField, String> names) {
+        String text = refusal.text(asset.priceDecimals());
+        OrderField field = fieldOf(refusal);
+        ApiException error = new ApiException(
+                refusal.limitKind() == LimitKind.MESSAGE_RATE ? 429 : status(refusal.reason()),
+                refusal.reason().name(),
+                Character.toUpperCase(text.charAt(0)) + text.substring(1) + '.',
+                field == null ? null : names.apply(field));
+        error.body().set("refusal", asset.refusal(refusal));
+        return error;
+    }
+
+    private static OrderField fieldOf(Refusal refusal) {
+        if (refusal.limitKind() == null) {
+            return refusal.scope() == null ? OrderField.PRICE : null;
+        }
+        return switch (refusal.limitKind()) {
+            case MARKET, MESSAGE_RATE, OPEN_ORDERS -> null;
+            default -> OrderField.ORDER_QTY;
+        };
+    }
+
+    /** {@return the error for an operator command or a mass action; the field may be null} */
+    static ApiException ofCommand(RejectReason reason, String field, Fields fields, Asset asset) {
+        String cause = field == null
+                ? null
+                : switch (reason) {
+                    case MISSING_FIELD -> " is missing, and the other fields need it.";
+                    case FIELD_NOT_ALLOWED -> " does not go with the other fields.";
+                    case BAD_VALUE -> " is out of range, or does not fit the other fields.";
+                    case NOT_OWNER -> " belongs to another participant.";
+                    default -> null;
+                };
+        String value = cause == null ? null : fields.asSent(field);
+        String sentence = cause == null
+                ? switch (reason) {
+                    case NOT_ALLOWED_IN_PHASE -> "The asset's present phase does not allow this command.";
+                    case NOT_OWNER -> "The account or session belongs to another participant.";
+                    default -> null;
+                }
+                : field + (value == null ? "" : " " + ApiException.quote(value)) + cause;
+        return sentence == null
+                ? of(reason, field, fields, asset)
+                : new ApiException(status(reason), reason.name(), sentence, field);
     }
 
     private static String fact(String fact, String field, String value, Fields fields, Asset asset) {
@@ -58,8 +109,15 @@ final class Rejections {
     /** 400: wrong at any time. 409: wrong for the market as it is now. */
     private static int status(RejectReason reason) {
         return switch (reason) {
-            case NOT_AUTHORIZED, NOT_OWNER, MISSING_ROLE -> 403;
-            case UNKNOWN_ORDER, UNKNOWN_ALERT, UNKNOWN_INSTRUMENT, UNKNOWN_ACCOUNT -> 404;
+            case NOT_AUTHORIZED, NOT_OWNER, MISSING_ROLE, BLOCKED -> 403;
+            case UNKNOWN_ORDER,
+                    UNKNOWN_ALERT,
+                    UNKNOWN_INSTRUMENT,
+                    UNKNOWN_ACCOUNT,
+                    UNKNOWN_PARTICIPANT,
+                    UNKNOWN_SESSION,
+                    UNKNOWN_TRADE,
+                    UNKNOWN_CALENDAR -> 404;
             case DUPLICATE_CL_ORD_ID,
                     BOUND_REACHED,
                     WORK_PENDING,
@@ -68,7 +126,12 @@ final class Rejections {
                     BOOK_CROSSED,
                     WOULD_TRADE,
                     NO_REFERENCE_PRICE,
-                    NO_LIQUIDITY -> 409;
+                    NO_LIQUIDITY,
+                    LIMIT_EXCEEDED,
+                    PRICE_COLLAR,
+                    ALREADY_BUSTED,
+                    NO_NEXT_STEP,
+                    SESSION_IN_USE -> 409;
             default -> 400;
         };
     }

@@ -7,8 +7,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.StoreQueries;
@@ -107,7 +109,13 @@ public final class HistoryRoutes {
         Asset asset = MarketRoutes.asset(market, call.path("assetID"));
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
         List<EventRow> trades = ask(page, queries -> queries.trades(asset.id(), page.range()));
-        return page.put(asset.named(), "trades", "seq", trades, trade -> Stream.of(asset.trade(trade)));
+        Predicate<EventRow> isListed = listed(call);
+        return page.put(
+                asset.named(),
+                "trades",
+                "seq",
+                trades,
+                trade -> Stream.of(trade).filter(isListed).map(row -> market.marked(asset.trade(row), row)));
     }
 
     private ObjectNode fills(Call call) {
@@ -115,6 +123,7 @@ public final class HistoryRoutes {
         int assetId = assetOrAny(call);
         long orderId = call.number("orderID", 1, Long.MAX_VALUE, 0);
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.FILLS, null, owner));
+        Predicate<EventRow> isListed = listed(call);
         List<EventRow> trades = ask(page, queries -> queries.tradesOf(owner, assetId, orderId, page.range()));
         return page.put(
                 Sparse.object(),
@@ -122,8 +131,17 @@ public final class HistoryRoutes {
                 "seq",
                 trades,
                 trade -> sides(owner, trade)
-                        .filter(fill -> orderId == 0 || fill.orderId() == orderId)
-                        .map(OwnFill::json));
+                        .filter(fill -> isListed.test(trade) && (orderId == 0 || fill.orderId() == orderId))
+                        .map(fill -> market.marked(fill.json(), trade)));
+    }
+
+    /** Busted trades are listed only on request, so that a client which adds up a list does not count them. */
+    private Predicate<EventRow> listed(Call call) {
+        String busted = Objects.requireNonNullElse(call.param("busted"), "false");
+        if (!List.of("true", "false").contains(busted)) {
+            throw ApiException.badValue("busted", "busted must be true or false, not " + ApiException.quote(busted));
+        }
+        return trade -> "true".equals(busted) || !market.isBusted(trade);
     }
 
     private ObjectNode ended(Call call) {
@@ -175,7 +193,12 @@ public final class HistoryRoutes {
                 "steps",
                 "seq",
                 steps,
-                step -> Stream.of(new Why(order, step, market.genesis()).json()));
+                step -> Stream.of(new Why(
+                                order,
+                                step,
+                                market.genesis(),
+                                step.table() == ExportTable.TRADES && market.isBusted(step))
+                        .json()));
     }
 
     private <T> List<T> ask(HistoryPage page, Function<StoreQueries, List<T>> question) {

@@ -9,11 +9,14 @@ import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.Sparse;
 
 /** Why something happened to an order, in the sentences of {@code tally log explain}. It states the owner's facts only. */
-record Why(OrderInfo order, EventRow step, EventRow genesis) {
+record Why(OrderInfo order, EventRow step, EventRow genesis, boolean isBusted) {
     ObjectNode json() {
         Reasons.Reason reason = reason();
-        ObjectNode json =
-                Sparse.at(step).put("event", OrderInfo.eventName(step)).put("text", what() + reason.text(this::fact));
+        ObjectNode json = Sparse.at(step)
+                .put("event", OrderInfo.eventName(step))
+                .put(
+                        "text",
+                        what() + reason.text(this::fact) + (isBusted ? " An operator has busted this trade." : ""));
         reason.rules().stream().map(String::valueOf).forEach(json.putArray("rules")::add);
         return json;
     }

@@ -37,11 +37,11 @@ public final class CommandApi {
                 .toList();
     }
 
-    /** {@return the commands that a caller's roles allow, with what a form for each needs} */
-    public static ArrayNode formsFor(Caller caller) {
+    /** {@return the commands that a caller's roles and the exchange's rules allow, with what a form for each needs} */
+    public static ArrayNode formsFor(Caller caller, int rulesVersion) {
         ArrayNode forms = ApiJson.MAPPER.createArrayNode();
         for (CommandDefinition command : commands()) {
-            if (roles(command).stream().anyMatch(caller::may)) {
+            if (command.rules() <= rulesVersion && roles(command).stream().anyMatch(caller::may)) {
                 ArrayNode parameters = forms.addObject()
                         .put("name", WireSchema.snake(nameOf(command)).toUpperCase(Locale.ROOT))
                         .put("path", command.http())
@@ -74,7 +74,10 @@ public final class CommandApi {
                     .withObjectProperty("post");
             String name = nameOf(command);
             if (!operation.has("operationId")) {
-                operation.put("operationId", name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1));
+                String id = name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
+                // The halt of one asset has the plain name.
+                boolean isTaken = document.findValuesAsText("operationId").contains(id);
+                operation.put("operationId", isTaken ? id + "Request" : id);
                 operation
                         .withObject("/requestBody" + JSON_SCHEMA)
                         .put(REF, SCHEMAS + command.message().name());
@@ -114,7 +117,7 @@ public final class CommandApi {
     private static ObjectNode value(CommandParameter parameter) {
         ObjectNode schema = ApiJson.object();
         return switch (parameter.kind()) {
-            case PRICE, QUANTITY -> schema.put(REF, SCHEMAS + "Decimal");
+            case PRICE, QUANTITY, DECIMAL -> schema.put(REF, SCHEMAS + "Decimal");
             case ENUM ->
                 schema.put(TYPE, STRING)
                         .putPOJO(

@@ -22,6 +22,11 @@ public final class Routes {
         return add(new Route("POST", PREFIX + path, roles, action));
     }
 
+    /** Adds a route that any one of several roles allows. */
+    public Route get(String path, List<RouteRole> roles, Route.Action action) {
+        return add(new Route("GET", PREFIX + path, roles, action));
+    }
+
     public Route add(String method, String path, RouteRole access, Route.Action action) {
         return add(new Route(method, PREFIX + path, List.of(access), action));
     }

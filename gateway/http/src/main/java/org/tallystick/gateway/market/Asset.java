@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.Objects;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.client.protection.Limit;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.EngineTime;
 
@@ -93,6 +96,16 @@ public record Asset(
                 .put("price", price(trade.number("price")))
                 .put("qty", quantity(trade.number("qty")))
                 .put("aggressor", trade.text("aggressor"));
+    }
+
+    /** {@return the figures of a limit, block or collar that has refused an order in this asset} */
+    public ObjectNode refusal(Refusal refusal) {
+        return Sparse.object()
+                .put("limit", Objects.toString(refusal.limitKind(), null))
+                .put("scope", Objects.toString(refusal.scope(), null))
+                .put("value", Limit.decimalText(refusal.limitValue()))
+                .put("asked", Limit.decimalText(refusal.asked()))
+                .put("collarPrice", price(refusal.collarPrice()));
     }
 
     public ObjectNode candle(Candle candle) {

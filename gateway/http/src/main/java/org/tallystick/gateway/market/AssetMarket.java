@@ -1,8 +1,8 @@
 package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.math.BigInteger;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.tallystick.archive.store.Candle;
@@ -14,7 +14,6 @@ import org.tallystick.codecs.types.TradingPhase;
 
 /** The public data of one asset. */
 final class AssetMarket {
-    private static final int CANDLES_KEPT = 60;
 
     /** A line of the watch list; the candles are those of the last two days with trades, or null. */
     record Ticker(Asset asset, String phase, long bid, long ask, Candle day, Candle dayBefore) {
@@ -36,25 +35,30 @@ final class AssetMarket {
 
     final Asset asset;
     final PublicBook book;
-    final ItemChannel<EventRow> trades;
+    final TradeChannel<EventRow> trades;
+    final ProtectionChannel protection;
     final ItemChannel<EventRow> phases;
-    final Map<Timescale, ValueChannel<Candle>> candles = new EnumMap<>(Timescale.class);
+    final Map<Timescale, CandleChannel> candles = new EnumMap<>(Timescale.class);
     final Channel auction = new Auction();
     private String phase = "CLOSED";
     private EventRow indicative;
     private EventRow uncross;
     private long auctionSeq;
 
-    AssetMarket(Asset asset, PublicBook book, Recent.Room room) {
+    AssetMarket(Asset asset, PublicBook book, Recent.Room room, RecentTrades recent) {
         this.asset = asset;
         this.book = book;
-        trades = new ItemChannel<>("trades", new Recent<>(room, ItemChannel.IN_SNAPSHOT, EventRow::seq), asset::trade);
+        trades = new TradeChannel<>("trades", room, trade -> trade, asset::trade, recent);
+        protection = new ProtectionChannel(asset);
         phases = new ItemChannel<>(
                 "phases",
                 new Recent<>(room, 1, EventRow::seq),
-                row -> Sparse.at(row).put("phase", phaseOf(row)));
+                row -> Sparse.at(row)
+                        .put("phase", phaseOf(row))
+                        .put("reason", row.text("phase_reason"))
+                        .put("triggerPrice", asset.price(row.number("trigger_price"))));
         for (Timescale scale : Timescale.values()) {
-            candles.put(scale, new ValueChannel<>("candles", CANDLES_KEPT, asset::candle));
+            candles.put(scale, new CandleChannel(asset, scale));
         }
     }
 
@@ -64,18 +68,16 @@ final class AssetMarket {
 
     void onTrade(EventRow trade) {
         trades.items.add(trade);
-        long price = trade.number("price");
-        BigInteger quantity = BigInteger.valueOf(trade.number("qty"));
-        candles.forEach((scale, channel) -> {
-            long startNs = scale.startNs(trade.timeNs());
-            Candle open = channel.get(startNs);
-            channel.put(
-                    startNs,
-                    trade.seq(),
-                    open == null
-                            ? Candle.first(startNs, price, quantity, trade.seq())
-                            : open.with(price, quantity, trade.seq()));
-        });
+        candles.values().forEach(channel -> channel.onTrade(trade));
+    }
+
+    void onFinal(EventRow trade) {
+        candles.values().forEach(channel -> channel.onFinal(trade));
+    }
+
+    void onBust(EventRow bust, EventRow trade, List<EventRow> standing) {
+        trades.onBust(bust, trade);
+        candles.values().forEach(channel -> channel.onBust(bust, trade, standing));
     }
 
     void onPhase(EventRow row) {

@@ -22,6 +22,11 @@ public interface Channel {
         return true;
     }
 
+    /** {@return why it cannot continue after an event} */
+    default String gap(long afterSeq) {
+        return "TOO_OLD";
+    }
+
     /** {@return whether a snapshot cannot make up for missed updates} */
     default boolean isLossless() {
         return false;

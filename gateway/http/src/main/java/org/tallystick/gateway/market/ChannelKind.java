@@ -11,10 +11,12 @@ public enum ChannelKind {
     CANDLES,
     PHASES,
     AUCTION,
+    PROTECTION,
     TICKER,
     REPORTS,
     FILLS,
-    POSITIONS;
+    POSITIONS,
+    BLOCKS;
 
     public String text() {
         return name().toLowerCase(Locale.ROOT);
@@ -40,10 +42,12 @@ public enum ChannelKind {
             case CANDLES -> data.candles.get(interval);
             case PHASES -> data.phases;
             case AUCTION -> data.auction;
+            case PROTECTION -> data.protection;
             case TICKER -> model.tickers;
             case REPORTS -> own.reports;
             case FILLS -> own.fills;
             case POSITIONS -> own.positions;
+            case BLOCKS -> own.blocks;
         };
     }
 }

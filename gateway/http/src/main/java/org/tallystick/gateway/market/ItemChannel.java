@@ -37,7 +37,7 @@ class ItemChannel<T> implements Channel {
         return next.isEmpty() ? afterSeq : items.seqOf(next.get(next.size() - 1));
     }
 
-    private void put(ObjectNode message, List<T> some) {
+    final void put(ObjectNode message, List<T> some) {
         ArrayNode array = message.putArray(field);
         some.forEach(item -> array.add(json.apply(item)));
     }

@@ -10,9 +10,14 @@ import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
+import org.tallystick.codecs.events.CalendarSetDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
+import org.tallystick.codecs.events.ScheduleSetDecoder;
+import org.tallystick.codecs.events.SessionCreatedDecoder;
+import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.Standing;
 
@@ -28,12 +33,16 @@ final class MarketModel {
     final ValueChannel<AssetMarket.Ticker> tickers =
             new ValueChannel<>("tickers", Integer.MAX_VALUE, AssetMarket.Ticker::json);
     final KnownOrders orders;
+    final RecentTrades recentTrades = new RecentTrades();
+    final Calendars calendars = new Calendars();
     EventRow genesis;
+    int rulesVersion;
     long seq;
     long logPosition;
     long timeNs;
 
     private final MarketReplica replica = new MarketReplica(true);
+
     private final Recent.Room bookRoom;
     private final Recent.Room tradeRoom;
     private final Recent.Room reportRoom;
@@ -63,20 +72,22 @@ final class MarketModel {
             case InstrumentDefinedDecoder.TEMPLATE_ID -> {
                 Asset asset = Asset.of(row);
                 PublicBook book = new PublicBook(asset, replica.book(asset.id()), bookRoom, id -> orders.get(id).order);
-                AssetMarket market = new AssetMarket(asset, book, tradeRoom);
+                AssetMarket market = new AssetMarket(asset, book, tradeRoom, recentTrades);
                 assets.put(asset.id(), market);
                 byTicker.put(asset.ticker(), market);
             }
             case ParticipantDefinedDecoder.TEMPLATE_ID -> {
-                Portfolio portfolio = new Portfolio(row, replica, reportRoom, fillRoom);
+                Portfolio portfolio = new Portfolio(row, replica, reportRoom, fillRoom, recentTrades);
                 portfolios.put(row.id("participant_id"), portfolio);
                 byName.put(row.text("name"), portfolio);
             }
             case AccountDefinedDecoder.TEMPLATE_ID ->
                 portfolios.get(row.id("participant_id")).onAccount(row);
             case GenesisAppliedDecoder.TEMPLATE_ID -> genesis = row;
+            case SessionCreatedDecoder.TEMPLATE_ID ->
+                portfolios.get(row.id("participant_id")).sessions.put(row.id("session_id"), row.text("name"));
             default -> {
-                // Sessions have no part in the market.
+                // No other event defines anything.
             }
         }
     }
@@ -91,13 +102,26 @@ final class MarketModel {
             case ORDERS -> onOrder(orders.onAccepted(OrderInfo.entered(assetOf(row), row)));
             case ORDER_EVENTS -> onOrder(orders.onEvent(row.number("order_id"), row));
             case TRADES -> {
-                touch(row).onTrade(row);
+                onTrade(row);
                 onOrder(orders.onEvent(row.number("buy_order_id"), row));
                 onOrder(orders.onEvent(row.number("sell_order_id"), row));
             }
             case INSTRUMENTS, PHASES -> touch(row).onPhase(row);
             case ALERTS -> portfolios.get(row.id("participant_id")).onAlert(new AlertInfo(assetOf(row), row));
             case AUCTIONS -> touch(row).onAuction(row);
+            case PROTECTIONS -> touch(row);
+            case TRADE_BUSTS -> onBust(row);
+            case TRADER_STATUSES ->
+                portfolios.get(row.id("participant_id")).blocks.onStatus(row);
+            case SCHEDULES -> onSchedule(row, templateId, buffer, offset);
+            case SESSION_EVENTS -> {
+                if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {
+                    SessionRemovedDecoder event =
+                            new SessionRemovedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+                    portfolios.get(event.participantId()).sessions.remove(event.sessionId());
+                }
+            }
+            case CONTROLS -> rulesVersion = Math.max(rulesVersion, row.id("rules_version"));
             default -> {
                 if (OrderInfo.isRejection(row)) {
                     orders.noteName(row.text("cl_ord_text"));
@@ -107,6 +131,40 @@ final class MarketModel {
         }
         if (steps.lastSeq() < row.seq()) {
             steps.add(new Step(row, null, seq + 1));
+        }
+    }
+
+    private void onTrade(EventRow trade) {
+        touch(trade).onTrade(trade);
+        EventRow oldest = recentTrades.add(trade);
+        if (oldest != null) {
+            AssetMarket market = assets.get(oldest.id("instrument_id"));
+            market.onFinal(oldest);
+            OwnFill.of(market.asset, oldest)
+                    .forEach(fill -> portfolios.get(fill.participantId()).onFinal(fill));
+        }
+    }
+
+    private void onSchedule(EventRow row, int templateId, DirectBuffer buffer, int offset) {
+        if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
+            calendars.onSet(
+                    new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()),
+                    row.timeNs());
+        } else if (templateId == ScheduleSetDecoder.TEMPLATE_ID) {
+            touch(row).protection.follow(row.text("calendar"));
+        } else {
+            touch(row);
+        }
+    }
+
+    private void onBust(EventRow bust) {
+        EventRow trade = recentTrades.bust(RecentTrades.idOf(bust));
+        if (trade != null) {
+            AssetMarket market = touch(trade);
+            List<EventRow> standing = recentTrades.standing(market.asset);
+            market.onBust(bust, trade, standing);
+            OwnFill.of(market.asset, trade)
+                    .forEach(fill -> portfolios.get(fill.participantId()).onBust(bust, fill, standing));
         }
     }
 
@@ -140,6 +198,7 @@ final class MarketModel {
             known.displayed = displayed;
         }
         for (AssetMarket market : touchedAssets) {
+            market.protection.onCommit(seq, replica.book(market.asset.id()));
             AssetMarket.Ticker ticker = market.ticker();
             if (!ticker.equals(tickers.get(market.asset.id()))) {
                 tickers.put(market.asset.id(), seq, ticker);

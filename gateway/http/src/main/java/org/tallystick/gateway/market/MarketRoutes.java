@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.client.market.ReplicaLevel;
+import org.tallystick.client.protection.Protection;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
@@ -19,21 +20,36 @@ public final class MarketRoutes {
     private static final int DEFAULT_DEPTH = 1_000;
     private static final int MAX_DEPTH = 10_000;
 
+    private static final int DEFAULT_STEPS = 100;
+    private static final int MAX_STEPS = 1_000;
+
+    /** An asset at one moment. It becomes JSON while the market goes on. */
+    private record Described(AssetMarket.Ticker ticker, Protection protection) {
+        Described(AssetMarket data) {
+            this(data.ticker(), data.protection.state());
+        }
+
+        ObjectNode json() {
+            ObjectNode json = ticker.asset().json().setAll(ticker.json());
+            return json.setAll(ProtectionChannel.json(ticker.asset(), protection));
+        }
+    }
+
     private MarketRoutes() {}
 
     public static void add(Routes routes, MarketState market) {
         routes.get(
                 "/assets/all",
                 RouteRole.PUBLIC,
-                call ->
-                        market
-                                .read(() -> market.model().assets.values().stream()
-                                        .map(AssetMarket::ticker)
-                                        .toList())
-                                .stream()
-                                .map(MarketRoutes::describe)
-                                .toList());
-        routes.get("/assets/{assetID}", RouteRole.PUBLIC, call -> read(market, call, data -> describe(data.ticker())));
+                call -> market
+                        .read(() -> market.model().assets.values().stream()
+                                .map(Described::new)
+                                .toList())
+                        .stream()
+                        .map(Described::json)
+                        .toList());
+        routes.get(
+                "/assets/{assetID}", RouteRole.PUBLIC, call -> read(market, call, data -> new Described(data).json()));
         routes.get("/assets/{assetID}/data/LOBSnapshot", RouteRole.PUBLIC, call -> {
             int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
             return read(
@@ -47,6 +63,11 @@ public final class MarketRoutes {
                 call -> read(market, call, MarketRoutes::price));
         routes.get(
                 "/assets/{assetID}/data/BASpread", RouteRole.PUBLIC, call -> read(market, call, MarketRoutes::spread));
+        routes.get(
+                "/calendars",
+                RouteRole.PUBLIC,
+                call -> market.read(() -> market.model().calendars.all()));
+        routes.get("/calendars/{calendar}", RouteRole.PUBLIC, call -> steps(market, call));
         routes.get(
                 "/positions",
                 RouteRole.VIEW,
@@ -106,8 +127,10 @@ public final class MarketRoutes {
         return market.read(() -> reading.apply(market.model().assets.get(id)));
     }
 
-    private static ObjectNode describe(AssetMarket.Ticker ticker) {
-        return ticker.asset().json().setAll(ticker.json());
+    private static ObjectNode steps(MarketState market, Call call) {
+        long afterNs = call.param("after") == null ? market.timeNs() : timeNs("after", call.param("after"));
+        int limit = (int) call.number("limit", 1, MAX_STEPS, DEFAULT_STEPS);
+        return market.read(() -> market.model().calendars.steps(call.path("calendar"), afterNs, limit));
     }
 
     private static ObjectNode ofBook(AssetMarket data) {

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 
 /** The market for any thread. It changes a transaction at a time, and what it hands out never changes. */
@@ -196,6 +197,34 @@ public final class MarketState {
         return own.isOperator()
                 ? model.portfolios.values().stream().map(Portfolio::party).toList()
                 : List.of(own.party());
+    }
+
+    public synchronized boolean isOperator(int participantId) {
+        return model.portfolios.get(participantId).isOperator();
+    }
+
+    /** {@return the names of a participant's sessions, by their ids} */
+    public synchronized Map<Integer, String> sessions(int participantId) {
+        return Map.copyOf(model.portfolios.get(participantId).sessions);
+    }
+
+    /** {@return a new object that names the owner of a limit or block} */
+    public synchronized ObjectNode named(Owner owner) {
+        return model.portfolios.get(owner.participantId()).named(owner);
+    }
+
+    public synchronized boolean isBusted(EventRow trade) {
+        return model.recentTrades.isBusted(trade);
+    }
+
+    /** {@return the JSON of a trade or fill, with a mark if the trade was busted} */
+    public ObjectNode marked(ObjectNode json, EventRow trade) {
+        return isBusted(trade) ? json.put("busted", true) : json;
+    }
+
+    /** {@return the version of the rules that the exchange follows} */
+    public synchronized int rulesVersion() {
+        return model.rulesVersion;
     }
 
     /** {@return live orders of a participant, by id} */

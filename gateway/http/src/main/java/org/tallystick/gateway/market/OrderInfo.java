@@ -12,11 +12,14 @@ import java.util.stream.Collectors;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrdStatus;
+import org.tallystick.codecs.types.Scope;
 
 /**
  * An order after one of its events. It is made of rows, so that memory and the store tell it in the same way.
@@ -40,6 +43,8 @@ public record OrderInfo(
     private static final Set<String> CHANGING =
             ExportTable.ORDER_EVENTS.columns().stream().map(Column::name).collect(Collectors.toUnmodifiableSet());
 
+    private static final Set<String> KEEP_THE_PLACE = Set.of("DECREMENTED", "OTHER_FILLED");
+
     /** {@return an order that was just accepted or rejected} */
     public static OrderInfo entered(Asset asset, EventRow entry) {
         return new OrderInfo(asset, entry, entry, entry, entry.seq(), BigInteger.ZERO, 0);
@@ -49,6 +54,21 @@ public record OrderInfo(
         return row.table() == ExportTable.REJECTIONS && row.text("kind").equals("NEW_ORDER");
     }
 
+    /** {@return what a limit, block or collar says in a rejection; null for any other event} */
+    public static Refusal refusalOf(EventRow row) {
+        String kind = row.text("limit_kind");
+        String scope = row.text("limit_scope");
+        long collar = row.number("collar_price");
+        return scope == null && collar == ABSENT
+                ? null
+                : new Refusal(
+                        kind == null ? null : LimitKind.valueOf(kind),
+                        scope == null ? null : Scope.valueOf(scope),
+                        row.number("limit_value"),
+                        row.number("limit_asked"),
+                        collar);
+    }
+
     OrderInfo after(EventRow event) {
         if (event.table() == ExportTable.TRADES) {
             BigInteger amount =
@@ -56,7 +76,7 @@ public record OrderInfo(
             return new OrderInfo(asset, entry, change, event, placedSeq, notional.add(amount), trades + 1);
         }
         String restated = event.text("restate_reason");
-        boolean isPlaced = event.number("priority_kept") == 0 || restated != null && !restated.equals("DECREMENTED");
+        boolean isPlaced = event.number("priority_kept") == 0 || restated != null && !KEEP_THE_PLACE.contains(restated);
         return new OrderInfo(asset, entry, event, event, isPlaced ? event.seq() : placedSeq, notional, trades);
     }
 
@@ -167,6 +187,10 @@ public record OrderInfo(
                 .put("reason", reason())
                 .put("standing", standing)
                 .put("entryID", Sparse.number("ACTIVE".equals(standing) ? placedSeq : ABSENT));
+        Refusal refusal = refusalOf(entry);
+        if (refusal != null) {
+            json.set("refusal", asset.refusal(refusal));
+        }
         return withTerms(json).put("created", EngineTime.text(entry.timeNs())).setAll(Sparse.at(last));
     }
 
@@ -174,7 +198,8 @@ public record OrderInfo(
         String flags = Objects.requireNonNullElse(entry.text("flags"), "");
         boolean isDark = String.valueOf(entry.text("ord_type")).startsWith("DARK");
         json.put("postOnly", flags.contains("POST_ONLY") ? Boolean.TRUE : null)
-                .put("shortSale", flags.contains("SHORT_SALE") ? Boolean.TRUE : null);
+                .put("shortSale", flags.contains("SHORT_SALE") ? Boolean.TRUE : null)
+                .put("quote", flags.contains("QUOTE") ? Boolean.TRUE : null);
         for (FieldDefinition field : TERMS) {
             EventRow row = CHANGING.contains(field.export()) ? change : entry;
             String key = isDark && "pegOffset".equals(field.name()) ? "priceOffset" : field.http();

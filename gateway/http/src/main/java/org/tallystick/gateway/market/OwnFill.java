@@ -3,6 +3,7 @@ package org.tallystick.gateway.market;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.client.market.AccountPosition;
 
 /** One side of a trade, as its owner sees it. */
 public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
@@ -29,6 +30,10 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
 
     public long filledQty() {
         return trade.number(isBuy ? "buy_cum_qty" : "sell_cum_qty");
+    }
+
+    void addTo(AccountPosition position) {
+        position.fill(trade.number("price"), (isBuy ? 1 : -1) * trade.number("qty"));
     }
 
     public ObjectNode json() {

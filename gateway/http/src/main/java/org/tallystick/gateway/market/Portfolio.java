@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,8 @@ import java.util.TreeMap;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketReplica;
+import org.tallystick.client.protection.Owner;
+import org.tallystick.codecs.types.TraderStatus;
 
 /** The private data of one participant. */
 final class Portfolio {
@@ -29,7 +32,8 @@ final class Portfolio {
         }
     }
 
-    private record Held(Asset asset, AccountPosition position) {
+    /** {@code settled} has only the trades that can no longer be busted. */
+    private record Held(Asset asset, AccountPosition position, AccountPosition settled) {
         ObjectNode json() {
             BigDecimal average = position.averagePrice();
             return asset.named()
@@ -45,7 +49,12 @@ final class Portfolio {
 
     final TreeMap<Long, AlertInfo> alerts = new TreeMap<>();
     final ItemChannel<Report> reports;
-    final ItemChannel<OwnFill> fills;
+    final TradeChannel<OwnFill> fills;
+    final Blocks blocks = new Blocks();
+
+    /** Names by id. */
+    final Map<Integer, String> sessions = new HashMap<>();
+
     final ValueChannel<Held> positions = new ValueChannel<>("positions", Integer.MAX_VALUE, Held::json);
     private final EventRow definition;
     private final MarketReplica replica;
@@ -58,15 +67,16 @@ final class Portfolio {
      */
     private long channelSeq;
 
-    Portfolio(EventRow definition, MarketReplica replica, Recent.Room reportRoom, Recent.Room fillRoom) {
+    Portfolio(
+            EventRow definition,
+            MarketReplica replica,
+            Recent.Room reportRoom,
+            Recent.Room fillRoom,
+            RecentTrades recent) {
         this.definition = definition;
         this.replica = replica;
         reports = new Reports(reportRoom);
-        fills = new ItemChannel<>(
-                "fills",
-                new Recent<>(
-                        fillRoom, ItemChannel.IN_SNAPSHOT, fill -> fill.trade().seq()),
-                OwnFill::json);
+        fills = new TradeChannel<>("fills", fillRoom, OwnFill::trade, OwnFill::json, recent);
     }
 
     boolean isOperator() {
@@ -96,18 +106,47 @@ final class Portfolio {
         OwnFill fill = order.fill();
         if (fill != null) {
             fills.items.add(fill);
-            long key = (long) fill.accountId() << Integer.SIZE | fill.asset().id();
             Held held = Objects.requireNonNullElseGet(
-                    positions.get(key),
-                    () -> new Held(
-                            fill.asset(),
-                            new AccountPosition(
-                                    fill.accountId(), replica.book(fill.asset().id()))));
-            held.position.fill(
-                    fill.trade().number("price"),
-                    (fill.isBuy() ? 1 : -1) * fill.trade().number("qty"));
-            positions.put(key, fill.trade().seq(), held);
+                    positions.get(keyOf(fill)), () -> new Held(fill.asset(), flat(fill), flat(fill)));
+            fill.addTo(held.position);
+            positions.put(keyOf(fill), fill.trade().seq(), held);
         }
+    }
+
+    private static long keyOf(OwnFill fill) {
+        return (long) fill.accountId() << Integer.SIZE | fill.asset().id();
+    }
+
+    private AccountPosition flat(OwnFill fill) {
+        return new AccountPosition(fill.accountId(), replica.book(fill.asset().id()));
+    }
+
+    void onFinal(OwnFill fill) {
+        fill.addTo(positions.get(keyOf(fill)).settled);
+    }
+
+    /** Makes the position what it would be without the fill, from the asset's recent trades that still stand. */
+    void onBust(EventRow bust, OwnFill busted, List<EventRow> standing) {
+        fills.onBust(bust, busted);
+        AccountPosition settled = positions.get(keyOf(busted)).settled;
+        AccountPosition position = settled.copy();
+        standing.stream()
+                .flatMap(trade -> OwnFill.of(busted.asset(), trade).stream())
+                .filter(fill -> fill.accountId() == busted.accountId())
+                .forEach(fill -> fill.addTo(position));
+        positions.put(keyOf(busted), bust.seq(), new Held(busted.asset(), position, settled));
+    }
+
+    /** Names the participant, and the account or session of it that a limit or block is for. */
+    ObjectNode named(Owner owner) {
+        ObjectNode json = Sparse.object().put("participant", party().name());
+        if (owner.sessionId() != Owner.NO_ID) {
+            json.put("session", sessions.get(owner.sessionId())).put("sessionID", owner.sessionId());
+        }
+        accounts.stream()
+                .filter(account -> account.id() == owner.accountId())
+                .forEach(account -> json.put("account", account.name()).put("accountID", account.id()));
+        return json;
     }
 
     void onAlert(AlertInfo alert) {
@@ -135,6 +174,35 @@ final class Portfolio {
         @Override
         public boolean isTooLarge() {
             return open.size() + alerts.size() > MAX_IN_SNAPSHOT;
+        }
+    }
+
+    /** Who of the participant is blocked or killed. Every message has all of them. */
+    final class Blocks implements Channel {
+        private final Map<Owner, TraderStatus> statuses = new LinkedHashMap<>();
+        private long changedSeq;
+
+        void onStatus(EventRow row) {
+            changedSeq = row.seq();
+            Owner owner = new Owner(row.id("participant_id"), idOrNone(row, "account_id"), idOrNone(row, "session_id"));
+            TraderStatus status = TraderStatus.valueOf(row.text("status"));
+            statuses.compute(owner, (same, before) -> status == TraderStatus.ACTIVE ? null : status);
+        }
+
+        private static int idOrNone(EventRow row, String column) {
+            return row.id(column) == 0 ? Owner.NO_ID : row.id(column);
+        }
+
+        @Override
+        public long seq() {
+            return changedSeq;
+        }
+
+        @Override
+        public long update(ObjectNode message, long afterSeq) {
+            ArrayNode array = message.putArray("blocks");
+            statuses.forEach((owner, status) -> array.add(named(owner).put("status", status.name())));
+            return changedSeq;
         }
     }
 }

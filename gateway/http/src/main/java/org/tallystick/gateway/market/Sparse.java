@@ -25,8 +25,12 @@ public final class Sparse extends LinkedHashMap<String, JsonNode> {
     }
 
     /** Ids of 64 bits are text, which JavaScript does not round. */
-    static String id(long id) {
+    public static String id(long id) {
         return id == ABSENT ? null : Long.toString(id);
+    }
+
+    public static Integer number(int number) {
+        return number == Integer.MIN_VALUE ? null : number;
     }
 
     static Long number(long number) {

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** A channel that delivers the newest value of each key, such as positions. The lowest keys go when it is full. */
-final class ValueChannel<T> implements Channel {
+class ValueChannel<T> implements Channel {
     private record Changed<T>(long seq, T value) {}
 
     private final TreeMap<Long, Changed<T>> values = new TreeMap<>();
@@ -28,6 +28,12 @@ final class ValueChannel<T> implements Channel {
         if (values.size() > capacity) {
             droppedSeq = values.pollFirstEntry().getValue().seq;
         }
+    }
+
+    /** Replaces a value if it is still kept; null removes it. */
+    void correct(long key, long eventSeq, T value) {
+        seq = eventSeq;
+        values.computeIfPresent(key, (same, old) -> value == null ? null : new Changed<>(eventSeq, value));
     }
 
     T get(long key) {

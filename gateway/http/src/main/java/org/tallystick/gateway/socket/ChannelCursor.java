@@ -44,7 +44,7 @@ final class ChannelCursor {
             }
             restart("AHEAD");
         } else if (seq != Tick.SNAPSHOT && !channel.canContinue(seq)) {
-            restart("TOO_OLD");
+            restart(channel.gap(seq));
         }
         Tick.Encoded message = null;
         if (isFirstDue || seq < channel.seq()) {

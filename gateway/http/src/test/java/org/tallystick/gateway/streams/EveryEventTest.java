@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.FrameReader;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Xxh64;
+import org.tallystick.codecs.events.CalendarSetEncoder;
 import org.tallystick.codecs.events.FrameHeaderEncoder;
 import org.tallystick.codecs.events.MessageHeaderEncoder;
 import org.tallystick.codecs.schema.FieldKind;
@@ -25,6 +26,7 @@ import org.tallystick.gateway.socket.SocketLimits;
 final class EveryEventTest {
     private static final WireSchema SCHEMA = WireSchema.events();
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int EMPTY_GROUP = CalendarSetEncoder.StepsEncoder.HEADER_SIZE;
     private static final int EVENTS = HEADER + FrameHeaderEncoder.BLOCK_LENGTH;
 
     @Test
@@ -59,7 +61,7 @@ final class EveryEventTest {
                 .max()
                 .orElse(0);
         int at = EVENTS + EventStreamFormat.EVENT_PREFIX_LENGTH;
-        UnsafeBuffer frame = new UnsafeBuffer(new byte[at + HEADER + blockLength]);
+        UnsafeBuffer frame = new UnsafeBuffer(new byte[at + HEADER + blockLength + EMPTY_GROUP]);
         frame.putBytes(0, last, 0, EVENTS + EventStreamFormat.EVENT_PREFIX_LENGTH + HEADER);
         int length = frame.capacity() - EVENTS;
         frame.putShort(EVENTS + EventStreamFormat.EVENT_LENGTH_OFFSET, (short) length, ByteOrder.LITTLE_ENDIAN);

@@ -1,0 +1,63 @@
+package org.tallystick.gateway.market;
+
+import java.math.BigInteger;
+import java.util.List;
+import org.tallystick.archive.store.Candle;
+import org.tallystick.archive.store.Timescale;
+import org.tallystick.archive.table.EventRow;
+
+/** The newest candles of one asset and one interval. A bust may remove a candle, so its readers get a new snapshot. */
+final class CandleChannel extends ValueChannel<Candle> {
+    private static final int KEPT = 60;
+
+    private final Timescale scale;
+
+    /** The newest candle of the trades that can no longer be busted, or null. */
+    private Candle settled;
+
+    private long bustSeq;
+
+    CandleChannel(Asset asset, Timescale scale) {
+        super("candles", KEPT, asset::candle);
+        this.scale = scale;
+    }
+
+    void onTrade(EventRow trade) {
+        long startNs = scale.startNs(trade.timeNs());
+        put(startNs, trade.seq(), after(get(startNs), trade));
+    }
+
+    void onFinal(EventRow trade) {
+        settled = after(settled, trade);
+    }
+
+    /** Takes the asset's recent trades that still stand. */
+    void onBust(EventRow bust, EventRow busted, List<EventRow> standing) {
+        bustSeq = bust.seq();
+        long startNs = scale.startNs(busted.timeNs());
+        Candle candle = settled != null && settled.startNs() == startNs ? settled : null;
+        for (EventRow trade : standing) {
+            candle = scale.startNs(trade.timeNs()) == startNs ? after(candle, trade) : candle;
+        }
+        correct(startNs, bustSeq, candle);
+    }
+
+    private Candle after(Candle before, EventRow trade) {
+        long startNs = scale.startNs(trade.timeNs());
+        long price = trade.number("price");
+        BigInteger quantity = BigInteger.valueOf(trade.number("qty"));
+        return before == null || before.startNs() != startNs
+                ? Candle.first(startNs, price, quantity, trade.seq())
+                : before.with(price, quantity, trade.seq());
+    }
+
+    @Override
+    public boolean canContinue(long afterSeq) {
+        return afterSeq >= bustSeq && super.canContinue(afterSeq);
+    }
+
+    @Override
+    public String gap(long afterSeq) {
+        return afterSeq < bustSeq ? "BUST" : super.gap(afterSeq);
+    }
+}

@@ -1,0 +1,48 @@
+package org.tallystick.gateway.market;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.agrona.collections.LongHashSet;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.MessageLimits;
+
+/**
+ * The trades that an operator can still bust, and those that were busted. A high or an average cannot be taken back, so
+ * candles and positions also keep their state before these trades. A bust works them out again from there.
+ */
+final class RecentTrades {
+    private final Deque<EventRow> trades = new ArrayDeque<>();
+    private final LongHashSet busted = new LongHashSet();
+
+    static long idOf(EventRow trade) {
+        return trade.number("trade_id");
+    }
+
+    /** Returns the trade that this one has made final; null where there is none, or it was busted. */
+    EventRow add(EventRow trade) {
+        trades.add(trade);
+        EventRow oldest = trades.size() > MessageLimits.MAX_RECENT_TRADES ? trades.remove() : null;
+        return oldest == null || isBusted(oldest) ? null : oldest;
+    }
+
+    /** Returns the trade; null where it is not recent. */
+    EventRow bust(long tradeId) {
+        busted.add(tradeId);
+        return trades.stream()
+                .filter(trade -> idOf(trade) == tradeId)
+                .findFirst()
+                .orElse(null);
+    }
+
+    boolean isBusted(EventRow trade) {
+        return !busted.isEmpty() && busted.contains(idOf(trade));
+    }
+
+    /** Those of an asset that stand, the oldest first. */
+    List<EventRow> standing(Asset asset) {
+        return trades.stream()
+                .filter(trade -> trade.id("instrument_id") == asset.id() && !isBusted(trade))
+                .toList();
+    }
+}
