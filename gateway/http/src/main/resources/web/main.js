@@ -2,11 +2,13 @@
 
 import "./link/market.js";
 import "./link/account.js";
+import "./link/limits.js";
 import "./view/layout.js";
 import "./view/status.js";
 import "./view/login.js";
 import "./view/watch.js";
 import "./view/quote.js";
+import "./view/protection.js";
 import "./view/ladder.js";
 import "./view/chart.js";
 import "./view/order-lines.js";

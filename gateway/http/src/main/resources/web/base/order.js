@@ -1,7 +1,7 @@
 // What the views need to know about an order, sent or still in the ticket.
 
 import { TAGGED_TERMS } from "./tagged-terms.js";
-import { dateAndClock, grouped, reasonText, words } from "./words.js";
+import { dateAndClock, grouped, reasonText, refusalFigures, words } from "./words.js";
 
 export const isOpen = (order) => ["NEW", "PARTIALLY_FILLED", "SET"].includes(order.status);
 
@@ -40,8 +40,9 @@ export function describe(order, ticker = order.ticker ?? "") {
     .join(" ");
 }
 
-function taggedText({ noun, kind }, value) {
+function taggedText({ name, noun, kind }, value) {
   if (value === undefined) return "";
+  if (name === "contingencyType") return words(value).toLowerCase();
   return `${noun} ${kind === "choice" ? words(value).toLowerCase() : kind === "time" ? dateAndClock(value) : value}`;
 }
 
@@ -56,6 +57,7 @@ export function terms(order) {
     order.note,
     order.postOnly && "post-only",
     order.shortSale && "short",
+    order.quote && "quote",
     order.displayQty && `shows ${grouped(order.displayQty)}`,
     order.minQty && `at least ${grouped(order.minQty)}`,
     order.trailOffset && `trails ${order.trailOffset} ${words(order.trailUnit).toLowerCase()}`,
@@ -76,5 +78,6 @@ export function ending(order) {
   if (isAlert(order)) return "Cancelled";
   if (order.status === "FILLED") return `Filled, average price ${order.averagePrice}`;
   if (order.status === "EXPIRED") return `Expired: ${order.expireTime ? "its time has come" : "the market closed"}`;
-  return `${order.status === "REJECTED" ? "Rejected" : "Cancelled"}: ${reasonText(order.reason)}`;
+  const figures = refusalFigures(order.refusal).map(([title, text]) => `. ${title}: ${text}`);
+  return `${order.status === "REJECTED" ? "Rejected" : "Cancelled"}: ${reasonText(order.reason)}${figures.join("")}`;
 }

@@ -13,11 +13,18 @@ export const state = {
   book: undefined,
   trades: [],
   auction: {},
+  /** Of the selected instrument: its collar and bands, and what the exchange does next by itself. */
+  protection: undefined,
+  nextPhase: undefined,
   interval: "1m",
   candles: [],
   orders: new Map(),
   fills: [],
   positions: new Map(),
+  /** The user's own blocks and kills. */
+  blocks: [],
+  /** The limits and blocks that the user may see. They are only loaded while they are shown. */
+  limits: [],
   messages: [],
 };
 
@@ -60,6 +67,12 @@ export const isRecorded = () => state.session.mode === "recorded";
 export const may = (role) => !isRecorded() && Boolean(state.session.user?.roles.includes(role));
 
 export const mayCancel = () => may("trade") || may("risk");
+
+/** Whether the exchange's rules have limits, bands and the link "one reduces the other". */
+export const hasControls = () => state.session.rulesVersion >= 3;
+
+export const commandNamed = (name) =>
+  isRecorded() ? undefined : state.session.user?.commands.find((command) => command.name === name);
 
 export const isCall = (phase) => state.session.callPhases.includes(phase);
 

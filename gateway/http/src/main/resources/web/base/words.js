@@ -13,6 +13,14 @@ export const clock = (time) => time?.slice(11, 19) ?? "";
 
 export const dateAndClock = (time) => time?.slice(0, 19).replace("T", " ") ?? "";
 
+/** "0:07", "2:05:00" or "3 d 2:05:00" */
+export function duration(ms) {
+  const seconds = Math.max(0, Math.ceil(ms / 1000));
+  const days = Math.floor(seconds / 86_400);
+  const rest = clock(new Date((seconds % 86_400) * 1000).toJSON());
+  return days > 0 ? `${days} d ${rest.replace(/^0/, "")}` : rest.replace(/^(00:)?0?/, "");
+}
+
 /** Reads "2026-03-02 09:30", with or without seconds, as UTC. Undefined if there is no such time. */
 export function readTime(text) {
   if (!/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d)?$/.test(text)) return undefined;
@@ -41,6 +49,28 @@ const REASONS = {
   MIN_QTY_NOT_FILLABLE: "less than its minimum could trade",
   AUCTION_REMAINDER: "its auction is over",
   WOULD_TRADE: "it is post-only and would have traded",
+  PRICE_BAND: "it would have traded outside the price band",
+  PRICE_COLLAR: "its price was outside the collar",
+  KILLED: "by a kill switch",
+  QUOTE_REPLACED: "a newer quote took its place",
+  LIMIT_EXCEEDED: "a limit did not allow it",
+  BLOCKED: "you are blocked",
 };
 
 export const reasonText = (code) => REASONS[code] ?? words(code).toLowerCase();
+
+/** The account or session that a limit or block is for; empty if it is for the whole participant. */
+export function partOf({ account, accountID, session, sessionID }) {
+  if (accountID) return `account ${account || accountID}`;
+  return sessionID ? `session ${session ?? sessionID}` : "";
+}
+
+/** The figures of a refusal, as pairs of a title and a text. */
+export function refusalFigures({ limit, scope, value, asked, collarPrice } = {}) {
+  return [
+    [limit ? "Limit" : "Blocked", [words(limit), words(scope).toLowerCase()].filter(Boolean).join(", ")],
+    ["Allowed", value && grouped(value)],
+    ["Asked", asked && grouped(asked)],
+    ["Collar", collarPrice],
+  ].filter(([, text]) => text);
+}

@@ -1,4 +1,4 @@
-// Private data: the user's orders, fills and positions, and a message for what happens to each order.
+// Private data: the user's orders, fills, positions and blocks, and a message for what happens to each order.
 
 import { alertAsOrder, describe, ending, isOpen } from "../base/order.js";
 import { changed, follow, set, state } from "../base/state.js";
@@ -24,6 +24,11 @@ export const positionKey = (position) => `${position.assetID} ${position.account
 export const presentOwner = () =>
   state.session.user && `${state.link.clusterId} ${state.link.history} ${state.session.user.participant}`;
 
+function eventText(event, { standing, openQty }) {
+  if (event === "OTHER_FILLED") return `Reduced to ${grouped(openQty)}: its linked order traded`;
+  return event === "ACTIVATED" && standing === "IN_AUCTION" ? "Takes part in the auction" : words(event);
+}
+
 function report({ order, event, fill, seq = order.seq, time = order.time, past }) {
   const isRejected = order.status === "REJECTED";
   // The answer to the page's own request tells of the same rejection, with more detail.
@@ -32,7 +37,7 @@ function report({ order, event, fill, seq = order.seq, time = order.time, past }
   if (isPosted(key)) return;
   const parts = fill ? [`${order.side === "BUY" ? "Bought" : "Sold"} ${grouped(fill.qty)} at ${fill.price}`] : [];
   if (!isOpen(order)) parts.push(ending(order));
-  else if (!fill) parts.push(words(event));
+  else if (!fill) parts.push(eventText(event, order));
   const tone = fill ? "buy" : ({ REJECTED: "sell", FILLED: "buy", TRIGGERED: "warn" }[order.status] ?? "");
   post({ key, seq, time, subject: describe(order), text: parts.join(". "), tone, order, past });
 }
@@ -73,17 +78,26 @@ function onReports({ reports }) {
   return true;
 }
 
-function addFills({ fills }) {
+/** A bust stays, even if a page of the history is older than it. */
+function addFills({ fills, busts = [] }) {
+  const busted = new Set([...state.fills.filter((fill) => fill.busted), ...busts].map(fillKey));
   const all = new Map([...state.fills, ...fills].map((fill) => [fillKey(fill), fill]));
+  for (const [key, fill] of all) fill.busted ||= busted.has(key);
   set({ fills: [...all.values()].sort((a, b) => b.seq - a.seq).slice(0, KEPT_FILLS) });
 }
 
 function onFills(message, isSnapshot) {
   if (isSnapshot) {
     state.fills = [];
-    loadHistory(`/fills?limit=${KEPT_FILLS}`, addFills);
+    loadHistory(`/fills?limit=${KEPT_FILLS}&busted=true`, addFills);
   }
   addFills(message);
+  for (const bust of message.busts ?? []) {
+    const subject = `${words(bust.side)} ${grouped(bust.qty)} ${bust.ticker} at ${bust.price}`;
+    const text = `An operator busted trade ${bust.tradeID}. It no longer counts for your position`;
+    const { seq, time } = bust;
+    post({ key: `bust ${fillKey(bust)}`, seq, time, subject, text, tone: "warn", past: isSnapshot });
+  }
 }
 
 function onPositions({ positions }, isSnapshot) {
@@ -98,12 +112,13 @@ follow(["session", "exchange"], () => {
   for (const end of ends) end();
   ends = [];
   loading.clear();
-  set({ orders: new Map(), fills: [], positions: new Map(), messages: [] });
+  set({ orders: new Map(), fills: [], positions: new Map(), blocks: [], limits: [], messages: [] });
   if (!state.session.user?.roles.some((role) => role === "view" || role === "trade")) return;
   ends = [
     subscribe({ channel: "reports" }, (message, isSnapshot) => (isSnapshot ? onOrders : onReports)(message)),
     subscribe({ channel: "fills" }, onFills),
     subscribe({ channel: "positions" }, onPositions),
+    subscribe({ channel: "blocks" }, ({ blocks }) => set({ blocks })),
   ];
   changed("owner");
 });

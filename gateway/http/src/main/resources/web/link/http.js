@@ -7,10 +7,11 @@ const underWay = new Set();
 
 class RequestError extends Error {
   /** Status 0 means that no answer came. */
-  constructor(status, { code, message }) {
+  constructor(status, { code, message, refusal }) {
     super(message ?? `The gateway answered with status ${status}.`);
     this.status = status;
     this.code = code;
+    this.refusal = refusal;
     /** Whether the request may have been carried out all the same. */
     this.unknown = status === 0 || (status >= 500 && status !== 503);
     /** Whether the same request may succeed later. */

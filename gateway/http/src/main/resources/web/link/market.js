@@ -1,4 +1,4 @@
-// Public data: all instruments, and book, trades and auction of the selected one.
+// Public data: all instruments, and book, trades, auction and protection of the selected one.
 
 import { changed, follow, set, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
@@ -22,11 +22,13 @@ function onBook(message, isSnapshot) {
   return isRight;
 }
 
-function onTrades({ trades }, isSnapshot) {
+function onTrades({ trades, busts = [] }, isSnapshot) {
+  const busted = new Set(busts.map(({ tradeID }) => tradeID));
   set({
     trades: trades
       .reverse()
       .concat(isSnapshot ? [] : state.trades)
+      .filter(({ tradeID }) => !busted.has(tradeID))
       .slice(0, KEPT_TRADES),
   });
 }
@@ -35,13 +37,14 @@ export function select(asset) {
   if (asset === state.asset) return;
   for (const end of ends) end();
   ends = [];
-  set({ asset, book: undefined, trades: [], auction: {} });
+  set({ asset, book: undefined, trades: [], auction: {}, protection: undefined, nextPhase: undefined });
   if (!asset) return;
   preferences.set("ticker", asset.ticker);
   ends = [
     subscribe({ channel: "book", asset }, onBook),
     subscribe({ channel: "trades", asset }, onTrades),
     subscribe({ channel: "auction", asset }, (auction) => set({ auction })),
+    subscribe({ channel: "protection", asset }, ({ protection, nextPhase }) => set({ protection, nextPhase })),
   ];
 }
 

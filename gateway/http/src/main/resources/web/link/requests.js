@@ -1,9 +1,8 @@
 // Requests that change something. Each has an id, so it has one effect however often and wherever it is sent.
 
-import { describe, isAlert } from "../base/order.js";
+import { describe, ending, isAlert } from "../base/order.js";
 import { follow, state } from "../base/state.js";
 import { thisTab } from "../base/storage.js";
-import { reasonText } from "../base/words.js";
 import { presentOwner } from "./account.js";
 import { assetPath, pause, read, request } from "./http.js";
 import { post } from "./messages.js";
@@ -52,12 +51,12 @@ async function settle(call) {
       const order = (await lookUp(call)) ?? (mayRepeat(call) && (await request("POST", call.path, call.body)));
       if (!isMine(call)) return;
       if (!order) tell(call, NOT_PLACED, "sell");
-      else if (order.status === "REJECTED") tell(call, `Rejected: ${reasonText(order.reason)}`, "sell", order);
+      else if (order.status === "REJECTED") tell(call, ending(order), "sell", order);
       else tell(call, `Confirmed: the exchange has it as order ${order.orderID}`, "", order);
       return forget(call);
     } catch (error) {
       // A session that ended says nothing about the order. The next log-in goes on from here.
-      if (!error.temporary && error.status !== 401) {
+      if ((!error.temporary || error.refusal) && error.status !== 401) {
         tell(call, `Rejected: ${error.message}`, "sell");
         return forget(call);
       }
@@ -66,20 +65,23 @@ async function settle(call) {
   }
 }
 
-/** Resolves when the outcome is known. The reports on the socket tell of an order that was accepted. */
+/** Resolves when the outcome is known, with the error of a refusal. The reports on the socket tell of an order that was accepted. */
 export async function place(asset, order) {
-  if (isAlert(order)) return setAlert(asset, order);
+  if (isAlert(order)) return setAlert(asset, order).then(() => undefined);
   const call = newCall(`${assetPath(asset)}/orders/makeOrder`, describe(order, asset.ticker));
   call.body = { ...order, clientOrderID: call.id };
   unsettled[call.id] = call;
   thisTab.set("unsettled", unsettled);
+  let refusal;
   try {
     await request("POST", call.path, call.body);
   } catch (error) {
     if (error.unknown) return settle(call);
+    refusal = error;
     tell(call, `Rejected: ${error.message}`, "sell", { ...order, assetID: asset.assetID, ticker: asset.ticker });
   }
   forget(call);
+  return refusal;
 }
 
 /** Resolves with the answer, or with undefined after a message that says what went wrong. */
@@ -95,7 +97,8 @@ export async function command(path, body, subject, order) {
         return answer;
       }
     } catch (error) {
-      if (!error.temporary) return tell(call, `Refused: ${error.message}`, "sell", order);
+      // A limit of the exchange has used up the request's id, so a repetition would get the same answer.
+      if (!error.temporary || error.refusal) return tell(call, `Refused: ${error.message}`, "sell", order);
       isUnknown ||= error.unknown;
       failure = error.message;
     }

@@ -180,7 +180,10 @@ export async function connect(gateway = state.link.gateway) {
 // Peers that start later are beyond the policy, so the page can only offer links to them.
 setInterval(async () => {
   const session = state.link.open && (await request("GET", "/session").catch(() => undefined));
-  if (session) set({ laterPeers: session.peers.filter((peer) => !gateways.has(peer)) });
+  if (!session) return;
+  set({ laterPeers: session.peers.filter((peer) => !gateways.has(peer)) });
+  // An upgrade of the rules brings other commands and fields.
+  if (session.rulesVersion > state.session.rulesVersion) connect();
 }, 10_000);
 
 setInterval(() => {

@@ -2,7 +2,7 @@
 // An error stops the order, a warning needs a confirmation, a note only informs.
 
 import { abs, add, compare, multiply, percentFrom } from "../base/decimal.js";
-import { isCall, ordersOf, state } from "../base/state.js";
+import { hasControls, isCall, ordersOf, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
 
 const FAR_PERCENT = "5";
@@ -63,11 +63,19 @@ function* ofMatching(order, asset) {
     yield error("A post-only order at this price would trade.");
     return;
   }
+  const band = state.protection?.[isBuy(order) ? "upperBand" : "lowerBand"];
+  const passesBand = band && !reaches(order, band, worst);
+  if (passesBand) {
+    const startsAuction = state.protection.auctionSeconds && order.timeInForce !== "FOK" && !order.minQty;
+    yield warning(
+      `It would pass the band at ${band}, and ${startsAuction ? "start a volatility auction" : "be cancelled there"}.`,
+    );
+  }
   const far = !order.limit && distance(worst, asset);
   if (far) yield warning(`It would trade as far as ${worst}, ${far}.`);
   const meets = (own) => own.standing === "ACTIVE" && isBuy(own) !== isBuy(order) && reaches(order, worst, own.limit);
   if (ordersOf(asset).some(meets)) yield warning("It may meet your own order. Self-trade prevention then decides.");
-  yield note(`${isShort ? grouped(offered) : "All"} can trade at once, at ${worst} or better.`);
+  if (!passesBand) yield note(`${isShort ? grouped(offered) : "All"} can trade at once, at ${worst} or better.`);
 }
 
 function* ofPrices(order, asset) {
@@ -90,15 +98,37 @@ function* ofPrices(order, asset) {
 
 function* ofLinks(order, asset) {
   if (order.oco) yield* [...ofPrices(order.oco, asset), ...ofMatching(order.oco, asset)];
-  if (!order.takeProfit) return;
+  if (!("takeProfit" in order)) return;
+  const { takeProfit, stopLoss } = order;
+  if (!takeProfit && !stopLoss) yield error("A bracket needs a take-profit or a stop loss.");
+  else if (!hasControls() && !(takeProfit && stopLoss)) yield error("This exchange needs both legs of a bracket.");
   const entry = order.limit ?? order.stopPrice ?? asset.last;
-  if (reaches(order, entry, order.takeProfit.limit)) yield warning(`The take-profit makes no profit from ${entry}.`);
-  if (reaches(order, order.stopLoss.stopPrice, entry)) yield warning(`The stop loss triggers with a fill at ${entry}.`);
+  const finding = order.limit && order.contingencyType ? error : warning;
+  if (reaches(order, entry, takeProfit?.limit)) yield finding(`The take-profit makes no profit from ${entry}.`);
+  if (reaches(order, stopLoss?.stopPrice, entry)) yield finding(`The stop loss triggers with a fill at ${entry}.`);
+}
+
+function* ofCollar(order, asset) {
+  const edge = asset === state.asset && state.protection?.[isBuy(order) ? "upperCollar" : "lowerCollar"];
+  if (order.type !== "LIMIT" || !edge || reaches(order, edge, order.limit)) return;
+  yield error(`The collar allows a ${isBuy(order) ? "buy up" : "sell down"} to ${edge}.`);
+}
+
+/** Only the exchange knows through which session the order will come, so it judges the blocks of sessions. */
+function* ofBlocks(order) {
+  const account = order.account ?? state.session.user?.accounts[0]?.accountID;
+  const block = state.blocks.find(({ accountID = account, sessionID }) => accountID === account && !sessionID);
+  if (!block || order.type === "ALERT") return;
+  const [who, whom] = block.accountID ? ["This account is", "it"] : ["You are", "you"];
+  const how = block.status === "KILLED" ? " by a kill switch" : "";
+  yield error(`${who} blocked${how}. New orders are refused until an operator releases ${whom}.`);
 }
 
 /** Findings about an order whose fields are each valid. */
 export function check(order, asset) {
-  return [ofPhase, ofTerms, ofPrices, ofMatching, ofLinks].flatMap((rule) => [...rule(order, asset)]);
+  return [ofBlocks, ofPhase, ofTerms, ofCollar, ofPrices, ofMatching, ofLinks].flatMap((rule) => [
+    ...rule(order, asset),
+  ]);
 }
 
 /** Warnings about new prices of an open order. A slip of the hand must not trade unasked. */

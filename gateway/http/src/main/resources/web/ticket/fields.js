@@ -1,5 +1,6 @@
 // The fields of the ticket, when each applies, and the order that they make.
 
+import { hasControls } from "../base/state.js";
 import { TAGGED_TERMS } from "../base/tagged-terms.js";
 import { readTime, words } from "../base/words.js";
 
@@ -49,8 +50,11 @@ function timesInForce(values) {
 
 function links(values) {
   const canPair = !is("MARKET", "MARKET_TO_LIMIT")(values) && !isImmediate(values);
-  return [["", "None"], ...(canPair ? [["OCO", "One cancels other"]] : []), ["BRACKET", "Bracket"]];
+  const pair = ["OCO", hasControls() ? "One reduces other" : "One cancels other"];
+  return [["", "None"], ...(canPair ? [pair] : []), ["BRACKET", "Bracket"]];
 }
+
+const lossTrails = (values) => values.lossType === "TRAILING_STOP";
 
 const price = (name, label, when, optional) => ({ kind: "price", name, label, when, optional });
 const quantity = (name, label, when, optional) => ({ kind: "quantity", name, label, when, optional });
@@ -106,21 +110,32 @@ export const MORE_FIELDS = [
   quantity("otherQty", "Other quantity", linked("OCO"), true),
   price("otherStop", "Other stop", otherIs("STOP", "STOP_LIMIT")),
   price("otherLimit", "Other price", otherIs("LIMIT", "STOP_LIMIT")),
-  price("profit", "Take profit", linked("BRACKET")),
-  price("loss", "Stop loss", linked("BRACKET")),
-  price("lossLimit", "Loss limit", linked("BRACKET"), true),
+  price("profit", "Take profit", linked("BRACKET"), true),
+  choice(
+    "lossType",
+    "Stop",
+    (values) => linked("BRACKET")(values) && hasControls(),
+    () => [
+      ["", "At a price"],
+      ["TRAILING_STOP", "Trailing"],
+    ],
+  ),
+  integer("lossDistance", "Distance, ticks", lossTrails),
+  price("loss", "Stop loss", linked("BRACKET"), true),
+  price("lossLimit", "Loss limit", (values) => Boolean(values.loss) && !lossTrails(values), true),
   choice("selfTradePrevention", "Self-trade", isPlain, () => [
     ["", "Your default"],
     ["NONE", "Allow"],
     ...named("CANCEL_AGGRESSOR", "CANCEL_RESTING", "CANCEL_BOTH", "DECREMENT"),
   ]),
   integer("selfTradeGroup", "Owner group", isPlain, true),
-  ...TAGGED_TERMS.map(tagged),
+  ...TAGGED_TERMS.filter(({ name }) => name !== "contingencyType").map(tagged),
 ];
 
 /** The body of the request, from the values of the fields that apply. */
 export function toOrder(values) {
-  const { link, otherSide, otherType, otherQty, otherStop, otherLimit, profit, loss, lossLimit, ...single } = values;
+  const { link, otherSide, otherType, otherQty, otherStop, otherLimit, ...unpaired } = values;
+  const { profit, loss, lossLimit, lossType, lossDistance, ...single } = unpaired;
   const { side, short, firstStop, pegLimit, ...order } = single;
   if (isOrder(values)) order.side = short ? "SELL_SHORT" : side;
   order.account &&= Number(order.account);
@@ -129,6 +144,7 @@ export function toOrder(values) {
   for (const { kind, name } of [...MAIN_FIELDS, ...MORE_FIELDS]) {
     if (kind === "time") order[name] &&= readTime(order[name]);
   }
+  if (link && hasControls()) order.contingencyType = "ONE_REDUCES_OTHER";
   if (link === "OCO") {
     order.oco = {
       side: otherSide ?? order.side,
@@ -142,8 +158,15 @@ export function toOrder(values) {
   } else if (link === "BRACKET") {
     // The position stays after the entry's time in force, so its protection does too.
     const leg = { side: side === "BUY" ? "SELL" : "BUY", qty: order.qty, timeInForce: "GTC" };
-    order.takeProfit = { ...leg, type: "LIMIT", limit: profit };
-    order.stopLoss = { ...leg, type: lossLimit ? "STOP_LIMIT" : "STOP", stopPrice: loss, limit: lossLimit };
+    const type = lossType ?? (lossLimit ? "STOP_LIMIT" : "STOP");
+    order.takeProfit = profit && { ...leg, type: "LIMIT", limit: profit };
+    order.stopLoss = (loss || lossType) && {
+      ...leg,
+      type,
+      stopPrice: loss,
+      limit: lossLimit,
+      trailOffset: lossDistance,
+    };
   }
   return order;
 }

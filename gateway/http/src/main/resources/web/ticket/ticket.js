@@ -4,7 +4,7 @@ import { multiply, step } from "../base/decimal.js";
 import { byId, element, keyedList, setText } from "../base/dom.js";
 import { describe } from "../base/order.js";
 import { draw, follow, isRecorded, may, state } from "../base/state.js";
-import { grouped, toneOfSide } from "../base/words.js";
+import { grouped, refusalFigures, toneOfSide } from "../base/words.js";
 import { problem } from "../link/messages.js";
 import { place } from "../link/requests.js";
 import { acceptWarnings } from "../view/ask.js";
@@ -135,6 +135,18 @@ export function takePrice(price) {
   render();
 }
 
+/** It stays until the ticket changes, so that the trader can correct the order by its figures. */
+function showRefusal(refused, subject) {
+  byId("refusal").hidden = !refused;
+  if (!refused) return;
+  const figures = refusalFigures(refused.refusal);
+  setText(byId("refusal-title"), `Refused: ${subject}`);
+  setText(byId("refusal-text"), refused.refusal?.limit ? "" : refused.message);
+  byId("refusal-figures").replaceChildren(
+    ...figures.flatMap(([title, text]) => [element("dt", {}, title), element("dd", {}, text)]),
+  );
+}
+
 async function send() {
   if (!state.session.user) return openLogin();
   const { asset } = state;
@@ -148,8 +160,9 @@ async function send() {
   if (!(await acceptWarnings(describe(order, asset.ticker), findings))) return;
   if (obstacle()) return problem(`Not sent: ${obstacle()}`);
   isSending = true;
+  showRefusal(undefined);
   render();
-  await place(asset, order);
+  showRefusal(await place(asset, order), describe(order, asset.ticker));
   isSending = false;
   render();
 }
@@ -159,6 +172,8 @@ form.onsubmit = (event) => {
   if (!isSending) send();
 };
 form.oninput = form.onchange = render;
+form.addEventListener("input", () => showRefusal(undefined));
+follow(["asset", "owner", "blocks"], () => showRefusal(undefined));
 form.addEventListener("focusin", ({ target }) => {
   lastPriceInput = inputs.find(({ kind, control }) => kind === "price" && control === target);
 });
@@ -180,4 +195,4 @@ follow(["asset"], () => {
   suggestPrice();
 });
 follow(["owner"], suggestPrice);
-draw(["asset", "assets", "book", "orders", "session", "link"], render);
+draw(["asset", "assets", "book", "orders", "session", "link", "protection", "blocks"], render);

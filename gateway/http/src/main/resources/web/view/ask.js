@@ -5,14 +5,16 @@ import { follow } from "../base/state.js";
 
 const dialog = byId("ask");
 
-/** Resolves with the answer. It does not take a yes while `faultOf` returns a text. */
-export function ask({ title, body, yes, faultOf }) {
+/** Resolves with the answer. It does not take a yes while `faultOf` returns a text. Enter alone does not confirm what is drastic. */
+export function ask({ title, body, yes, faultOf, isDrastic }) {
   setText(byId("ask-title"), title);
   setText(byId("ask-yes"), yes);
   setText(byId("ask-error"), "");
   byId("ask-body").replaceChildren(...body);
   dialog.showModal();
   dialog.querySelector("input")?.select();
+  byId("ask-yes").classList.toggle("sell", Boolean(isDrastic));
+  if (isDrastic) byId("ask-no").focus();
   return new Promise((resolve) => {
     dialog.onclose = () => dialog.open || resolve(false);
     byId("ask-form").onsubmit = (event) => {

@@ -1,10 +1,12 @@
-// The tabs with the user's orders, trades, positions and messages.
+// The tabs with the user's orders, trades, positions, limits and messages.
 
 import { arrowFocus, button, byId, element, setText } from "../base/dom.js";
-import { draw, follow, mayCancel, state } from "../base/state.js";
+import { commandNamed, draw, follow, isRecorded, mayCancel, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
+import { loadLimits, loadLimitsWhile } from "../link/limits.js";
 import { askCancelAll } from "../ticket/amend.js";
 import { TABLES } from "./columns.js";
+import { confirmAndSend } from "./command-form.js";
 import { showView } from "./layout.js";
 import { createTable } from "./table.js";
 
@@ -35,9 +37,12 @@ function orderRows() {
 function render() {
   const rows = current.name === "orders" ? orderRows() : [...state[current.name].values()];
   const isWanted = (row) => !filter.checked || [undefined, state.asset?.assetID].includes((row.order ?? row).assetID);
-  current.show(rows.filter(isWanted), state.session.user ? current.empty : "Log in to see your orders and trades.");
+  const empty = current.name === "limits" && isRecorded() ? "A recorded day shows no limits." : current.empty;
+  current.show(rows.filter(isWanted), state.session.user ? empty : "Log in to see your orders and trades.");
   setText(byId("tab-orders"), `Open orders (${state.orders.size})`);
   byId("cancel-all").disabled = !mayCancel();
+  byId("kill").hidden = !commandNamed("KILL");
+  byId("limits").dataset.operator = Boolean(commandNamed("LIMIT"));
 }
 
 function choose(name) {
@@ -48,6 +53,7 @@ function choose(name) {
     tab.ariaSelected = String(!panel.hidden);
     tab.tabIndex = panel.hidden ? -1 : 0;
   }
+  loadLimits();
   render();
 }
 
@@ -57,7 +63,7 @@ export function focusTable(name) {
   (current.panel.querySelector("tbody tr") ?? current.panel).focus();
 }
 
-const redraw = draw(["orders", "fills", "positions", "messages", "asset", "session"], render);
+const redraw = draw(["orders", "fills", "positions", "limits", "messages", "asset", "session"], render);
 follow(["assets"], () => current.name === "positions" && redraw());
 
 function release() {
@@ -78,6 +84,9 @@ byId("tabs").onkeydown = ({ key }) => {
   current.tab.focus();
 };
 byId("cancel-all").onclick = () => askCancelAll(filter.checked ? state.asset : undefined);
+byId("kill").onclick = () => confirmAndSend(commandNamed("KILL"), { participant: state.session.user.participant });
+byId("blocked").onclick = () => focusTable("limits");
+loadLimitsWhile(() => byId("limits").checkVisibility());
 filter.checked = preferences.get("only-selected", false);
 filter.onchange = () => {
   preferences.set("only-selected", filter.checked);

@@ -1,12 +1,13 @@
-// What the tables of orders, trades, positions and messages show.
+// What the tables of orders, trades, positions, limits and messages show.
 
 import { add, multiply, round, sign, subtract } from "../base/decimal.js";
 import { describe, isAlert, sideOf, terms } from "../base/order.js";
-import { may, mayCancel, state } from "../base/state.js";
-import { clock, dateAndClock, grouped, signed, toneOfNumber, toneOfSide, words } from "../base/words.js";
+import { commandNamed, may, mayCancel, state } from "../base/state.js";
+import { clock, dateAndClock, grouped, partOf, signed, toneOfNumber, toneOfSide, words } from "../base/words.js";
 import { fillKey, positionKey } from "../link/account.js";
 import { cancel } from "../link/requests.js";
 import { askReduce, askReplace } from "../ticket/amend.js";
+import { askCommand } from "./command-form.js";
 import { explain } from "./why.js";
 
 const number = (title, text, width = 130) => ({ title, text, width, style: "number" });
@@ -48,6 +49,26 @@ function unrealized({ assetID, qty, averagePrice }) {
   return round(amount, asset.priceDecimals + asset.qtyDecimals);
 }
 
+const ownerOf = (row) => [row.participant, partOf(row)].filter(Boolean).join(", ");
+
+/** Open quantity and open value count each side on its own. */
+function usedText({ used, usedBySells }) {
+  if (!used) return "";
+  return usedBySells ? `buys ${grouped(used)}, sells ${grouped(usedBySells)}` : grouped(used);
+}
+
+function usedShare({ limit, value, used = 0, usedBySells = 0 }) {
+  const most = Math.max(Number(used), Number(usedBySells));
+  return value && most > 0 && limit !== "SHORT_SALES" ? most / Number(value) : 0;
+}
+
+/** Opens the form of an operator command with the values of a row. */
+function riskAction(title, key, name, fits) {
+  const run = (row) =>
+    askCommand(commandNamed(name), { ...row, assetID: row.ticker, session: row.sessionID?.toString() });
+  return { title, key, run, subject: ownerOf, applies: (row) => fits(row) && Boolean(commandNamed(name)) };
+}
+
 export const TABLES = [
   {
     name: "orders",
@@ -86,7 +107,7 @@ export const TABLES = [
       number("Quantity", (fill) => grouped(fill.qty)),
       number("Price", (fill) => fill.price),
       number("Value", (fill) => grouped(multiply(fill.qty, fill.price))),
-      { title: "Liquidity", text: (fill) => words(fill.liquidity) },
+      { title: "Liquidity", text: (fill) => (fill.busted ? "Busted" : words(fill.liquidity)) },
       ACCOUNT,
     ],
     actions: [WHY],
@@ -105,6 +126,34 @@ export const TABLES = [
       profit("Unrealized", unrealized),
       profit("Realized", (position) => position.realizedProfit),
       profit("Profit", (position) => add(position.realizedProfit, unrealized(position) ?? "0")),
+    ],
+  },
+  {
+    name: "limits",
+    title: "Limits",
+    empty: "No limits are set, and nothing is blocked.",
+    keyOf: (row) => [row.participant, row.accountID, row.sessionID, row.assetID, row.limit].join(),
+    columns: [
+      { title: "For", width: 170, text: ownerOf },
+      { ...SYMBOL, text: (row) => row.ticker ?? "All" },
+      {
+        title: "Limit",
+        width: 130,
+        text: (row) => words(row.limit ?? row.status),
+        tone: (row) => row.status && "sell",
+      },
+      number("Allowed", (row) => [words(row.permission), row.value && grouped(row.value)].filter(Boolean).join(", ")),
+      {
+        title: "Used",
+        style: "number prose used",
+        text: usedText,
+        share: usedShare,
+        tone: (row) => (usedShare(row) >= 1 ? "sell" : usedShare(row) >= 0.8 ? "warn" : ""),
+      },
+    ],
+    actions: [
+      riskAction("Change", "e", "LIMIT", (row) => Boolean(row.limit)),
+      riskAction("Release", "r", "RELEASE", (row) => Boolean(row.status)),
     ],
   },
   {

@@ -31,9 +31,9 @@ const SHORTCUTS = [
   ["1 2 3 4 5 6 7", "Candles, from a minute to a day", (i) => chooseInterval(INTERVALS[i]), "1 … 7"],
   ["← → + -", "In the chart: scroll, zoom"],
   [
-    "O T P M",
-    "Orders, trades, positions, messages",
-    (i) => focusTable(["orders", "fills", "positions", "messages"][i]),
+    "O T P I M",
+    "Orders, trades, positions, limits, messages",
+    (i) => focusTable(["orders", "fills", "positions", "limits", "messages"][i]),
   ],
   ["E R W", "In a row: replace, reduce, why"],
   ["Delete", "Cancel the order of a row or line"],

@@ -1,6 +1,6 @@
 // The ladder. Its rows and its middle never move, and prices keep their rows while the trader aims at one.
 
-import { add, sign, subtract } from "../base/decimal.js";
+import { add, compare, sign, subtract } from "../base/decimal.js";
 import { arrowFocus, byId, element, setText, span } from "../base/dom.js";
 import { draw, follow, isCall, ordersOf, state } from "../base/state.js";
 import { grouped, toneOfSide } from "../base/words.js";
@@ -48,6 +48,11 @@ function levelsOf({ name, rows }) {
   return rows.map(({ value }) => levels.find(([price]) => price === value) ?? [value]);
 }
 
+function isOutsideBands(price) {
+  const { lowerBand, upperBand } = state.protection ?? {};
+  return Boolean(price && lowerBand) && (compare(price, lowerBand) < 0 || compare(price, upperBand) > 0);
+}
+
 function drawSide({ side, word, rows }, levels, largest) {
   const own = new Map();
   for (const order of ordersOf(state.asset)) {
@@ -63,7 +68,9 @@ function drawSide({ side, word, rows }, levels, largest) {
     row.disabled = !price;
     row.ariaHidden = String(!price);
     row.tabIndex = i === 0 ? 0 : -1;
-    row.ariaLabel = `${word} ${price}, quantity ${quantity ?? 0}${mine ? `, yours ${mine}` : ""}`;
+    const isOutside = row.classList.toggle("outside", isOutsideBands(price));
+    const remarks = `${mine ? `, yours ${mine}` : ""}${isOutside ? ", outside the bands" : ""}`;
+    row.ariaLabel = `${word} ${price}, quantity ${quantity ?? 0}${remarks}`;
     row.style.setProperty("--bar", `${quantity ? (100 * Number(quantity)) / largest : 0}%`);
   });
 }
@@ -78,7 +85,7 @@ function spreadText() {
   return sign(spread) < 0 ? "Crossed" : `Spread ${spread}`;
 }
 
-const redraw = draw(["book", "orders", "trades", "auction", "assets"], () => {
+const redraw = draw(["book", "orders", "trades", "auction", "assets", "protection"], () => {
   const levels = sides.map(levelsOf);
   const largest = Math.max(...levels.flat().map(([, quantity = 0]) => Number(quantity)));
   for (const [i, side] of sides.entries()) drawSide(side, levels[i], largest);

@@ -1,8 +1,8 @@
-// The operator's panel: buttons for phases and the uncross, and a form for each other command that the user may send.
+// The operator's panel: buttons for phases, limits and blocks, and a form for each other command that the user may send.
 
 import { compare } from "../base/decimal.js";
 import { button, byId, element } from "../base/dom.js";
-import { draw, follow, isCall, isRecorded, may, state } from "../base/state.js";
+import { commandNamed, draw, follow, hasControls, isCall, isRecorded, may, state } from "../base/state.js";
 import { words } from "../base/words.js";
 import { assetPath } from "../link/http.js";
 import { post } from "../link/messages.js";
@@ -29,15 +29,25 @@ async function run(asset, route, body, title) {
   return answer;
 }
 
+/** With one command, no order can cross the book between the uncross and the phase. Older rules need two. */
+async function uncrossInto(asset, phase) {
+  const title = titleOf(phase);
+  if (!hasControls()) return (await run(asset, "uncross", {}, "Uncross")) && run(asset, "phase", { phase }, title);
+  const isInCall = isCall(asset.phase) || (await run(asset, "phase", { phase: "PRE_OPEN" }, "Pre open"));
+  return isInCall && run(asset, "endAuction", { phase }, title);
+}
+
 async function askPhase(phase) {
   const { asset } = state;
-  const isCrossed = asset.bid && asset.ask && compare(asset.bid, asset.ask) >= 0;
-  const uncrosses =
-    phase === "CONTINUOUS" ? isCall(asset.phase) || isCrossed : phase === "CLOSED" && asset.phase === "CLOSING_AUCTION";
-  const body = [uncrosses ? "The book is uncrossed first. " : "", PHASES[phase]];
+  const uncrosses = () =>
+    phase === "CONTINUOUS"
+      ? isCall(asset.phase) || (asset.bid && asset.ask && compare(asset.bid, asset.ask) >= 0)
+      : phase === "CLOSED" && asset.phase === "CLOSING_AUCTION";
+  const body = [uncrosses() ? "The book is uncrossed first. " : "", PHASES[phase]];
   if (!(await ask({ title: `${asset.ticker}: ${titleOf(phase)}?`, body, yes: titleOf(phase) }))) return;
-  if (uncrosses && !(await run(asset, "uncross", {}, "Uncross"))) return;
-  run(asset, "phase", { phase }, titleOf(phase));
+  // The schedule or a band may have changed the phase while the question was open.
+  if (uncrosses()) uncrossInto(asset, phase);
+  else run(asset, "phase", { phase }, titleOf(phase));
 }
 
 async function askUncross() {
@@ -49,14 +59,31 @@ async function askUncross() {
 const buttons = Object.keys(PHASES).map((phase) =>
   button(titleOf(phase), () => askPhase(phase), { value: phase, className: phase === "HALTED" ? "sell" : "" }),
 );
-byId("operator-controls").append(...buttons, button("Uncross", askUncross, { value: "UNCROSS" }));
+const formButton = (title, name, presets) =>
+  button(title, () => askCommand(commandNamed(name), presets?.()), {
+    value: name,
+    className: name === "KILL" ? "sell" : "",
+  });
+const resume = formButton("Resume", "RESUME", () => ({ assetID: state.asset.ticker }));
+const bust = formButton("Bust", "TRADE_BUST");
+const riskButtons = ["LIMIT", "BLOCK", "KILL", "RELEASE"].map((name) => formButton(words(name), name));
+byId("operator-controls").append(...buttons, button("Uncross", askUncross, { value: "UNCROSS" }), resume, bust);
+byId("operator-risk").append(...riskButtons);
 
-const HAVE_BUTTONS = ["TRADING_PHASE", "UNCROSS"];
+const HAVE_BUTTONS = ["TRADING_PHASE", "UNCROSS", ...[bust, ...riskButtons].map(({ value }) => value)];
 const otherCommands = () =>
-  isRecorded() ? [] : (state.session.user?.commands ?? []).filter(({ name }) => !HAVE_BUTTONS.includes(name));
+  isRecorded() || !(may("market") || may("risk") || may("admin"))
+    ? []
+    : state.session.user.commands.filter(({ name }) => !HAVE_BUTTONS.includes(name));
+
+/** The form of the protection replaces all settings, so it begins with the present ones. */
+const presetsOf = ({ name }) => (name === "PROTECTION" ? state.protection : undefined);
 
 const chooser = byId("operator-command");
-byId("operator-open").onclick = () => askCommand(otherCommands()[chooser.selectedIndex]);
+byId("operator-open").onclick = () => {
+  const chosen = otherCommands()[chooser.selectedIndex];
+  askCommand(chosen, presetsOf(chosen));
+};
 follow(["session"], () => {
   chooser.replaceChildren(...otherCommands().map(({ name }) => element("option", { value: name }, words(name))));
 });
@@ -65,7 +92,10 @@ draw(["session", "asset", "assets"], () => {
   const hasButtons = may("market") && Boolean(state.asset);
   const hasOthers = otherCommands().length > 0;
   byId("operator-controls").hidden = !hasButtons;
+  byId("operator-risk").hidden = !commandNamed("LIMIT");
   byId("operator-more").hidden = !hasOthers;
   byId("operator").hidden = !hasButtons && !hasOthers;
   for (const choice of buttons) choice.disabled = choice.value === state.asset?.phase;
+  for (const opener of [resume, bust]) opener.hidden = !commandNamed(opener.value);
+  resume.disabled = state.asset?.phase !== "HALTED";
 });

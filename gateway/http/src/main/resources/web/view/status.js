@@ -1,8 +1,8 @@
-// Whether the data is live, the exchange's time, and the newest messages.
+// Whether the data is live, the exchange's time, whether the user is blocked, and the newest messages.
 
 import { byId, element, keyedList, setText } from "../base/dom.js";
 import { draw, isRecorded, state } from "../base/state.js";
-import { dateAndClock } from "../base/words.js";
+import { dateAndClock, partOf, words } from "../base/words.js";
 
 const TOAST_MS = 6000;
 const TOASTS = 2;
@@ -23,6 +23,13 @@ draw(["link", "session", "time"], () => {
   setText(byId("link"), stale ? "Not live" : `${isRecorded() ? "Recorded day" : "Live"}${where}`);
   byId("link").className = `badge ${stale || isRecorded() ? "warn" : "buy"}`;
   setText(byId("clock"), state.time && `${dateAndClock(state.time)} UTC`);
+});
+
+draw(["blocks"], () => {
+  const [first] = state.blocks;
+  const others = state.blocks.length > 1 ? ` +${state.blocks.length - 1}` : "";
+  byId("blocked").hidden = !first;
+  setText(byId("blocked"), first && [words(first.status), partOf(first)].filter(Boolean).join(": ") + others);
 });
 
 const showToasts = keyedList(

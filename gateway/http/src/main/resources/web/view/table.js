@@ -25,10 +25,11 @@ function createRow(columns, actions) {
   };
   const update = (item) => {
     shown = item;
-    node.className = item.ended ? "ended muted" : "";
-    columns.forEach(({ text, style = "", tone }, i) => {
+    node.className = item.ended ? "ended muted" : item.busted ? "busted" : "";
+    columns.forEach(({ text, style = "", tone, share }, i) => {
       setText(cells[i], text(item));
       cells[i].className = `${style} ${tone?.(item) ?? ""}`;
+      if (share) cells[i].style.setProperty("--bar", `${Math.min(100, 100 * share(item))}%`);
     });
     actions.forEach(({ title, applies, subject }, i) => {
       buttons[i].disabled = !applies(item);
@@ -46,7 +47,7 @@ function heading({ title, width, style = "" }) {
 
 /**
  * Returns the function that shows items, or a text if there are none.
- * A column is `{title, text(item), width, style, tone(item)}`.
+ * A column is `{title, text(item), width, style, tone(item), share(item)}`. A share of 0 to 1 is drawn as a bar.
  * An action is `{title, key, run(item), applies(item), subject(item)}`.
  */
 export function createTable(parent, { title, keyOf, columns, actions = [] }) {

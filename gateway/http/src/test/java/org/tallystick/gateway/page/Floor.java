@@ -88,6 +88,11 @@ final class Floor implements AutoCloseable {
                 .ok();
     }
 
+    /** Sends a command as the operator. */
+    void command(String path, String body) {
+        client("OPERATOR").post(path, body).ok();
+    }
+
     /** {@return Alice's open orders, as the exchange has them} */
     JsonNode openOrders(String ticker) {
         return client("ALICE").get("/assets/" + ticker + "/orders/open").ok();

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.WebClient;
 
 /** Makes the screens of the documentation, in the folder that the property names below the checkout. */
 @EnabledIfSystemProperty(named = "tallystick.screens", matches = ".+", disabledReason = "only redraws docs/screens")
@@ -27,6 +29,10 @@ class ScreensTest {
                         .demoUsers(Floor.USERS)
                         .build());
                 Browser page = new Browser(TestPorts.free())) {
+            new WebClient(gateway.address())
+                    .bearing(new ApiTokens(folder.resolve("gateway")).create("OPERATOR", List.of("market"), ""))
+                    .post("/assets/ABC/admin/protection", "{'collar':5,'dynamicBand':0.2,'auctionSeconds':120}")
+                    .ok();
             page.open(gateway.address())
                     .click("#demo-users [value=ALICE]")
                     .shows("#user", "ALICE")

@@ -25,15 +25,17 @@ class TicketTest extends InBrowser {
                 "Pegged 9.94 10 0 Active DAY, follows bid, offset -1, limit 9.99");
         rests("type=LIMIT limit=9.91 link=OCO otherStop=10.30", "Stop 10.30 10 0 Sleeping DAY, pair with");
         rests("link=BRACKET profit=10.40 loss=9.80 lossLimit=9.75", "Sell Stop limit 9.75 9.80 10 0 Held GTC");
+        rests("profit= loss= lossType=TRAILING_STOP lossDistance=7", "Held GTC, trails 7 ticks");
+        alice.shows("#orders", "one reduces other");
         alice.click("#sell");
         rests(
                 "link= limit=10.10 short selfTradePrevention=DECREMENT selfTradeGroup=7 algoID=2147483647",
                 "Sell Limit 10.10 10 0 Active DAY, short, algorithm id 2147483647");
         JsonNode open = floor.openOrders(ticker);
-        assertEquals(14, open.size());
-        assertEquals("DECREMENT", open.at("/13/selfTradePrevention").asText());
-        assertEquals(7, open.at("/13/selfTradeGroup").asInt());
-        alice.counts(".grip", 14).click("#cancel-all").click("#ask-yes").hasOrders(0);
+        assertEquals(16, open.size());
+        assertEquals("DECREMENT", open.at("/15/selfTradePrevention").asText());
+        assertEquals(7, open.at("/15/selfTradeGroup").asInt());
+        alice.counts(".grip", 15).click("#cancel-all").click("#ask-yes").hasOrders(0);
     }
 
     private void rests(String fields, String row) {

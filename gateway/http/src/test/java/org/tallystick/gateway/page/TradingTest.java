@@ -126,12 +126,75 @@ class TradingTest extends InBrowser {
                 .shows("#auction", "Nothing would trade")
                 .send("qty=130 limit=10.05");
         alice.shows("#auction", "Indicative price 10.05 Volume 100 Surplus 30 to buy");
+        operator.run("faults.posts = 0");
         operator.click("#operator [value=CONTINUOUS]").click("#ask-yes");
         alice.shows("#day", "Last auction 10.05").wasTold("Bought 100 at 10.05");
+        assertEquals(1L, operator.run("return faults.posts"), "one command leaves the call");
         operator.click("#operator [value=HALTED]").click("#ask-yes");
         alice.shows("#checks", "is halted");
         operator.click("#operator [value=CLOSED]").click("#ask-yes");
         alice.hasOrders(0).wasTold("Expired: the market closed");
+    }
+
+    @Test
+    void shouldShowBandsAVolatilityAuctionAndABust() {
+        floor.command(
+                "/assets/" + ticker + "/admin/protection",
+                "{'collar':2,'dynamicBand':0.3,'auctionSeconds':600,'randomEndSeconds':30}");
+        alice.shows("#protection", "Bands 9.97 – 10.03 Collar 9.80 – 10.20")
+                .shows("#asks .outside", "10.05")
+                .shows("#upper-band", "10.03");
+        alice.fill("limit=10.21").shows("#checks", "The collar allows a buy up to 10.20");
+        alice.send("qty=7 limit=10.05")
+                .shows("#ask", "start a volatility auction")
+                .click("#ask-yes");
+        alice.shows("#phase", "Volatility auction").shows("#next-phase", "+ up to 0:30 at random");
+
+        Browser operator = floor.page(1, "OPERATOR", ticker);
+        operator.click("#operator [value=CONTINUOUS]")
+                .click("#ask-yes")
+                .shows("#tape", "10.05 7")
+                .click("#operator [value=TRADE_BUST]");
+        operator.type("#command-tradeID", (String)
+                operator.run("return document.querySelector('#recent-trades option').value"));
+        operator.click("#ask-yes")
+                .shows("#ask", "7 at 10.05, is cancelled for both sides")
+                .click("#ask-yes");
+        alice.wasTold("An operator busted trade")
+                .counts("#tape tbody tr", 1)
+                .shows("#legend", "H 10.00 L 10.00 C 10.00 V 10");
+        alice.click("#tab-fills").reload().shows("#fills .busted", "Busted");
+    }
+
+    @Test
+    void shouldShowLimitsARefusalAndAKill() {
+        Browser operator = floor.page(1, "OPERATOR", ticker).click("#operator [value=LIMIT]");
+        operator.type("#command-participant", "ALICE")
+                .choose("#command-assetID", ticker)
+                .choose("#command-limit", "OPEN_QUANTITY");
+        operator.type("#command-value", "50").click("#ask-yes").wasTold("Done");
+        alice.expectFailedRequests()
+                .send("qty=40 limit=9.90")
+                .send("qty=20")
+                .shows("#refusal", "Open quantity, participant Allowed 50 Asked 60");
+        alice.click("#tab-limits").shows("#limits", "Open quantity 50 buys 40, sells 0");
+        try {
+            alice.click("#kill")
+                    .shows("#ask", "All orders of ALICE are cancelled")
+                    .click("#ask-yes");
+            alice.shows("#blocked", "Killed")
+                    .shows("#checks", "You are blocked by a kill switch")
+                    .click("#tab-orders")
+                    .hasOrders(0);
+            operator.click("#tab-limits")
+                    .shows("#limits", "Killed")
+                    .click("#limits [name=release]:enabled")
+                    .click("#ask-yes");
+            alice.counts("#blocked[hidden]", 1);
+        } finally {
+            // All browser tests trade as Alice.
+            floor.command("/admin/release", "{'participant':'ALICE'}");
+        }
     }
 
     @Test
