@@ -2,8 +2,10 @@ package org.tallystick.terminal.web;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -17,11 +19,15 @@ import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedProtectionDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
@@ -29,7 +35,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * The other side of the demo's market: it quotes around a price that wanders, takes, and calls auctions. The exchange runs on
+ * The other side of the demo's market: it quotes around a price that wanders, and takes. The exchange runs on
  * the time in the crowd's commands, so the market can have a past of three weeks before it goes on in the present.
  */
 final class DemoCrowd implements SessionListener, AutoCloseable {
@@ -39,8 +45,18 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     private static final int TAKERS = 5;
     private static final int ROLE_TRADER = 1;
     private static final int QUOTES = 80;
-    private static final int STEPS_OF_A_CYCLE = 600;
-    private static final int STEPS_OF_A_CALL = 250;
+    private static final List<String> VISITORS = List.of("ALICE", "BOB");
+    private static final Map<LimitKind, Long> LIMITS = new EnumMap<>(Map.of(
+            LimitKind.MESSAGE_RATE,
+            20L,
+            LimitKind.ORDER_VALUE,
+            1_000_000L,
+            LimitKind.OPEN_ORDERS,
+            50L,
+            LimitKind.OPEN_VALUE,
+            2_000_000L,
+            LimitKind.DAY_VALUE,
+            100_000_000L));
     private static final Duration PAST = Duration.ofDays(21);
 
     private static final class Stock {
@@ -62,6 +78,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     }
 
     private final List<Stock> stocks = new ArrayList<>();
+    private final List<DemoCalendar> calendars = new ArrayList<>();
     private final Random random;
     private final IdleStrategy idle;
     private final BlockingClient<IllegalStateException> client;
@@ -91,7 +108,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         }
         send(operator, session -> session.defineAccount(TAKERS, MAKERS, "takers"));
         list("ABC", "ABC Industries", 0, new Stock(1, 1, 10, 50_00));
-        list("XYZ", "XYZ Shipping", 0, new Stock(2, 5, 5, 182_50));
+        list("XYZ", "A trading day every hour", 0, new Stock(2, 5, 5, 182_50));
         list("GOLD", "Gold, in ounces", 3, new Stock(3, 50, 125, 2400_00));
         list("AUCT", "An auction every minute", 0, new Stock(4, 1, 10, 25_00));
         crowd = client.attach(SessionConfig.of("CROWD", "demo"), this);
@@ -99,7 +116,49 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         for (int i = 0; i < QUOTES; i++) {
             stocks.forEach(this::quote);
         }
+        protect();
+        follow(stocks.get(1), DemoCalendar.ofHours());
+        follow(stocks.get(3), DemoCalendar.ofMinutes(nowMs));
         client.awaitAnswers();
+    }
+
+    /** The dynamic band is so narrow that one large market order reaches it. */
+    private void protect() {
+        for (Stock stock : stocks) {
+            command(OperatorCommand.of("ProtectionRequest")
+                    .set("instrumentId", stock.id)
+                    .set("collar", "5")
+                    .set("dynamicBand", "0.4")
+                    .set("staticBand", "5")
+                    .set("minTicks", 15)
+                    .set("auctionSeconds", 10)
+                    .set("randomEndSeconds", 3));
+        }
+        for (String visitor : VISITORS) {
+            LIMITS.forEach((kind, value) -> command(OperatorCommand.of("LimitRequest")
+                    .set("participantId", PARTICIPANTS.indexOf(visitor) + 1)
+                    .set("limitKind", kind.name())
+                    .set("limitValue", value.toString())));
+        }
+    }
+
+    private void follow(Stock stock, DemoCalendar calendar) {
+        calendars.add(calendar);
+        extend(calendar);
+        command(OperatorCommand.of("ScheduleRequest")
+                .set("instrumentId", stock.id)
+                .set("calendar", calendar.name));
+    }
+
+    private void extend(DemoCalendar calendar) {
+        List<ScheduledStep> due = calendar.due(nowMs);
+        if (!due.isEmpty()) {
+            send(operator, session -> session.calendar(calendar.name, due.get(0).timeNs(), due));
+        }
+    }
+
+    private void command(OperatorCommand command) {
+        send(operator, session -> session.command(command));
     }
 
     private void list(String symbol, String name, int qtyDecimals, Stock stock) {
@@ -127,7 +186,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         nowMs = System.currentTimeMillis();
     }
 
-    /** Does a tenth of a second of trading. Only the stock with the auctions ever has its phase set. */
+    /** Does a tenth of a second of trading. */
     void step() {
         while (client.connection().poll() > 0) {
             idle.reset();
@@ -146,17 +205,14 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
             // The clock must go on while nothing trades.
             send(crowd, session -> session.indicative(stock.id));
         }
-        Stock called = stocks.get(stocks.size() - 1);
-        if (steps % STEPS_OF_A_CYCLE == 0 && called.phase == TradingPhase.CONTINUOUS) {
-            send(operator, session -> session.tradingPhase(called.id, TradingPhase.OPENING_AUCTION));
-        } else if (steps % STEPS_OF_A_CYCLE == STEPS_OF_A_CALL && called.phase == TradingPhase.OPENING_AUCTION) {
-            send(operator, session -> session.uncross(called.id, ExchangeCommands.ABSENT));
-            send(operator, session -> session.tradingPhase(called.id, TradingPhase.CONTINUOUS));
-        }
+        calendars.forEach(this::extend);
         if (steps++ % 5 == 0) {
             send(
                     operator,
                     session -> session.listing().begin(ListKind.INSTRUMENTS).requestPage());
+            send(
+                    operator,
+                    session -> session.listing().begin(ListKind.PROTECTIONS).requestPage());
         }
     }
 
@@ -171,7 +227,9 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
 
     private void quote(Stock stock) {
         int nearest = stock.phase == TradingPhase.CONTINUOUS ? 1 : -4;
-        order(stock, MAKERS, anySide(), nearest + (int) Math.abs(9 * random.nextGaussian()), 2 * size(stock));
+        // Some quotes lie beyond the band, so that a large order meets the band before the end of the book.
+        int far = random.nextInt(8) == 0 ? 25 : 0;
+        order(stock, MAKERS, anySide(), nearest + far + (int) Math.abs(9 * random.nextGaussian()), 2 * size(stock));
         stock.quotes.add(lastId);
         if (stock.quotes.size() > QUOTES) {
             long oldest = stock.quotes.iterator().next();
@@ -220,6 +278,17 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     @Override
     public void onListedInstrument(ListedInstrumentDecoder report) {
         stocks.get(report.instrumentId() - 1).phase = report.phase();
+    }
+
+    /** A visitor may move the reference price far away. The crowd follows, or the collar would refuse one of its sides for ever. */
+    @Override
+    public void onListedProtection(ListedProtectionDecoder report) {
+        if (report.lowerCollar() != ExchangeCommands.ABSENT) {
+            Stock stock = stocks.get(report.instrumentId() - 1);
+            double reference = (double) report.referencePrice() / stock.tick;
+            double reach = ((double) report.upperCollar() / stock.tick - reference) / 2;
+            stock.ticks = Math.max(reference - reach, Math.min(reference + reach, stock.ticks));
+        }
     }
 
     @Override

@@ -104,16 +104,18 @@ public final class WebDemo implements Callable<Integer> {
                             .log(this::tell)
                             .build())) {
                 port = gateway.address().getPort();
-                out.accept(List.of(
-                        "Trading page  " + gateway.address() + "/",
-                        "",
-                        "Open it, and log in with one click as ALICE, BOB or OPERATOR. Or trade as ALICE from a shell:",
-                        "",
-                        "  curl " + gateway.address()
-                                + "/api/v1/assets/ABC/orders/makeOrder -d '{\"side\":\"buy\",\"type\":\"market\",\"qty\":10,\"api_key\":\""
-                                + token + "\"}'",
-                        "",
-                        "AUCT has an auction every minute. Ctrl-C ends the demo."));
+                out.accept(
+                        List.of(
+                                "Trading page  " + gateway.address() + "/",
+                                "",
+                                "Open it, and log in with one click as ALICE, BOB or OPERATOR. Or trade as ALICE from a shell:",
+                                "",
+                                "  curl " + gateway.address()
+                                        + "/api/v1/assets/ABC/orders/makeOrder -d '{\"side\":\"buy\",\"type\":\"market\",\"qty\":10,\"api_key\":\""
+                                        + token + "\"}'",
+                                "",
+                                "ALICE and BOB have limits. A market order for 8,000 ABC reaches the price band, and starts a volatility auction.",
+                                "AUCT has an auction every minute, and XYZ closes and opens every hour. Ctrl-C ends the demo."));
                 CompletableFuture<Void> ended = gateway.ended();
                 while (!stopped.await(STEP_MS, TimeUnit.MILLISECONDS)) {
                     // Throws what has stopped the gateway.

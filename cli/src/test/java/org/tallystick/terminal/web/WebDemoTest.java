@@ -3,6 +3,7 @@ package org.tallystick.terminal.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigDecimal;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -13,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
@@ -44,7 +46,20 @@ class WebDemoTest {
                     visitor.post("/session", "{'demoUser':'BOB'}")
                             .header("Set-Cookie")
                             .split(";")[0]);
-            bob.post(curl.group(2), "{'side':'buy','type':'limit','qty':100000,'limit':99,'displayQty':1}")
+            assertEquals(
+                    "409 PRICE_COLLAR limit",
+                    bob.post(curl.group(2), "{'side':'buy','type':'limit','qty':1,'limit':99}")
+                            .error());
+            assertEquals(
+                    "409 LIMIT_EXCEEDED qty",
+                    bob.post(curl.group(2), "{'side':'buy','type':'market','qty':100000}")
+                            .error());
+            assertEquals("hours", visitor.get("/assets/XYZ").text("calendar"));
+            BigDecimal aboveTheCrowd =
+                    new BigDecimal(visitor.get("/assets/ABC").text("last")).add(new BigDecimal("0.10"));
+            bob.post(
+                            curl.group(2),
+                            "{'side':'buy','type':'limit','qty':15000,'limit':" + aboveTheCrowd + ",'displayQty':1}")
                     .ok();
             visitor.send(
                     "POST", curl.group(2), curl.group(3).replace("buy", "sell").replace(":10,", ":8000,"));
@@ -55,6 +70,18 @@ class WebDemoTest {
             demo.stop();
             assertEquals(0, run.get(1, TimeUnit.MINUTES));
         }
+    }
+
+    @Test
+    void shouldExtendACalendarBeforeItEndsAndAfterASleep() {
+        DemoCalendar calendar = DemoCalendar.ofMinutes(1_000);
+        List<ScheduledStep> first = calendar.due(1_000);
+        assertEquals(TimeUnit.SECONDS.toNanos(1), first.get(0).timeNs());
+        assertEquals(List.of(), calendar.due(600_000));
+        assertEquals(TimeUnit.SECONDS.toNanos(721), calendar.due(661_000).get(0).timeNs());
+        assertEquals(
+                TimeUnit.SECONDS.toNanos(86_401),
+                calendar.due(86_430_000).get(0).timeNs());
     }
 
     private String next() throws InterruptedException {
