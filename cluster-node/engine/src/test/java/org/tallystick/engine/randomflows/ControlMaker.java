@@ -3,9 +3,7 @@ package org.tallystick.engine.randomflows;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.ListKind;
@@ -59,10 +57,10 @@ final class ControlMaker {
     private final MarketTerms terms;
     private final ReferenceExchange shadow;
     private final LimitMaker limits;
+    private final QuoteMaker quotes;
     private final Set<Area> favoured = EnumSet.noneOf(Area.class);
     private final List<Fields> blocked = new ArrayList<>();
     private final List<Event.Trade> trades = new ArrayList<>();
-    private final Map<Integer, Fields> lastQuotes = new HashMap<>();
 
     ControlMaker(Dice dice, OrderMaker orders, MarketTerms terms, ReferenceExchange shadow) {
         this.dice = dice;
@@ -70,6 +68,7 @@ final class ControlMaker {
         this.terms = terms;
         this.shadow = shadow;
         limits = new LimitMaker(dice, orders, terms);
+        quotes = new QuoteMaker(dice, orders, terms);
         for (Area area : Area.values()) {
             if (dice.percent(area == Area.LIMITS || area == Area.BANDS ? 55 : 35)) {
                 favoured.add(area);
@@ -215,7 +214,7 @@ final class ControlMaker {
             case 4 -> operator(protection(listing));
             case 5 -> operator(about("ReferencePriceRequest", listing).with("price", orders.price(listing)));
             case 6 -> operator(schedule(listing));
-            case 7 -> massQuote();
+            case 7 -> quotes.massQuote();
             case 8 -> operator(shares());
             case 9 -> operator(about("AuctionEndRequest", listing).with("phase", sometimes(20, dice.oneOf(SCHEDULED))));
             case 10 -> operator(dice.percent(25) ? Fields.of("HaltRequest") : about("HaltRequest", listing));
@@ -380,46 +379,12 @@ final class ControlMaker {
             timeNs += step.number("randomEndSeconds", 0) * SECOND_NS;
             steps.add(step);
         }
+        if (dice.percent(4)) {
+            steps.add(Fields.of("steps")
+                    .with("stepTime", Long.MAX_VALUE - dice.between(0, 3) * SECOND_NS)
+                    .with("randomEndSeconds", 2)
+                    .with("phase", TradingPhase.CLOSED));
+        }
         return command.with("steps", steps);
-    }
-
-    private Request massQuote() {
-        int account = dice.between(1, terms.accounts() + (dice.percent(3) ? 1 : 0));
-        List<Fields> quotes = new ArrayList<>();
-        for (MarketTerms.Listing listing : terms.listings()) {
-            if (dice.percent(quotes.isEmpty() ? 90 : 60)) {
-                quotes.add(dice.percent(50) ? 0 : quotes.size(), quote(account, listing));
-            }
-        }
-        if (dice.percent(3) && !quotes.isEmpty()) {
-            quotes.add(quotes.get(0).with("instrumentId", dice.between(1, 9)));
-        }
-        int sender = dice.percent(3) ? dice.between(1, VenueAccess.SESSIONS) : VenueAccess.sessionOf(account);
-        return new Request.Command(
-                sender == VenueAccess.TRADER && dice.percent(15) ? VenueAccess.SESSIONS : sender,
-                Fields.of("MassQuote")
-                        .with("accountId", account)
-                        .with("quoteId", dice.percent(3) ? Long.MAX_VALUE - dice.between(0, 5) : orders.name())
-                        .with("flags", dice.percent(80) ? 0 : dice.oneOf(List.of(1, 1, 1, 4, 4, 5, 2)))
-                        .with("quotes", quotes));
-    }
-
-    private Fields quote(int account, MarketTerms.Listing listing) {
-        long one = orders.price(listing);
-        long other = orders.price(listing);
-        Fields last = lastQuotes.get(account * 10 + listing.id());
-        Fields quote = last != null && dice.percent(50)
-                ? last
-                : Fields.of("quotes")
-                        .with("instrumentId", listing.id())
-                        .with("bidPx", sometimes(97, Math.min(one, other)))
-                        .with("askPx", sometimes(97, Math.max(one, other)));
-        for (String quantity : List.of("bidQty", "askQty")) {
-            if (!quote.has(quantity) || dice.percent(60)) {
-                quote = quote.with(quantity, sometimes(90, orders.quantity(listing)));
-            }
-        }
-        lastQuotes.put(account * 10 + listing.id(), quote);
-        return quote;
     }
 }

@@ -8,7 +8,7 @@ final class RandomEnds {
 
     /** In clock mode {@code FLOW}. */
     static long delayNs(int instrumentId, ReferenceStep step) {
-        return Long.remainderUnsigned(mix(step.timeNs(), instrumentId), step.randomNs() + 1);
+        return Long.remainderUnsigned(mix(step.timeNs(), instrumentId), step.latestNs() - step.timeNs() + 1);
     }
 
     /** Whether a timer event ends the call, in clock mode {@code LOG}. */

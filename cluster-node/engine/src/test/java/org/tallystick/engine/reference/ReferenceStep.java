@@ -12,7 +12,7 @@ record ReferenceStep(long timeNs, long randomNs, TradingPhase phase, PhaseReason
     static final long SECOND_NS = 1_000_000_000L;
 
     long latestNs() {
-        return timeNs + randomNs;
+        return timeNs + Math.min(randomNs, Long.MAX_VALUE - timeNs);
     }
 
     ReferenceStep at(long otherNs) {

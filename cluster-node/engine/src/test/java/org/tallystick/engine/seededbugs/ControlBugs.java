@@ -31,16 +31,14 @@ final class ControlBugs {
 
     private static void addLimits(List<SeededBug> bugs) {
         bug(bugs, "a limit refuses what just reaches it")
-                .in("risk/LimitSet.java", "asked > most &&", "asked >= most &&")
-                .in(
-                        "risk/LimitSet.java",
-                        "maxOpenOrders - openOrders - more.orders",
-                        "maxOpenOrders - openOrders - more.orders - 1");
+                .in("risk/LimitSet.java", "asked > most &&", "asked >= most &&");
+        bug(bugs, "trades do not lower the room that the short check knows")
+                .in("risk/OrderLimits.java", "room.traded(side, quantity, value);", "");
         bug(bugs, "the general limit beats the instrument's")
                 .in(
                         "risk/Limits.java",
-                        "own != null && own.get(kind) != null ? own : general",
-                        "general != null && general.get(kind) != null ? general : own");
+                        "own != null && own.get(kind) != null ? own : sets.general",
+                        "sets.general != null && sets.general.get(kind) != null ? sets.general : own");
         bug(bugs, "a replace counts on top of its order")
                 .in("risk/Limits.java", "if (order.order != Orders.NONE) {", "if (false) {");
         bug(bugs, "values are rounded down").in("risk/Amounts.java", "if (last % divisor != 0) {", "if (false) {");
@@ -71,11 +69,8 @@ final class ControlBugs {
     }
 
     private static void addBands(List<SeededBug> bugs) {
-        bug(bugs, "the collar refuses its edge")
-                .in(
-                        "market/PreTradeChecks.java",
-                        "buy ? price > edge : price < edge",
-                        "buy ? price >= edge : price <= edge");
+        bug(bugs, "the collar skips orders that await their auction")
+                .in("market/PreTradeChecks.java", "&& candidate.standing != Standing.AWAITING_AUCTION", "");
         bug(bugs, "a buy trades below the lower band").in("market/Executions.java", "best < lower ? best - 1 :", "");
         bug(bugs, "an auction does not move the static band")
                 .in(

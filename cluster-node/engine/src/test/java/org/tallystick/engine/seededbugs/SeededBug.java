@@ -134,12 +134,12 @@ final class SeededBug {
                         "!live.names().isFree(request.accountId, request.clOrdId) && instruments.of(live.names().find(request.accountId, request.clOrdId)) == instrument");
         bug(bugs, "bound of live orders forgets old names")
                 .fromSeed(10)
-                .in("market/LiveOrders.java", "+ names.aliasCount()", "");
+                .in("market/LiveOrders.java", "names.aliasCount() +", "");
     }
 
     private static void addChanges(List<SeededBug> bugs) {
         bug(bugs, "replace keeps priority when the quantity grows")
-                .in("market/OrderChanges.java", "&& open <= previousOpen", "");
+                .in("market/ReplaceRules.java", "&& newOpen <= orders.leavesQty(order)", "");
         bug(bugs, "a post-only order trades with an equal price")
                 .in(
                         "market/OrderRules.java",
@@ -185,8 +185,8 @@ final class SeededBug {
         bug(bugs, "uncross: prices of trades before are forgotten")
                 .in(
                         "market/PostTradeEffects.java",
-                        "        instrument.traded(price);",
-                        "        if (aggressor != AggressorSide.NONE) {\n            instrument.traded(price);\n        }");
+                        "instrument.traded(price, aggressor == AggressorSide.NONE);",
+                        "if (aggressor != AggressorSide.NONE) instrument.traded(price, false);");
         bug(bugs, "uncross: volume overflows")
                 .fromSeed(11)
                 .in(
@@ -195,7 +195,10 @@ final class SeededBug {
                         "if (Long.compareUnsigned(sum, addedLow) < 0 && sum == 0) {");
         bug(bugs, "bound of orders in a call phase ignored")
                 .fromSeed(13)
-                .in("market/NewOrderRules.java", "instrument.book().orderCount() + count > maxAuctionOrders", "false");
+                .in(
+                        "market/NewOrderRules.java",
+                        "!live.shares().allowsInCall(instrument, request.accountId, maxAuctionOrders, count)",
+                        "false");
         bug(bugs, "continuous trading on a locked book")
                 .fromSeed(5)
                 .in(

@@ -47,7 +47,7 @@ class WaysIntoTheBookTest {
                                         "? judgeNew(Way.NEW,",
                                         "&& !OrderRules.isPlain(request) ? judgeNew(Way.NEW,"),
                         new SeededBug("a linked order")
-                                .in(CHECKS, "checks.length > 0 && leg < requests.length", "leg < 1"),
+                                .in(CHECKS, "hasChecks(instrument) && leg < requests.length", "leg < 1"),
                         new SeededBug("a replace")
                                 .in(CHECKS, "? judgeReplace(", "&& orders.hasTerms(order) == false ? judgeReplace("),
                         new SeededBug("a replace on the fast path")
