@@ -1,5 +1,6 @@
 package org.tallystick.engine.reference;
 
+import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
 import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
 import static org.tallystick.engine.reference.ReferenceInstrument.those;
 
@@ -26,16 +27,17 @@ record ReferenceQuotes(ReferenceMarket market, ReferenceEntry entry) {
         List<Fields> quotes = message.group("quotes");
         RejectReason denied = entry.access().check(sender, message.id("accountId"));
         refuseIf(denied != RejectReason.NONE, denied);
-        refuseIf(quotes.isEmpty() || quotes.size() > MOST_QUOTES, RejectReason.BAD_GROUP);
-        refuseIf(
+        blameIf(quotes.isEmpty() || quotes.size() > MOST_QUOTES, RejectReason.BAD_GROUP, "quotes");
+        blameIf(
                 quotes.stream()
                                 .map(quote -> quote.id("instrumentId"))
                                 .distinct()
                                 .count()
                         < quotes.size(),
-                RejectReason.DUPLICATE_ID);
+                RejectReason.DUPLICATE_ID,
+                "instrumentId");
         long clOrdId = message.number("quoteId");
-        refuseIf(clOrdId > Long.MAX_VALUE - (2L * quotes.size() - 1), RejectReason.BAD_VALUE);
+        blameIf(clOrdId > Long.MAX_VALUE - (2L * quotes.size() - 1), RejectReason.BAD_VALUE, "quoteId");
         Answer answer = new Answer();
         for (Fields quote : quotes) {
             quote(
