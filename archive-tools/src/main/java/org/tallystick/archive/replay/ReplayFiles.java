@@ -12,13 +12,14 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.node.storage.WholeFile;
 
-/** The files of a replay: trades and the final book in the format of a flow run, the events if wanted, and the summary. */
+/** The files of a replay: trades, busts and the final book in the format of a flow run, the events if wanted, and the summary. */
 final class ReplayFiles implements FrameHandler, Closeable {
     private static final long COUNTER_MASK = (1L << 51) - 1;
 
@@ -30,6 +31,10 @@ final class ReplayFiles implements FrameHandler, Closeable {
     private final FrameLines lines = new FrameLines();
     private final EventFrame frame = new EventFrame();
     private final TradeDecoder trade = new TradeDecoder();
+    private final TradeBustedDecoder bust = new TradeBustedDecoder();
+
+    /** Null until a trade is busted. */
+    private Lines busts;
 
     /** The engine is in the state before the first frame. */
     ReplayFiles(Path folder, ExchangeEngine engine, boolean hasEvents) throws IOException {
@@ -37,7 +42,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
         this.engine = engine;
         this.unfinishedBook = folder.resolve("book.csv.part");
         Files.createDirectories(folder);
-        for (String earlier : List.of("trades.csv", "book.csv", "events.txt", "summary.json")) {
+        for (String earlier : List.of("trades.csv", "busts.csv", "book.csv", "events.txt", "summary.json")) {
             Files.deleteIfExists(folder.resolve(earlier));
         }
         trades = new Lines("trades.csv");
@@ -52,6 +57,8 @@ final class ReplayFiles implements FrameHandler, Closeable {
         while (frame.next()) {
             if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
                 onTrade();
+            } else if (frame.templateId() == TradeBustedDecoder.TEMPLATE_ID) {
+                onBust();
             }
             if (events != null) {
                 events.add(frame.seq() + " " + lines.event(frame));
@@ -73,9 +80,33 @@ final class ReplayFiles implements FrameHandler, Closeable {
                 trade.aggressor().name().charAt(0));
     }
 
+    private void onBust() {
+        if (busts == null) {
+            try {
+                busts = new Lines("busts.csv");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            busts.add("seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id");
+        }
+        bust.wrap(frame.buffer(), frame.block(), TradeBustedDecoder.BLOCK_LENGTH, TradeBustedDecoder.SCHEMA_VERSION);
+        Instrument instrument = engine.venue().exchange().instruments().get(bust.instrumentId());
+        busts.add(
+                bust.tradeId() & COUNTER_MASK,
+                frame.header().engineTime(),
+                CsvText.field(instrument.symbol()),
+                DecimalText.toString(bust.price(), instrument.definition().priceDecimals()),
+                DecimalText.toString(bust.quantity(), instrument.definition().qtyDecimals()),
+                bust.buyClOrdId(),
+                bust.sellClOrdId());
+    }
+
     /** Writes the book and the summary, and gives the files their names. */
     void complete(String summary) throws IOException {
         trades.complete();
+        if (busts != null) {
+            busts.complete();
+        }
         if (events != null) {
             events.complete();
         }
@@ -88,6 +119,9 @@ final class ReplayFiles implements FrameHandler, Closeable {
     public void close() throws IOException {
         Files.deleteIfExists(unfinishedBook);
         trades.close();
+        if (busts != null) {
+            busts.close();
+        }
         if (events != null) {
             events.close();
         }

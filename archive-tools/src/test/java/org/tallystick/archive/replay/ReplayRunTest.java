@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.replay.ReplayDifference.Kind;
+import org.tallystick.archive.scenario.ProtectedDay;
+import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
@@ -86,6 +88,24 @@ class ReplayRunTest {
         assertEquals(marketHash, result.hashRequests().market());
         assertTrue(result.work().trades() > 50, () -> result.work().toString());
         assertEquals(0, result.record().framesBehind());
+    }
+
+    @Test
+    void shouldWriteABustApartFromTheTrades() throws IOException {
+        Scenario day = new ProtectedDay(ClockMode.LOG).node;
+
+        ReplayResult result = new ReplayRun(day, ReplayPlan.all().writing(folder, false), JobProgress.NONE).run();
+
+        assertNull(result.record().difference());
+        assertEquals(4, result.work().trades());
+        assertEquals(5, Files.readAllLines(folder.resolve("trades.csv")).size());
+        assertEquals(
+                "3,1709290922141000000,ABC,11.00,5,70,50",
+                Files.readAllLines(folder.resolve("busts.csv")).get(1));
+        assertNull(new ReplayRun(day, ReplayPlan.all().fromLatestSnapshot(), JobProgress.NONE)
+                .run()
+                .record()
+                .difference());
     }
 
     @Test

@@ -24,7 +24,9 @@ public final class ProtectedDay {
     private long id;
 
     public ProtectedDay(ClockMode clock) {
-        node = new Scenario(clock).open(genesis -> genesis.rulesVersion = 3);
+        node = new Scenario(clock).open(genesis -> {
+            genesis.rulesVersion = 3;
+        });
         ops = node.client(Scenario.OPERATOR, "main");
         ops.defineParticipant(2, "ALICE", 1);
         ops.defineParticipant(3, "BOB", 1);
