@@ -93,7 +93,8 @@ class ExplainGoldenTest {
                 out.print(each.line() + "\n  " + String.join("\n  ", each.why()) + "\n");
             }
         }
-        return text.toString();
+        // The hashes change with the form of snapshots, which is not what is explained.
+        return text.toString().replaceAll("market=\\w+ state=\\w+ ", "");
     }
 
     @TestFactory
