@@ -100,10 +100,11 @@ final class OperatorCommandsTest {
                         .matcher(events)
                         .find(),
                 events);
-        seat.type("instrument end-auction CALL").fails(FAILED, "CALL was not uncrossed");
+        seat.type("instrument end-auction CALL").fails(FAILED, "CALL was not uncrossed", "not in a call phase");
 
         Matcher trade = Pattern.compile("TRADE #(\\d+) CALL").matcher(events);
         assertTrue(trade.find());
+        seat.type("instrument bust CALL 999").fails(FAILED, "131,072 trades", "Field: trade-id");
         seat.type("instrument bust CALL " + trade.group(1)).done();
         assertEquals(
                 "ALREADY_BUSTED",
@@ -113,7 +114,7 @@ final class OperatorCommandsTest {
     @Test
     void shouldHaltOnlyWhatIsNamedAndResumeWithAnAuction() {
         seat.type("instrument add STOP", "instrument halt").fails(USAGE, "--all");
-        seat.type("instrument resume STOP").fails(FAILED, "STOP was not resumed");
+        seat.type("instrument resume STOP").fails(FAILED, "STOP was not resumed", "not halted");
         assertEquals("STOP: halted\n", seat.type("instrument halt STOP").done());
         seat.type("instrument resume --all --auction-seconds 600").says("STOP: reopening-auction; next: continuous at");
     }
@@ -176,7 +177,7 @@ final class OperatorCommandsTest {
                 "zone: Asia/Tokyo\nweekdays: Mon-Sun\nahead: %d years\nholidays: %d-01-01..%d-12-31\nday:\n09:00-09:10 opening-auction random 30s\n09:10-15:00 continuous\n";
         Path file = Files.writeString(files.resolve("far.calendar"), text.formatted(3, year, year + 1));
         String day = year + 2 + "-01-01";
-        seat.type("instrument add LOST --calendar far").fails(FAILED, "LOST was added", "calendar");
+        seat.type("instrument add LOST --calendar far").fails(FAILED, "LOST was added", "No calendar has the name far");
         seat.type("calendar load " + file + " --symbol LOST", "instrument add PLAN --calendar far")
                 .says("followed by LOST", "phase closed", "opening-auction at " + day + "T00:00:00Z");
 
