@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
             ClusterBenchCommands.Recovery.class,
             EngineCommands.Replay.class,
             ClusterBenchCommands.SlowClient.class,
+            ClusterBenchCommands.Flood.class,
             ClusterBenchCommands.GatewayLoad.class,
             SuiteCommands.Report.class,
             SuiteCommands.Compare.class

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.gateway.socket.SocketLimits;
 import org.tallystick.node.Durability;
 import org.tallystick.perf.cluster.ClusterTerms;
 import org.tallystick.perf.cluster.FailoverBenchmark;
+import org.tallystick.perf.cluster.FloodBenchmark;
 import org.tallystick.perf.cluster.GatewayBenchmark;
 import org.tallystick.perf.cluster.RecoveryBenchmark;
 import org.tallystick.perf.cluster.SlowClientBenchmark;
@@ -76,6 +78,56 @@ final class ClusterBenchCommands {
             checkPositive("--seconds", seconds);
             return new SlowClientBenchmark(
                     options.terms(Topology.ONE, Topology.THREE, Topology.FIVE), TimeUnit.SECONDS.toNanos(seconds));
+        }
+    }
+
+    @Command(
+            name = "flood",
+            description = {
+                "Measures what a participant that floods the exchange costs another one.",
+                "A quiet trader sends --rate orders a second. Its round trips are measured in turns: alone, while",
+                "another participant floods nodes with default settings, and while that one floods under a limit",
+                "MESSAGE_RATE. Also shows how much log the flood adds, and how long the flooder's mass cancel waits."
+            },
+            footer = "  tally bench flood --nodes 3 --out target/flood")
+    static final class Flood extends BenchmarkCommand {
+        @Mixin
+        private ClusterBenchOptions options = new ClusterBenchOptions(1_000, 9, Topology.THREE);
+
+        @Option(
+                names = "--flood-rate",
+                paramLabel = "N",
+                description = "Orders a second that the flooder tries to send; default: ${DEFAULT-VALUE}.")
+        private long floodRate = 100_000;
+
+        @Option(
+                names = "--limit",
+                paramLabel = "N",
+                description = "The flooder's MESSAGE_RATE in the turns with a limit; default: ${DEFAULT-VALUE}.")
+        private long limit = 100;
+
+        @Option(names = "--seconds", paramLabel = "N", description = "Length of a turn; default: ${DEFAULT-VALUE}.")
+        private int seconds = 4;
+
+        @Option(
+                names = "--warm-up",
+                paramLabel = "N",
+                description = "Seconds of flood before the rounds; default: ${DEFAULT-VALUE}.")
+        private int warmUp = 20;
+
+        @Override
+        Benchmark benchmark() {
+            long most = MessageLimits.MAX_MESSAGE_RATE;
+            check(floodRate > 0 && floodRate <= most, "--flood-rate must be 1 to " + most + " but was " + floodRate);
+            check(limit > 0 && limit <= most, "--limit must be 1 to " + most + " but was " + limit);
+            checkPositive("--seconds", seconds);
+            checkPositive("--warm-up", warmUp);
+            return new FloodBenchmark(
+                    options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
+                    TimeUnit.SECONDS.toNanos(seconds),
+                    TimeUnit.SECONDS.toNanos(warmUp),
+                    floodRate,
+                    limit);
         }
     }
 

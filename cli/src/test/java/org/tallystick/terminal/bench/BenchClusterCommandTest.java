@@ -129,6 +129,29 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
+    void shouldMeasureATraderAloneAndBesideAFlood() throws Exception {
+        assertDone(
+                "bench",
+                "flood",
+                "--nodes=1",
+                "--rate=200",
+                "--flood-rate=8000",
+                "--rounds=1",
+                "--seconds=1",
+                "--warm-up=1",
+                "--out=" + dir.resolve("run"));
+
+        BenchRun run = BenchRun.read(dir.resolve("run"));
+        assertEquals(
+                List.of("alone", "flood", "limited flood"),
+                run.series().stream().map(BenchRun.Series::name).toList());
+        assertSaid("p99 of flood to alone");
+        assertSaid("p99 of limited flood to alone");
+        assertSaid("limited flood: log added in a second");
+    }
+
+    @Test
+    @Tag("process")
     void shouldPostOrdersWhileReadersFollowAndOneIsStuck() throws Exception {
         Path json = dir.resolve("gateway.json");
 

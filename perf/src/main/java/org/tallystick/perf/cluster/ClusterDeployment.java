@@ -63,6 +63,10 @@ final class ClusterDeployment implements Deployment {
         awaitCalm();
         driver =
                 clientThreading == Threading.LOCAL ? ClientDriver.launchDriven() : ClientDriver.launch(clientThreading);
+        return access(cluster, driver);
+    }
+
+    static Access access(LocalCluster cluster, ClientDriver driver) {
         return new Access(
                 driver.folder(),
                 "aeron:udp",

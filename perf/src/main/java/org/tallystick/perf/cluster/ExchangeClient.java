@@ -2,6 +2,7 @@ package org.tallystick.perf.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ExchangeSession;
@@ -36,7 +37,7 @@ final class ExchangeClient implements Peer {
 
     /** Connects, attaches so many sessions, and opens the market where that was not done. */
     ExchangeClient(Access access, Market market, int sessions) throws IOException {
-        this(connect(access), access.idle(), market, sessions);
+        this(connect(access, MarketClient.PARTICIPANT), access.idle(), market, sessions);
     }
 
     private ExchangeClient(MarketClient client, IdleStrategy idle, Market market, int sessions) throws IOException {
@@ -63,14 +64,14 @@ final class ExchangeClient implements Peer {
         }
     }
 
-    private static MarketClient connect(Access access) {
+    static MarketClient connect(Access access, String participant) {
         return new MarketClient(new ConnectionConfig(
                 access.aeronFolder(),
                 access.ingressChannel(),
                 access.ingressEndpoints(),
                 access.egressChannel(),
                 access.egressStreamId(),
-                MarketClient.PARTICIPANT,
+                participant,
                 MarketClient.TIMEOUT,
                 access.idle()));
     }
@@ -87,6 +88,18 @@ final class ExchangeClient implements Peer {
     /** The connection, which hears of new leaders. */
     MarketClient connection() {
         return client;
+    }
+
+    /** The first session, which is the operator's. */
+    ExchangeSession session() {
+        return lanes[0].session;
+    }
+
+    /** Sends a command of the operator between two rounds, and waits for it. A refusal ends the run. */
+    void administer(LongSupplier command) throws IOException {
+        answers = null;
+        client.send(command);
+        client.await("the operator's command is answered", () -> session().unacknowledged() == 0);
     }
 
     /** What the mix needs is prepared and defined before the first message. */
@@ -172,7 +185,7 @@ final class ExchangeClient implements Peer {
         @Override
         public void onAdminReport(AdminReportDecoder report) {
             if (answers == null && report.reason() != RejectReason.NONE) {
-                throw new IllegalStateException("the exchange refused a definition of the mix: " + report.reason());
+                throw new IllegalStateException("the exchange refused a definition: " + report.reason());
             }
             onReport(report.header(), report.reason() != RejectReason.NONE);
         }

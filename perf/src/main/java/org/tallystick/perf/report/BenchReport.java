@@ -36,6 +36,7 @@ public final class BenchReport {
             "memory",
             "sessions",
             "slow-consumer",
+            "flood",
             "soak",
             "idle",
             "engine");

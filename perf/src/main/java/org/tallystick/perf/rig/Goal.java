@@ -26,6 +26,7 @@ public record Goal(
             new Goal("failover", "", "", 0, "first answer after the kill", "ms", true, 1_000),
             new Goal("snapshot", "", "", 0, "pause, 1,000,000 orders", "ms", true, 250),
             new Goal("snapshot", "", "", 0, "restore, 1,000,000 orders", "ms", true, 1_000),
+            new Goal("flood", "", "", 0, "p99 of", "ratio", true, 2),
             new Goal("steps", "", "", 0, "longest step", "ms", true, 50),
             new Goal("idle", "", "", 0, "tallystick: share of a core", "share", true, 0.05),
             new Goal("replay", "", "", 0, "commands replayed a second", "1/s", false, 3_000_000),

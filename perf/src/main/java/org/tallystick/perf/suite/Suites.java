@@ -40,6 +40,7 @@ public final class Suites {
             sessions-3 80 bench sessions --nodes 3 --rate 10000 --counts 1,1000 --rounds 3 --seconds 4 --warm-up 2 \
             --heartbeat 1s
             slow-client-3 50 bench slow-client --nodes 3 --rounds 3 --seconds 4 --heartbeat 1s
+            flood-3 170 bench flood --nodes 3 --heartbeat 1s
             """;
 
     private Suites() {}

@@ -83,6 +83,13 @@ final class PlayedLeader {
         return offer(connectionId, BODY + (isHeartbeat ? SequenceDecoder.BLOCK_LENGTH : 64));
     }
 
+    static UnsafeBuffer orderOf(int sessionId) {
+        UnsafeBuffer order = new UnsafeBuffer(new byte[BODY + 64]);
+        order.putShort(HEADER + 2, (short) NewOrderSingleDecoder.TEMPLATE_ID, LITTLE_ENDIAN);
+        order.putInt(BODY + CommandHeaderDecoder.sessionIdEncodingOffset(), sessionId, LITTLE_ENDIAN);
+        return order;
+    }
+
     boolean sendNonsense(long connectionId, int length) {
         buffer.setMemory(0, buffer.capacity(), (byte) -1);
         return offer(connectionId, HEADER + length);

@@ -7,7 +7,10 @@ import static org.tallystick.node.throttle.PlayedLeader.FLOODER;
 import static org.tallystick.node.throttle.PlayedLeader.OTHER;
 import static org.tallystick.node.throttle.PlayedLeader.repeat;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -376,5 +379,38 @@ class ThrottleTest {
         assertEquals(1_001, leader.log.size());
         leader.order(FLOODER);
         assertTrue(leader.hasJustLogged());
+    }
+
+    @Test
+    void shouldAllocateNothingWhileItPassesAndHolds() {
+        ThrottleLink link = leader.link;
+        long[] position = {0};
+        Throttle throttle =
+                new Throttle(MessageRates.DEFAULT, link, (id, bytes, offset, length) -> ++position[0], line -> {});
+        link.tell(senders -> {
+            senders.onClockMode(ClockMode.LOG);
+            senders.onConnection(1_000, GATEWAY);
+            senders.onAttached(2_000, 1_000, 200);
+            senders.onAttached(3_000, 1_000, 300);
+        });
+        UnsafeBuffer flood = PlayedLeader.orderOf(2_000);
+        UnsafeBuffer quiet = PlayedLeader.orderOf(3_000);
+        Runnable second = () -> {
+            for (int i = 0; i < 100_000; i++) {
+                link.onApplied(position[0]);
+                throttle.onRound(10_000);
+                throttle.appendHeld();
+                throttle.offer(1_000, i % 100 == 0 ? quiet : flood, flood.capacity());
+            }
+        };
+        second.run();
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        second.run();
+
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertTrue(link.waiting() > 10_000);
+        assertTrue(allocated < 10_000, allocated + " bytes");
     }
 }
