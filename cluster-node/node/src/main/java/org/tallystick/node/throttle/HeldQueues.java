@@ -67,7 +67,7 @@ final class HeldQueues {
     /** Gives a queue to another participant, with what it holds. */
     void transfer(HeldMessages queue, Allowance to) {
         Allowance from = queue.allowance;
-        if (from != to) {
+        if (!from.equals(to)) {
             account(from, -queue.capacity());
             account(to, queue.capacity());
             queue.allowance = to;

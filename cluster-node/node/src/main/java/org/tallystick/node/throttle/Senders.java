@@ -129,7 +129,7 @@ final class Senders {
         allowance.attachedSessions++;
         attachedParticipants += allowance.attachedSessions == 1 ? 1 : 0;
         Connection connection = connection(connectionId);
-        if (isLive && allowance != connection.own.allowance) {
+        if (isLive && !allowance.equals(connection.own.allowance)) {
             connection.represented.computeIfAbsent(
                     participantId, (int id) -> new HeldMessages(connectionId, allowance));
         }
@@ -170,7 +170,7 @@ final class Senders {
     }
 
     void onTrading(Allowance trader, long nowNs) {
-        if (trader != lastTrader) {
+        if (!trader.equals(lastTrader)) {
             otherTradeNs = lastTradeNs;
             lastTrader = trader;
         }
@@ -178,7 +178,7 @@ final class Senders {
     }
 
     boolean isAnotherTrading(Allowance than, long nowNs) {
-        return isLive && nowNs - (than == lastTrader ? otherTradeNs : lastTradeNs) < TRADING_NS;
+        return isLive && nowNs - (than.equals(lastTrader) ? otherTradeNs : lastTradeNs) < TRADING_NS;
     }
 
     boolean isAnotherAttached(Allowance than) {

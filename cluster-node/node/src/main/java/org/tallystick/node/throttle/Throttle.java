@@ -81,7 +81,7 @@ public final class Throttle {
         ClientMessage message = arrived.wrap(buffer, 0, length);
         Connection connection = senders.connection(connectionId);
         Attachment attachment = senders.attachment(connectionId, message.sessionId());
-        HeldMessages queue = attachment == null || attachment.allowance == connection.own.allowance
+        HeldMessages queue = attachment == null || attachment.allowance.equals(connection.own.allowance)
                 ? connection.own
                 : connection.represented.getOrDefault(attachment.allowance.participantId, connection.own);
         if (queue.count() == 0) {
