@@ -128,6 +128,12 @@ final class LossyExchange implements ClusterLink, EgressSink {
         egress.clear();
     }
 
+    /** Applies all that the client has sent, at a later time. */
+    void applyAt(long timeNs) {
+        nowNs = timeNs;
+        deliver(ingress.size());
+    }
+
     boolean isWithoutLeader() {
         return isConnected && !hasLeader;
     }

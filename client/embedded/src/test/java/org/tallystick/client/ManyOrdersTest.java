@@ -50,7 +50,7 @@ class ManyOrdersTest implements TraderListener {
                 }
 
                 assertEquals(ORDERS, ends);
-                assertEquals(ORDERS / 2, fills);
+                assertEquals(ORDERS / 4, fills);
                 // The JVM allocates a little for loading and compiling; one object an order would be 16 bytes.
                 assertTrue(bytes < ORDERS, bytes + " bytes");
                 assertTrue(heap() - firstHeap < 4 << 20, "the heap has grown");
@@ -58,7 +58,7 @@ class ManyOrdersTest implements TraderListener {
         }
     }
 
-    /** Of four orders, two trade, one is replaced and cancelled, and one is rejected. */
+    /** Of eight orders, two trade, one is replaced and cancelled, two are rejected, and three are sides of quotes. */
     private void send(Trader trader, long orders, int underWay) {
         long sent = ends;
         for (long last = ends + orders; ends < last; ) {
@@ -70,7 +70,11 @@ class ManyOrdersTest implements TraderListener {
                 trader.change(id).limit(91).replace();
                 trader.cancel(id);
                 trader.order("ABC").buy(0).limit(90).send();
-                sent += 4;
+                trader.quote("ABC").bid(10, 80).ask(10, 120).send();
+                trader.quote("ABC").bid(5, 80).send();
+                trader.quote("ABC").send();
+                trader.order("ABC").buy(0).limit(90).send();
+                sent += 8;
             } else {
                 trader.idle(trader.poll());
             }

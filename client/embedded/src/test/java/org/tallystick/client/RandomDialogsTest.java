@@ -21,9 +21,11 @@ import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Ending;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.client.trading.TradingException;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdStatus;
 import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.Side;
 
 /** A trader on a bad network, with listeners that call back and throw: its dialogs say what the event stream says. */
 class RandomDialogsTest {
@@ -52,6 +54,7 @@ class RandomDialogsTest {
                         "GIVEN_UP",
                         "GONE",
                         "lost fills",
+                        "KEPT",
                         "triggered",
                         "changed",
                         "ignored")));
@@ -62,6 +65,7 @@ class RandomDialogsTest {
     private static final class Run extends CheckedDialogs {
         private final Random random;
         private final boolean losesReports;
+        private final boolean hasQuotes;
         private final LossyVenue venue;
         private final Trader trader;
         private final Map<Long, Truth> truths = new HashMap<>();
@@ -73,7 +77,8 @@ class RandomDialogsTest {
         private Run(long seed) {
             random = new Random(seed);
             losesReports = seed % 2 == 0;
-            venue = new LossyVenue(random, losesReports ? 4096 : 1 << 22, 2);
+            hasQuotes = seed % 4 < 2;
+            venue = new LossyVenue(random, losesReports ? 4096 : 1 << 22, hasQuotes ? 3 : 2);
             venue.feed.dropCopy().subscribeAll((participant, report) -> {
                 if (report.accountId() == 1 && report.execType() != ExecType.REJECTED) {
                     truths.put(
@@ -132,6 +137,11 @@ class RandomDialogsTest {
         }
 
         @Override
+        public void onRequestFailed(long requestId, TradingException cause) {
+            assertTrue(losesReports, cause::getMessage);
+        }
+
+        @Override
         void after(Dialog order) {
             switch (isCalm ? -1 : random.nextInt(25)) {
                 case 0, 1 -> act();
@@ -144,7 +154,15 @@ class RandomDialogsTest {
         private void act() {
             long id = ids.isEmpty() ? 1 : ids.get(Math.max(0, ids.size() - 1 - random.nextInt(12)));
             OrderBuilder order = sided(trader.order("ABC"));
-            switch (random.nextInt(16)) {
+            switch (random.nextInt(hasQuotes ? 21 : 16)) {
+                case 16, 17, 18 -> quote();
+                case 19 -> send(order.limit(price()).or().stop(price()).oneReducesOther(), 2);
+                case 20 -> {
+                    if (random.nextInt(10) == 0) {
+                        futures.add(
+                                trader.cancel(trader.cancelWhere().account(1).side(Side.BUY)));
+                    }
+                }
                 case 0, 1, 2 -> {
                     trader.cancel(id);
                     cancelled.add(id);
@@ -170,8 +188,22 @@ class RandomDialogsTest {
             }
         }
 
+        /** Few prices and quantities, so that many sides are kept. */
+        private void quote() {
+            int bid = 4 * random.nextInt(4);
+            int ask = 4 * random.nextInt(4);
+            long id = trader.quote("ABC")
+                    .bid(bid, 97 + 3 * random.nextInt(2))
+                    .ask(ask, 100 + 2 * random.nextInt(2))
+                    .send();
+            note(id, Integer.signum(bid) + Integer.signum(ask));
+        }
+
         private void send(OrderBuilder order, int legs) {
-            long id = order.send();
+            note(order.send(), legs);
+        }
+
+        private void note(long id, int legs) {
             for (int i = 0; id > 0 && i < legs; i++) {
                 ids.add(id + i);
             }
@@ -204,11 +236,13 @@ class RandomDialogsTest {
                                     order.price(),
                                     order.open(),
                                     life.filled,
-                                    order.report().ordStatus()));
+                                    life.filled == 0 ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED));
                 } else if (life.ending == Ending.GONE) {
                     assertTrue(truth == null || truth.open == 0 && truth.filled >= life.filled, "gone");
                     gone.add(life.clOrdId);
-                } else if (life.ending == Ending.REJECTED || life.ending == Ending.GIVEN_UP) {
+                } else if (life.ending == Ending.REJECTED
+                        || life.ending == Ending.GIVEN_UP
+                        || life.ending == Ending.KEPT) {
                     assertNull(truth);
                 } else {
                     assertEquals(truth.filled, life.filled);

@@ -12,18 +12,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.RequestOutcome.Status;
+import org.tallystick.client.protection.Block;
+import org.tallystick.client.protection.Limit;
+import org.tallystick.client.protection.Owner;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedBlockDecoder;
+import org.tallystick.codecs.entry.ListedLimitDecoder;
+import org.tallystick.codecs.entry.ListedStepDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Scope;
+import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** Requests against the real engine, over a network and with clocks that the test controls. */
@@ -291,6 +304,79 @@ class RequestClientTest {
                             + " but no report came for 5 s; unanswered messages: 1",
                     assertThrows(IOException.class, blocking::awaitAnswers).getMessage());
         }
+    }
+
+    @Test
+    void shouldNotTakeAScheduledUncrossForTheAnswerOfARequest() {
+        open(1, LARGE_RING, 3, CONFIG);
+        long timeNs = request(() -> buy(1, 100))
+                .first(ExecutionReportDecoder::new)
+                .header()
+                .transactTime();
+        long openingNs = timeNs + TimeUnit.HOURS.toNanos(1);
+        List<ScheduledStep> steps = List.of(
+                new ScheduledStep(1, TradingPhase.OPENING_AUCTION, 0),
+                new ScheduledStep(openingNs, TradingPhase.CONTINUOUS, 0));
+        request(() -> session.calendar("day", ExchangeCommands.ABSENT, steps));
+        request(() -> session.command(
+                OperatorCommand.of("ScheduleRequest").set("instrumentId", ABC).set("calendar", "day")));
+        request(() -> session.order(ABC).account(2).sell(1).limit(100).send());
+        assertEquals(
+                steps.subList(1, 2),
+                request(session.listing().begin(ListKind.SCHEDULE).instrument(ABC)::requestPage)
+                        .all(ListedStepDecoder::new)
+                        .stream()
+                        .map(ScheduledStep::of)
+                        .toList());
+
+        CompletableFuture<RequestOutcome> order = client.submit(() -> buy(0, 100), 1, true);
+        client.work();
+        venue.exchange.applyAt(openingNs);
+        assertEquals(RejectReason.QUANTITY_NOT_POSITIVE, await(order).reason());
+        assertEquals(List.of(ExecType.REJECTED), execTypes(await(order)));
+        assertEquals(1, venue.feed.book("ABC").trades());
+    }
+
+    @Test
+    void shouldTellWhatLimitsAndBlocksRefuseAndListThem() {
+        open(1, LARGE_RING, 3, CONFIG);
+        OperatorCommand limit =
+                OperatorCommand.of("LimitRequest").set("participantId", 1).set("limitKind", "open-orders");
+        assertEquals(
+                "limitValue",
+                request(() -> session.command(limit.set("limitValue", 1_5000))).badField());
+        request(() -> session.command(limit.set("limitValue", 1_0000)));
+
+        RequestOutcome half = request(session.quote(ABC).bid(1, 99).ask(1, 101)::send);
+        assertEquals(Status.APPLIED, half.status());
+        assertEquals(2_0000, half.refusal().asked());
+        assertEquals(LimitKind.OPEN_ORDERS, request(() -> buy(1, 90)).refusal().limitKind());
+        Limit listed = Limit.of(
+                request(session.listing().begin(ListKind.LIMITS)::requestPage).first(ListedLimitDecoder::new));
+        assertEquals(
+                List.of(Scope.PARTICIPANT, 1_0000L, 1_0000L),
+                List.of(listed.owner().scope(), listed.value(), listed.used()));
+
+        request(() -> session.command(
+                OperatorCommand.of("BlockRequest").set("participantId", 1).set("accountId", 1)));
+        assertRefused(RejectReason.BLOCKED, session.quote(ABC).bid(1, 98)::send);
+        assertEquals(
+                new Block(new Owner(1, 1, Owner.NO_ID), TraderStatus.BLOCKED),
+                Block.of(request(session.listing().begin(ListKind.BLOCKS)::requestPage)
+                        .first(ListedBlockDecoder::new)));
+    }
+
+    @Test
+    void shouldEndAMassCancelByConditionsThatTheTimerCompletes() {
+        open(1, LARGE_RING, 3, CONFIG);
+        for (int i = 0; i < 1_100; i++) {
+            request(() -> buy(1, 100));
+        }
+        CompletableFuture<RequestOutcome> all = client.submit(session.cancelWhere()::send);
+        request(session.listing()::requestPage);
+        assertFalse(all.isDone());
+        venue.exchange.fireTimer();
+        assertEquals(1_100, await(all).first(MassCancelReportDecoder::new).cancelled());
     }
 
     private void open() {

@@ -40,6 +40,22 @@ final class AccountPositionTest {
     }
 
     @Test
+    void shouldTakeOutABustedFillThatOpenedOrClosed() {
+        AccountPosition abc = position(2);
+        fill(abc, 100, 10_00);
+        fill(abc, 100, 1000_00);
+        fill(abc, -99, 11_00);
+        abc.bust(1000_00, 100);
+        assertEquals("ABC 1 at 10.00, realized 99.00, unrealized 1.00", abc.toString());
+        fill(abc, -1, 12_00);
+        abc.bust(12_00, -1);
+        assertEquals("ABC 1 at 10.00, realized 99.00, unrealized 2.00", abc.toString());
+        abc.bust(10_00, 100);
+        abc.bust(11_00, -99);
+        assertEquals("ABC 0, realized 0.00, unrealized 0.00", abc.toString());
+    }
+
+    @Test
     void shouldAgreeWithDecimalArithmeticAtEverySize() {
         MathContext precise = new MathContext(100);
         for (int seed = 0; seed < 400; seed++) {

@@ -3,6 +3,7 @@ package org.tallystick.flow.feed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -23,6 +24,7 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.Instruments;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.flow.run.FlowGenesis;
@@ -40,8 +42,16 @@ final class TwoFirms implements EgressSink {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private long position;
 
+    final Instruments instruments;
+
     TwoFirms(int rows, long seed) {
+        this(rows, seed, (firms, row) -> {});
+    }
+
+    /** After each row, the test may send more. */
+    TwoFirms(int rows, long seed, BiConsumer<TwoFirms, FlowRow> more) {
         FlowGenerator generator = new FlowGenerator(FlowProfile.ALL_TYPES, rows, seed);
+        instruments = generator.instruments();
         for (int firm = 1; firm <= 2; firm++) {
             byte[] name = NAMES.get(firm - 1).getBytes(StandardCharsets.US_ASCII);
             engine.onConnectionOpen(firm, 0, ++position, new UnsafeBuffer(name), 0, name.length);
@@ -89,6 +99,7 @@ final class TwoFirms implements EgressSink {
                         .send();
                 engine.onTimer(0, ++position);
             }
+            more.accept(this, row);
         }
         operator.massCancel(1, 7, 1, Side.BUY);
         operator.massCancel(2, 8, 1, null);
