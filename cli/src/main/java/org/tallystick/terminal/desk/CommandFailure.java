@@ -17,6 +17,7 @@ public final class CommandFailure extends RuntimeException {
 
     private final String code;
     private final int exitCode;
+    private transient RefusalNews refusal;
 
     public CommandFailure(RejectReason reason, String message) {
         this(reason.name(), ExitCodes.FAILED, message);
@@ -50,6 +51,17 @@ public final class CommandFailure extends RuntimeException {
         String hint = names.isEmpty() ? "Add one with 'tally " + what + " add'." : "See 'tally " + what + " list'.";
         return new CommandFailure(
                 reason, "There is no " + what + " '" + name + "'.\n" + Wording.didYouMean(name, names) + hint);
+    }
+
+    /** Adds what a limit, a block or a collar says, which may be null. */
+    public CommandFailure with(RefusalNews news) {
+        refusal = news;
+        return this;
+    }
+
+    /** Null unless a limit, a block or a collar refused. */
+    JsonFields refusal() {
+        return refusal == null ? null : refusal.json();
     }
 
     public String code() {

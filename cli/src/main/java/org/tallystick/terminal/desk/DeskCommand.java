@@ -102,7 +102,7 @@ public abstract class DeskCommand extends TallyCommand {
     /** Tells a failure on standard error, and in JSON beside the given fields. */
     protected final int fail(JsonFields fields, CommandFailure failure) {
         if (isJson) {
-            print(fields.error(failure.code(), failure.getMessage()));
+            print(fields.optional("refusal", failure.refusal()).error(failure.code(), failure.getMessage()));
         }
         String text = "tally: " + failure.getMessage();
         (Wording.isTerminal() ? Wording.wrapped(text) : List.of(text)).forEach(err()::println);

@@ -6,12 +6,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.types.AlertStatus;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 
@@ -51,6 +56,9 @@ public final class Inbox implements SessionListener, ConnectionListener {
     RejectReason refusal;
     String end;
 
+    /** The request whose answer has come. What carries its number before that, the exchange did by itself. */
+    private long answeredSeq;
+
     private void add(Object report) {
         news.add(report);
         if (news.size() > MOST_NEWS) {
@@ -73,14 +81,31 @@ public final class Inbox implements SessionListener, ConnectionListener {
 
     @Override
     public void onExecutionReport(ExecutionReportDecoder report) {
-        if (report.header().clientSeq() < 0) {
+        long clientSeq = report.header().clientSeq();
+        if (clientSeq > 0 && (RequestOutcome.isAnswer(report) || report.cancelReason() == CancelReason.MASS_CANCEL)) {
+            answeredSeq = clientSeq;
+        } else if (clientSeq != answeredSeq) {
             add(copy(report));
         }
     }
 
     @Override
+    public void onMassQuoteReport(MassQuoteReportDecoder report) {
+        answeredSeq = report.header().clientSeq();
+    }
+
+    @Override
+    public void onTradeBustReport(TradeBustReportDecoder report) {
+        add(new TradeBustReportDecoder()
+                .wrap(bytes(report, report.encodedLength()), 0, report.encodedLength(), report.actingVersion()));
+    }
+
+    @Override
     public void onAlertReport(AlertReportDecoder report) {
-        if (report.header().clientSeq() < 0) {
+        long clientSeq = report.header().clientSeq();
+        if (clientSeq > 0 && report.status() != AlertStatus.TRIGGERED) {
+            answeredSeq = clientSeq;
+        } else if (clientSeq != answeredSeq) {
             add(new AlertReportDecoder()
                     .wrap(bytes(report, report.encodedLength()), 0, report.encodedLength(), report.actingVersion()));
         }

@@ -3,6 +3,7 @@ package org.tallystick.terminal.desk;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.TaggedTerms;
@@ -111,6 +112,7 @@ public final class ReportFormatter {
             text.append(' ').append(Wording.word(report.timeInForce()));
         }
         return text.append(report.flags().postOnly() ? " post-only" : "")
+                .append(report.flags().quote() ? " quote" : "")
                 .append(part("id", textId(report)))
                 .toString()
                 .strip();
@@ -157,7 +159,11 @@ public final class ReportFormatter {
     public String line() {
         String what = report.execType() == ExecType.NEW ? "accepted" : step();
         if (what == null) {
-            return title() + ": " + state() + (reason() == null ? "" : " (" + Wording.word(reason()) + ")");
+            return title() + ": " + state()
+                    + (reason() == null
+                            ? ""
+                            : " (" + Wording.word(reason())
+                                    + (refusal() == null ? "" : ": " + refusal().clause()) + ")");
         }
         boolean isFill = report.execType() == ExecType.TRADE;
         return title() + ": " + what
@@ -168,10 +174,18 @@ public final class ReportFormatter {
         return report.rejectReason() != RejectReason.NONE ? report.rejectReason() : present(report.cancelReason());
     }
 
+    /** Null unless a limit, a block or a collar refused the order. */
+    public RefusalNews refusal() {
+        return RefusalNews.of(Refusal.of(report.refusal()), instrument.priceDecimals());
+    }
+
     /** Why the order was refused, or ended without its owner's wish; else null. */
     public String why() {
         return switch (report.ordStatus()) {
-            case REJECTED -> facts().sentence("OrderRejected", report.rejectReason());
+            case REJECTED ->
+                refusal() == null
+                        ? facts().sentence("OrderRejected", report.rejectReason())
+                        : refusal().sentence();
             case EXPIRED -> facts().sentence("OrderExpired", report.timeInForce());
             case CANCELED ->
                 report.cancelReason() == CancelReason.REQUESTED
@@ -226,6 +240,8 @@ public final class ReportFormatter {
                 .optional(
                         "standing", report.leavesQty() == 0 ? null : terms == null ? Standing.ACTIVE : terms.standing())
                 .optional("reason", reason())
+                .optional("refusal", refusal() == null ? null : refusal().json())
+                .optional("quote", report.flags().quote() ? true : null)
                 .optional("postOnly", report.flags().postOnly() ? true : null)
                 .optional("shortSale", report.flags().shortSale() ? true : null);
         for (FieldDefinition field : DataDictionary.fields()) {

@@ -28,6 +28,7 @@ import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -335,6 +336,8 @@ public final class TerminalSession implements AutoCloseable {
                 lines.add(new ReportFormatter(this, order).line());
             } else if (report instanceof AlertReportDecoder alert) {
                 lines.add(new AlertNews(this, alert).line());
+            } else if (report instanceof TradeBustReportDecoder bust) {
+                lines.add(new BustNews(this, bust).line());
             }
         }
         return lines;

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.order;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -8,13 +9,18 @@ import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TextTable;
+import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.terminal.desk.CancelNews;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
@@ -39,6 +45,10 @@ final class ManyOrdersCommands {
         @Option(names = "--account", paramLabel = "ACCOUNT", description = "Only orders of this account.")
         private String account;
 
+        final String accountName() {
+            return account;
+        }
+
         final Side side() {
             return side == null ? null : Wording.value(Side.class, "side", side);
         }
@@ -60,13 +70,94 @@ final class ManyOrdersCommands {
     @Command(
             name = "mass-cancel",
             description = {
-                "Cancels all your orders, or a selection. It reaches those of all your sessions.",
-                "The count leaves out orders that end because they are linked with a cancelled one."
+                "Cancels all your orders, from all your sessions, or those that meet all conditions.",
+                "It counts the orders that it found and cancelled. It is too late for one that has ended before its turn."
             },
-            footer = {"  tally order mass-cancel", "  tally order mass-cancel ABC --side buy"})
+            footer = {
+                "  tally order mass-cancel",
+                "  tally order mass-cancel ABC --side buy",
+                "  tally order mass-cancel --ids 17,18,23",
+                "  tally order mass-cancel ABC --participant ALICE --session quotes"
+            })
     static final class CancelAll extends Selecting {
+        private static final int RULES = 3;
+
+        @Option(
+                names = "--participant",
+                paramLabel = "PARTICIPANT",
+                description = "For an operator: the orders of this one.")
+        private String participant;
+
+        @Option(names = "--all-participants", description = "For an operator: the orders of everybody.")
+        private boolean isForAll;
+
+        @Option(names = "--session", paramLabel = "SESSION", description = "Only orders that this session entered.")
+        private String sessionName;
+
+        @Option(
+                names = "--ids",
+                paramLabel = "ORDER",
+                split = ",",
+                description = "Only these orders, by number; up to 100.")
+        private List<String> orderIds = new ArrayList<>();
+
+        @Option(
+                names = "--cl-ord-ids",
+                paramLabel = "N",
+                split = ",",
+                description = "Or by their client order ids, in --account or else your first account.")
+        private List<String> clOrdIds = new ArrayList<>();
+
         @Override
         protected int run() {
+            boolean namesOwner = participant != null || sessionName != null || !clOrdIds.isEmpty();
+            check(orderIds.isEmpty() || clOrdIds.isEmpty(), "--ids and --cl-ord-ids do not go together");
+            check(
+                    participant == null || clOrdIds.isEmpty() || accountName() != null,
+                    "--cl-ord-ids of a --participant need --account");
+            check(
+                    !isForAll || !namesOwner && accountName() == null,
+                    "--all-participants does not go with --participant, --account, --session or --cl-ord-ids");
+            if (desk().rulesVersion() < RULES && !namesOwner && !isForAll && orderIds.isEmpty()) {
+                return cancelByAccount();
+            }
+            desk().requireRules(RULES);
+            RequestOutcome answer = desk().request(conditions()::send, () -> "order open");
+            desk().facts().check(answer, "CommandRejected", "No order was cancelled.");
+            CancelNews counts = new CancelNews(answer.first(MassCancelReportDecoder::new));
+            return isJson() ? print(counts.addTo(new JsonFields())) : print(counts.line());
+        }
+
+        private MassCancelBuilder conditions() {
+            DeskDirectory.Firm owner =
+                    participant == null ? directory().self() : directory().participant(participant);
+            MassCancelBuilder request =
+                    desk().session().cancelWhere().instrument(instrumentId()).side(side());
+            if (isForAll) {
+                request.allParticipants();
+            } else {
+                request.participant(owner.id());
+            }
+            if (accountName() != null) {
+                request.account(directory().account(owner, accountName()).id());
+            } else if (!clOrdIds.isEmpty()) {
+                request.account(directory().ownAccount(null).id());
+            }
+            if (sessionName != null) {
+                request.session(directory().session(owner, sessionName).targetSessionId());
+            }
+            if (!orderIds.isEmpty()) {
+                request.orderIds(orderIds.stream().mapToLong(OrderNumber::parse).toArray());
+            } else if (!clOrdIds.isEmpty()) {
+                request.clOrdIds(clOrdIds.stream()
+                        .mapToLong(id -> Amounts.whole("client order id", id, Long.MAX_VALUE))
+                        .toArray());
+            }
+            return request;
+        }
+
+        /** Older rules have a message for one account, whose count leaves out linked orders. */
+        private int cancelByAccount() {
             Side side = side();
             int instrumentId = instrumentId();
             int count = 0;

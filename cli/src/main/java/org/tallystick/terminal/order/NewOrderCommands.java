@@ -2,6 +2,7 @@ package org.tallystick.terminal.order;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Parameters;
 final class NewOrderCommands {
     private static final String TERMS =
             "Each term of an order is an option, or a word without the dashes. 'or' begins the other"
-                    + " order of a pair: one cancels the other. The answer tells the fills, what rests, or why the order was refused.";
+                    + " order of a pair: one cancels the other, unless you say 'link one-reduces-other'."
+                    + " The answer tells the fills, what rests, or why the order was refused.";
 
     private NewOrderCommands() {}
 
@@ -58,7 +60,7 @@ final class NewOrderCommands {
                     desk().request(order.account(account.id())::send, () -> "order status cl=" + order.clOrdId());
             List<ExecutionReportDecoder> reports = answer.all(ExecutionReportDecoder::new);
             if (reports.stream().anyMatch(report -> report.execType() == ExecType.REJECTED)) {
-                return reject(OrderStory.of(desk(), reports), instrument);
+                return reject(OrderStory.of(desk(), reports, Set.of()), instrument);
             }
             desk().facts().needsRules(phrase.rules()).check(answer, "CommandRejected", "The order was rejected.");
             Predicate<ExecutionReportDecoder> isNew = report -> report.accountId() == account.id()
@@ -96,7 +98,8 @@ final class NewOrderCommands {
             return fail(
                     new JsonFields()
                             .put("orders", orders.stream().map(OrderStory::json).toList()),
-                    new CommandFailure(reason, "Rejected: " + cause.phrase() + ".\n" + cause.why() + hint));
+                    new CommandFailure(reason, "Rejected: " + cause.phrase() + ".\n" + cause.why() + hint)
+                            .with(cause.refusal()));
         }
     }
 
@@ -109,7 +112,9 @@ final class NewOrderCommands {
                 "  tally order buy 1000 ABC at 10 display 100 gtc id big-1",
                 "  tally order buy 100 ABC peg mid offset -1",
                 "  tally order buy 100 ABC when 9.50 offset 2",
-                "  tally order buy 100 ABC at 10 take-profit 11 stop-loss 9.50"
+                "  tally order buy 100 ABC at 10 take-profit 11 stop-loss 9.50",
+                "  tally order buy 100 ABC at 10 take-profit 11 stop-loss 9 link one-reduces-other",
+                "  tally order buy 100 ABC at 10 stop-loss-trail 0.50"
             })
     static final class Buy extends Entering {
         @Override

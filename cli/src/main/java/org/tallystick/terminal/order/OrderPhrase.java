@@ -41,12 +41,14 @@ final class OrderPhrase {
     private static final String TAKE_PROFIT = "take-profit";
     private static final String STOP_LOSS = "stop-loss";
     private static final String STOP_LOSS_LIMIT = "stop-loss-limit";
+    private static final String STOP_LOSS_TRAIL = "stop-loss-trail";
+    private static final String LINK = "link";
     private static final List<String> TYPES =
             List.of(MARKET, "market-to-limit", "trail", "peg", "when", "when-above", "when-below");
     private static final List<String> TRIGGERS = List.of(STOP, "when", "when-above", "when-below");
     private static final List<String> TIMES =
             List.of("day", "gtc", "ioc", "fok", "at-the-opening", "at-the-close", "until");
-    private static final List<String> BRACKET = List.of(TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT);
+    private static final List<String> BRACKET = List.of(TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL);
 
     private final Deque<String> words;
     private final String symbol;
@@ -69,10 +71,29 @@ final class OrderPhrase {
             require(
                     among(first, BRACKET).isEmpty() && among(second, BRACKET).isEmpty(),
                     "An order is a pair or a bracket, not both");
+            // The first order chooses the link, wherever it is said.
+            String link = second.terms.remove(LINK);
+            if (link != null) {
+                put(first, OrderTerm.of(LINK), link);
+            }
         }
+        require(!has(STOP_LOSS_LIMIT) || has(STOP_LOSS), "'stop-loss-limit' needs 'stop-loss'");
         require(
-                among(first, BRACKET).isEmpty() || has(TAKE_PROFIT) && has(STOP_LOSS),
-                "A bracket needs both take-profit and stop-loss");
+                !has(STOP_LOSS_LIMIT) || !has(STOP_LOSS_TRAIL),
+                "'stop-loss-limit' and 'stop-loss-trail' do not go together");
+        require(!has(LINK) || orders() > 1, "'link' needs a pair or a bracket: say 'or', 'take-profit' or 'stop-loss'");
+        require(
+                !isBracketOfVersion3() || !"one-cancels-other".equals(Wording.word(first.terms.getOrDefault(LINK, ""))),
+                "'link one-cancels-other' needs both take-profit and stop-loss, and a stop that does not trail");
+    }
+
+    private boolean hasStopLeg() {
+        return has(STOP_LOSS) || has(STOP_LOSS_TRAIL);
+    }
+
+    /** Whether it is a bracket with one leg or a trailing stop, which the link of version 2 does not allow. */
+    private boolean isBracketOfVersion3() {
+        return has(TAKE_PROFIT) != hasStopLeg() || has(STOP_LOSS_TRAIL);
     }
 
     String symbol() {
@@ -85,17 +106,17 @@ final class OrderPhrase {
 
     /** How many orders it makes. */
     int orders() {
-        return has(TAKE_PROFIT) ? 3 : second == null ? 1 : 2;
+        return 1 + (second == null ? 0 : 1) + (has(TAKE_PROFIT) ? 1 : 0) + (hasStopLeg() ? 1 : 0);
     }
 
-    /** The version of the rules that brought its newest plain field; at least 2, which brought all other terms. */
+    /** The version of the rules that it needs; at least 2, which brought most terms. */
     int rules() {
         return Stream.of(first, second == null ? first : second)
                 .flatMap(leg -> leg.terms.keySet().stream())
                 .map(word -> OrderTerm.of(word).field())
                 .filter(Objects::nonNull)
                 .mapToInt(FieldDefinition::rules)
-                .reduce(2, Math::max);
+                .reduce(isBracketOfVersion3() ? 3 : 2, Math::max);
     }
 
     /** Whether it asks to prevent self-trades within its account. */
@@ -164,14 +185,36 @@ final class OrderPhrase {
         write(first, order, instrument, nowNs);
         if (second != null) {
             write(second, order.or(), instrument, nowNs);
-        } else if (has(TAKE_PROFIT)) {
+        }
+        if (has(TAKE_PROFIT)) {
             order.takeProfit(Amounts.price(instrument, first.terms.get(TAKE_PROFIT)));
-            order.stopLoss(Amounts.price(instrument, first.terms.get(STOP_LOSS)));
-            if (has(STOP_LOSS_LIMIT)) {
-                order.limit(Amounts.price(instrument, first.terms.get(STOP_LOSS_LIMIT)));
+        }
+        if (has(STOP_LOSS_TRAIL)) {
+            String distance = first.terms.get(STOP_LOSS_TRAIL);
+            order.trailingStopLoss(trailOffset(instrument, distance), trailUnit(distance));
+            if (has(STOP_LOSS)) {
+                order.stop(Amounts.price(instrument, first.terms.get(STOP_LOSS)));
             }
+        } else if (has(STOP_LOSS)) {
+            order.stopLoss(Amounts.price(instrument, first.terms.get(STOP_LOSS)));
+        }
+        if (has(STOP_LOSS_LIMIT)) {
+            order.limit(Amounts.price(instrument, first.terms.get(STOP_LOSS_LIMIT)));
         }
         return order;
+    }
+
+    private static TrailUnit trailUnit(String distance) {
+        return distance.endsWith(BASIS_POINTS) ? TrailUnit.BASIS_POINTS : TrailUnit.TICKS;
+    }
+
+    private static long trailOffset(Tradable instrument, String distance) {
+        return trailUnit(distance) == TrailUnit.TICKS
+                ? ticks(instrument, distance)
+                : Amounts.whole(
+                        "number of basis points",
+                        distance.substring(0, distance.length() - BASIS_POINTS.length()),
+                        9_999);
     }
 
     private static void write(Leg leg, OrderBuilder order, Tradable instrument, long nowNs) {
@@ -196,15 +239,7 @@ final class OrderPhrase {
             case MARKET -> order.market();
             case "market-to-limit" -> order.marketToLimit();
             case STOP -> order.stop(Amounts.price(instrument, value));
-            case "trail" ->
-                value.endsWith(BASIS_POINTS)
-                        ? order.trailingStop(
-                                Amounts.whole(
-                                        "number of basis points",
-                                        value.substring(0, value.length() - BASIS_POINTS.length()),
-                                        9_999),
-                                TrailUnit.BASIS_POINTS)
-                        : order.trailingStop(ticks(instrument, value), TrailUnit.TICKS);
+            case "trail" -> order.trailingStop(trailOffset(instrument, value), trailUnit(value));
             case "peg" -> order.pegged(Wording.value(PegType.class, "price to peg to", value));
             case "when" -> order.when(Amounts.price(instrument, value));
             case "when-above" -> order.whenAtOrAbove(Amounts.price(instrument, value));
@@ -215,7 +250,7 @@ final class OrderPhrase {
                 order.timeInForce(Wording.value(TimeInForce.class, "time in force", term));
             case "until" -> order.goodTill(expiry(value, nowNs));
             case "id" -> order.text(value);
-            case MIN_QTY, SHORT, TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT -> order;
+            case MIN_QTY, SHORT, TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL -> order;
             default -> {
                 FieldDefinition field = OrderTerm.of(term).field();
                 yield order.set(field, valueOf(field, value, instrument, nowNs));

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ExecType;
@@ -14,19 +15,21 @@ import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.TerminalSession;
 
-/** Reports of one order, oldest first, told together. */
-record OrderStory(List<ReportFormatter> reports) {
+/** Reports of one order, oldest first, told together. Fills of the busted trades are marked. */
+record OrderStory(List<ReportFormatter> reports, Set<Long> bustedTrades) {
     private static final int MOST_STEPS = 20;
     private static final int EXTRA_DECIMALS = 4;
 
     /** A story for each order, in the order of their first reports. */
-    static List<OrderStory> of(TerminalSession desk, List<ExecutionReportDecoder> reports) {
+    static List<OrderStory> of(TerminalSession desk, List<ExecutionReportDecoder> reports, Set<Long> bustedTrades) {
         Map<Object, List<ReportFormatter>> byOrder = new LinkedHashMap<>();
         for (ExecutionReportDecoder report : reports) {
             Object order = report.execType() == ExecType.REJECTED ? report : report.orderId();
             byOrder.computeIfAbsent(order, id -> new ArrayList<>()).add(new ReportFormatter(desk, report));
         }
-        return byOrder.values().stream().map(OrderStory::new).toList();
+        return byOrder.values().stream()
+                .map(own -> new OrderStory(own, bustedTrades))
+                .toList();
     }
 
     ReportFormatter last() {
@@ -36,7 +39,7 @@ record OrderStory(List<ReportFormatter> reports) {
     String text() {
         StringJoiner text = new StringJoiner("\n  ").add(last().title());
         List<String> steps = reports.stream()
-                .map(ReportFormatter::step)
+                .map(each -> isBusted(each) ? each.step() + ", busted" : each.step())
                 .filter(Objects::nonNull)
                 .toList();
         steps.stream().limit(MOST_STEPS).forEach(text::add);
@@ -53,7 +56,15 @@ record OrderStory(List<ReportFormatter> reports) {
         return last().json()
                 .optional("why", last().why())
                 .optional("averagePrice", averagePrice())
-                .put("fills", fills().stream().map(ReportFormatter::fill).toList());
+                .put(
+                        "fills",
+                        fills().stream()
+                                .map(each -> each.fill().optional("busted", isBusted(each) ? true : null))
+                                .toList());
+    }
+
+    private boolean isBusted(ReportFormatter report) {
+        return bustedTrades.contains(report.report().tradeId());
     }
 
     private List<ReportFormatter> fills() {

@@ -41,9 +41,11 @@ public final class OrderTerm {
             special("at-the-close", null, "For the closing auction only."),
             special("until", "TIME", "Good for 90s, 5m or 1d, or till a time like 2030-01-05T16:00:00Z.", "gtd"),
             special("min-qty", "QUANTITY", "Immediate or cancel, if at least so much trades."),
-            special("take-profit", "PRICE", "A bracket: close the position at this limit,"),
+            special("take-profit", "PRICE", "A bracket, also with one leg: close the position at this limit,"),
             special("stop-loss", "PRICE", "or at this stop,"),
-            special("stop-loss-limit", "PRICE", "which may have a limit."),
+            special("stop-loss-limit", "PRICE", "which may have a limit,"),
+            special("stop-loss-trail", "DISTANCE", "or trail from the first fill on; then one leg reduces the other."),
+            plain(DataDictionary.field("contingencyType")),
             plain(DataDictionary.field("selfTradePrevention")),
             plain(DataDictionary.field("selfTradeGroup")),
             special("id", "TEXT", "A text id, to name the order by."));

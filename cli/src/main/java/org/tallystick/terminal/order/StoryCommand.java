@@ -1,15 +1,19 @@
 package org.tallystick.terminal.order;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.tallystick.client.EventStreamException;
+import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.AlertNews;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -21,12 +25,15 @@ import picocli.CommandLine.Command;
 /** A command that answers with what became of orders. */
 @Command
 abstract class StoryCommand extends DeskCommand {
+    /** Those of the participant that {@link #readReports} has met. */
+    private final Set<Long> bustedTrades = new HashSet<>();
+
     /** Tells of the orders that were meant, then of the other orders and the alerts of the session that they affected. */
     final int tell(
             List<ExecutionReportDecoder> reports,
             List<AlertReportDecoder> alertReports,
             Predicate<ExecutionReportDecoder> isMeant) {
-        Map<Boolean, List<OrderStory>> stories = OrderStory.of(desk(), reports).stream()
+        Map<Boolean, List<OrderStory>> stories = OrderStory.of(desk(), reports, bustedTrades).stream()
                 .collect(Collectors.partitioningBy(
                         story -> isMeant.test(story.last().report())));
         List<AlertNews> alerts = alertReports.stream()
@@ -67,8 +74,19 @@ abstract class StoryCommand extends DeskCommand {
 
     /** Gives the participant's reports from all its sessions, from the first one to now. */
     final void readReports(Consumer<ExecutionReportDecoder> reader) {
+        bustedTrades.clear();
         try (MarketFeed feed = new MarketFeed()) {
-            feed.dropCopy().subscribe(desk().participant(), (participantId, report) -> reader.accept(report));
+            feed.dropCopy().subscribe(desk().participant(), new DropCopyListener() {
+                @Override
+                public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
+                    reader.accept(report);
+                }
+
+                @Override
+                public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
+                    bustedTrades.add(report.tradeId());
+                }
+            });
             desk().read(feed, err());
         }
     }

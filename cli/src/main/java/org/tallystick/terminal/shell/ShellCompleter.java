@@ -159,6 +159,7 @@ final class ShellCompleter implements Completer {
             case "TOPIC" -> plain(Wording.words(Topic.class));
             case "TO" -> plain(Wording.words(PegType.class));
             case "CONDITION" -> plain(List.of("at", "above", "below"));
+            case "SIDES" -> plain(List.of("bid", "ask", "at", "none"));
             case "CHANGES" -> plain(List.of("at", "qty", "open", "stop", "id"));
             default -> List.of();
         };

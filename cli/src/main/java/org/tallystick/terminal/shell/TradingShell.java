@@ -59,7 +59,7 @@ final class TradingShell implements AutoCloseable {
 
     /** Commands of {@code order} that need not name it. */
     static final List<String> SHORT =
-            List.of("buy", "sell", "replace", "reduce", "cancel", "mass-cancel", "status", "open");
+            List.of("buy", "sell", "quote", "replace", "reduce", "cancel", "mass-cancel", "status", "open");
 
     static final List<String> FIRST_WORDS = Stream.of(COMMANDS, SHORT, List.of("as", "help", "exit", "quit"))
             .flatMap(List::stream)
@@ -70,6 +70,7 @@ final class TradingShell implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_S = 5;
     private static final String HELP = """
             buy 100 ABC at 10.05         sell 100 ABC at market       ('order' is optional)
+            quote ABC bid 100 at 9.98 ask 100 at 10.02
             replace 17 at 10.06          reduce 17 by 20              cancel 17
             open                         status 17                    mass-cancel ABC
             book ABC                     watch                        alert add|list|cancel

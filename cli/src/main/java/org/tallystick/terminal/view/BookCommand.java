@@ -1,8 +1,7 @@
 package org.tallystick.terminal.view;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +12,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
@@ -56,7 +56,7 @@ public final class BookCommand extends DeskCommand {
     @Option(names = "--trades", paramLabel = "N", description = "Last trades; default: 10, or what fits the screen.")
     private Integer mostTrades;
 
-    private final Deque<BookPicture.Print> trades = new ArrayDeque<>();
+    private final List<BookPicture.Print> trades = new LinkedList<>();
     private MarketFeed feed;
     private Tradable instrument;
     private int participantId;
@@ -85,6 +85,7 @@ public final class BookCommand extends DeskCommand {
 
     private EventHandler tradeKeeper() {
         TradeDecoder trade = new TradeDecoder();
+        TradeBustedDecoder bust = new TradeBustedDecoder();
         MessageHeaderDecoder header = new MessageHeaderDecoder();
         trades.clear();
         return (seq, topic, templateId, buffer, offset, length) -> {
@@ -92,11 +93,22 @@ public final class BookCommand extends DeskCommand {
                     && trade.wrapAndApplyHeader(buffer, offset, header).instrumentId() == instrument.id()) {
                 boolean isOwn =
                         isOwn(trade.buy().accountId()) || isOwn(trade.sell().accountId());
-                trades.addFirst(new BookPicture.Print(
-                        trade.tradeId(), feed.timeNs(), trade.price(), trade.quantity(), trade.aggressor(), isOwn));
+                trades.add(
+                        0,
+                        new BookPicture.Print(
+                                trade.tradeId(),
+                                feed.timeNs(),
+                                trade.price(),
+                                trade.quantity(),
+                                trade.aggressor(),
+                                isOwn,
+                                false));
                 if (trades.size() > (mostTrades == null ? MOST_ON_SCREEN : mostTrades)) {
-                    trades.removeLast();
+                    trades.remove(trades.size() - 1);
                 }
+            } else if (templateId == TradeBustedDecoder.TEMPLATE_ID) {
+                long tradeId = bust.wrapAndApplyHeader(buffer, offset, header).tradeId();
+                trades.replaceAll(each -> each.tradeId() == tradeId ? each.busted() : each);
             }
         };
     }
@@ -123,7 +135,8 @@ public final class BookCommand extends DeskCommand {
                 print(book.json().put("seq", feed.seq()));
             } else if (!book.equals(shown)) {
                 out().print(shown == null ? "" : System.lineSeparator());
-                text(new Ladder(book, Wording.WIDTH, isUnicode()).page()).forEach(PlainWriter.raw(out())::println);
+                text(new Ladder(book, feed.timeNs(), Wording.WIDTH, isUnicode()).page())
+                        .forEach(PlainWriter.raw(out())::println);
                 out().flush();
             }
             shown = book;
@@ -142,15 +155,16 @@ public final class BookCommand extends DeskCommand {
                 boolean isLive = feed.isCaughtUp() && System.nanoTime() - heardNs < SILENCE_NS;
                 String status = Wording.clock(feed.timeNs()) + " UTC  * " + desk().participant() + "  q quits";
                 int levels = Math.min(Objects.requireNonNullElse(depth, MOST_ON_SCREEN), screen.height() / 2);
-                screen.draw(text(new Ladder(picture(levels, screen.height()), screen.width(), isUnicode())
-                        .screen(
-                                screen.height(),
-                                levels,
-                                isLive
-                                        ? new AttributedString("live  " + status)
-                                        : new AttributedString(
-                                                "STALE: waiting for the cluster  " + status,
-                                                AttributedStyle.INVERSE))));
+                screen.draw(text(
+                        new Ladder(picture(levels, screen.height()), feed.timeNs(), screen.width(), isUnicode())
+                                .screen(
+                                        screen.height(),
+                                        levels,
+                                        isLive
+                                                ? new AttributedString("live  " + status)
+                                                : new AttributedString(
+                                                        "STALE: waiting for the cluster  " + status,
+                                                        AttributedStyle.INVERSE))));
                 long seq = feed.seq();
                 awaitFrame();
                 heardNs = feed.seq() > seq ? System.nanoTime() : heardNs;

@@ -9,6 +9,7 @@ import java.util.function.IntPredicate;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.client.protection.NextPhase;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.AggressorSide;
@@ -18,7 +19,7 @@ import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
 
-/** What a participant sees of a book at one moment. Levels begin with the best, trades with the newest. */
+/** What a participant sees of a book at one moment. Levels begin with the best, trades with the newest. The last three may be null. */
 record BookPicture(
         Tradable instrument,
         TradingPhase phase,
@@ -28,12 +29,33 @@ record BookPicture(
         List<Rung> bids,
         List<Rung> asks,
         List<Print> trades,
-        List<Long> ownOutside) {
+        List<Long> ownOutside,
+        Range bands,
+        Range collar,
+        NextPhase next) {
     /** A level: what it displays, and the participant's orders with all that they have open. */
     record Rung(long price, BigInteger quantity, int orders, BigInteger own, List<Long> ownOrders) {}
 
     /** A trade, and whether the participant took part. */
-    record Print(long tradeId, long timeNs, long price, long quantity, AggressorSide aggressor, boolean isOwn) {}
+    record Print(
+            long tradeId,
+            long timeNs,
+            long price,
+            long quantity,
+            AggressorSide aggressor,
+            boolean isOwn,
+            boolean isBusted) {
+        Print busted() {
+            return new Print(tradeId, timeNs, price, quantity, aggressor, isOwn, true);
+        }
+    }
+
+    /** The lowest and the highest price that the bands or the collar allow. */
+    record Range(long lower, long upper) {
+        static Range of(long lower, long upper) {
+            return lower == Long.MIN_VALUE ? null : new Range(lower, upper);
+        }
+    }
 
     static BookPicture of(
             Tradable instrument, ReplicaBook book, int depth, IntPredicate isOwnAccount, Collection<Print> trades) {
@@ -49,7 +71,10 @@ record BookPicture(
                 book.waitingOrders().stream()
                         .filter(order -> isOwnAccount.test(order.accountId()))
                         .map(ReplicaOrder::orderId)
-                        .toList());
+                        .toList(),
+                Range.of(book.lowerBand(), book.upperBand()),
+                Range.of(book.lowerCollar(), book.upperCollar()),
+                book.nextPhase());
     }
 
     private static List<Rung> rungs(ReplicaLevel best, int depth, IntPredicate isOwnAccount) {
@@ -94,7 +119,26 @@ record BookPicture(
                 .put("trades", trades.stream().map(this::json).toList())
                 .put(
                         "ownOrdersOutside",
-                        ownOutside.stream().map(ReportFormatter::number).toList());
+                        ownOutside.stream().map(ReportFormatter::number).toList())
+                .optional("bands", json(bands))
+                .optional("collar", json(collar))
+                .optional(
+                        "nextPhase",
+                        next == null
+                                ? null
+                                : new JsonFields()
+                                        .put("phase", next.phase())
+                                        .put("time", EngineTime.text(next.timeNs()))
+                                        .put("latestTime", EngineTime.text(next.latestTimeNs()))
+                                        .put("reason", next.reason()));
+    }
+
+    private JsonFields json(Range range) {
+        return range == null
+                ? null
+                : new JsonFields()
+                        .put("lower", instrument.priceText(range.lower))
+                        .put("upper", instrument.priceText(range.upper));
     }
 
     private JsonFields json(Rung level) {
@@ -115,6 +159,7 @@ record BookPicture(
                 .put("price", instrument.priceText(trade.price))
                 .put("quantity", instrument.quantityText(trade.quantity))
                 .put("aggressor", trade.aggressor)
-                .put("own", trade.isOwn);
+                .put("own", trade.isOwn)
+                .optional("busted", trade.isBusted ? true : null);
     }
 }

@@ -1,13 +1,17 @@
 package org.tallystick.terminal.view;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
+import org.tallystick.client.protection.NextPhase;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.AggressorSide;
@@ -33,6 +37,7 @@ final class Ladder {
     private final Tradable instrument;
     private final int width;
     private final String block;
+    private final String protection;
     private final List<String> table;
     private final List<AttributedString> trades = new ArrayList<>();
     private final int tableWidth;
@@ -40,10 +45,12 @@ final class Ladder {
     private final boolean areTradesBeside;
     private final double greatest;
 
-    Ladder(BookPicture book, int width, boolean isUnicode) {
+    /** The time is the exchange's, from which the next phase is counted. */
+    Ladder(BookPicture book, long nowNs, int width, boolean isUnicode) {
         this.book = book;
         this.instrument = book.instrument();
         this.width = width;
+        protection = protection(nowNs);
         block = isUnicode ? "\u2587" : "#";
         TextTable levels = new TextTable("", "  price", "quantity", "orders", OWN);
         book.asks().forEach(level -> row(levels, "ask", level));
@@ -90,9 +97,11 @@ final class Ladder {
         for (BookPicture.Print trade : book.trades()) {
             boolean isBuy = trade.aggressor() == AggressorSide.BUY;
             boolean isAuction = trade.aggressor() == AggressorSide.NONE;
-            String text =
-                    lines.get(trades.size()) + (isAuction ? " A" : isBuy ? " B" : " S") + (trade.isOwn() ? "*" : "");
-            trades.add(new AttributedString(text, isAuction ? AttributedStyle.DEFAULT : isBuy ? BID : ASK));
+            String kind = isAuction ? " A" : isBuy ? " B" : " S";
+            AttributedStyle style = isAuction ? AttributedStyle.DEFAULT : isBuy ? BID : ASK;
+            trades.add(new AttributedString(
+                    lines.get(trades.size()) + (trade.isBusted() ? " X" : kind) + (trade.isOwn() ? "*" : ""),
+                    trade.isBusted() ? AttributedStyle.DEFAULT.crossedOut() : style));
         }
     }
 
@@ -100,6 +109,9 @@ final class Ladder {
     List<AttributedString> page() {
         List<AttributedString> lines = new ArrayList<>();
         Wording.wrapped(title()).forEach(line -> lines.add(new AttributedString(line, AttributedStyle.BOLD)));
+        if (!protection.isEmpty()) {
+            Wording.wrapped(protection).forEach(line -> lines.add(new AttributedString(line)));
+        }
         lines.addAll(body(book.asks().size(), book.bids().size(), trades.size()));
         if (!book.ownOutside().isEmpty()) {
             Wording.wrapped(outside()).forEach(line -> lines.add(new AttributedString(line)));
@@ -110,10 +122,13 @@ final class Ladder {
     /** At most so many lines, none wider than the terminal. The spread keeps its row while levels come and go. */
     List<AttributedString> screen(int height, int depth, AttributedString status) {
         // Title, headings, spread, own orders outside the book, and status.
-        int fixed = 5 + (areTradesBeside ? 0 : TRADES_BELOW + 2);
+        int fixed = 5 + (protection.isEmpty() ? 0 : 1) + (areTradesBeside ? 0 : TRADES_BELOW + 2);
         int side = Math.max(1, Math.min(depth, (height - fixed) / 2));
         List<AttributedString> lines = new ArrayList<>();
         lines.add(new AttributedString(title(), AttributedStyle.BOLD));
+        if (!protection.isEmpty()) {
+            lines.add(new AttributedString(protection));
+        }
         lines.addAll(body(side, side, areTradesBeside ? 2 * side + 2 : TRADES_BELOW + 1));
         lines.add(new AttributedString(book.ownOutside().isEmpty() ? "" : outside()));
         return Stream.concat(lines.stream().limit(height - 1L), Stream.of(status))
@@ -131,6 +146,45 @@ final class Ladder {
     private String title() {
         return instrument.symbol() + "  " + Wording.word(book.phase()) + "  last "
                 + instrument.priceText(book.lastPrice()) + "  volume " + book.quantityText(book.volume());
+    }
+
+    /** The next phase, the bands and the collar; empty without any of them. */
+    private String protection(long nowNs) {
+        return Stream.of(nextPhase(book.next(), nowNs), range("bands", book.bands()), range("collar", book.collar()))
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("  "));
+    }
+
+    private String range(String name, BookPicture.Range range) {
+        return range == null
+                ? null
+                : name + " " + instrument.priceText(range.lower()) + " to " + instrument.priceText(range.upper());
+    }
+
+    private static String nextPhase(NextPhase next, long nowNs) {
+        if (next == null) {
+            return null;
+        }
+        String latest = timeUntil(next.latestTimeNs(), nowNs);
+        String phase = Wording.word(next.phase());
+        if (next.latestTimeNs() == next.timeNs()) {
+            return phase + " in " + latest;
+        }
+        return phase
+                + (next.timeNs() > nowNs ? " in " + timeUntil(next.timeNs(), nowNs) + " to " : " within ")
+                + latest;
+    }
+
+    /** Rounded up to seconds: {@code 0:42}, {@code 3:05:00}, {@code 2d 15:00:00}. */
+    private static String timeUntil(long timeNs, long nowNs) {
+        Duration left =
+                Duration.ofNanos(Math.max(timeNs, nowNs) - nowNs).plusSeconds(1).minusNanos(1);
+        if (left.toHours() == 0) {
+            return String.format(Locale.ROOT, "%d:%02d", left.toMinutes(), left.toSecondsPart());
+        }
+        return (left.toDays() == 0 ? "" : left.toDays() + "d ")
+                + String.format(
+                        Locale.ROOT, "%d:%02d:%02d", left.toHoursPart(), left.toMinutesPart(), left.toSecondsPart());
     }
 
     private String outside() {

@@ -17,17 +17,23 @@ import org.tallystick.archive.dump.RowOutput;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.AlertNews;
+import org.tallystick.terminal.desk.BustNews;
+import org.tallystick.terminal.desk.CancelNews;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.RefusalNews;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -201,11 +207,37 @@ public final class WatchCommand extends DeskCommand {
                         : reject.origClOrdId() > 0
                                 ? "cl=" + reject.origClOrdId()
                                 : "id=" + reject.origClOrdText().replaceAll("[^ -~]", "?");
+                Refusal details = Refusal.of(reject.refusal());
+                RefusalNews refusal = details == null
+                        ? null
+                        : new RefusalNews(
+                                details,
+                                feed.market().book(reject.instrumentId()).priceDecimals());
                 tell(
                         reject.responseTo() + "_REJECTED",
                         () -> "order " + order + ": " + Wording.word(reject.responseTo()) + " rejected ("
-                                + Wording.word(reject.reason()) + ")",
-                        json -> json.put("named", order).put("reason", reject.reason()));
+                                + Wording.word(reject.reason()) + (refusal == null ? "" : ": " + refusal.clause())
+                                + ")",
+                        json -> json.put("named", order)
+                                .put("reason", reject.reason())
+                                .optional("refusal", refusal == null ? null : refusal.json()));
+            }
+        }
+
+        @Override
+        public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
+            if (isWanted(report.instrumentId())) {
+                directory().learn(feed, report.instrumentId(), report.accountId());
+                BustNews bust = new BustNews(desk(), report);
+                tell("TRADE_BUST", bust::line, json -> json.put("bust", bust.json()));
+            }
+        }
+
+        @Override
+        public void onMassCancelReport(int participantId, MassCancelReportDecoder report) {
+            if (isWanted(report.instrumentId())) {
+                CancelNews counts = new CancelNews(report);
+                tell("MASS_CANCEL", () -> "mass cancel: " + counts.line(), counts::addTo);
             }
         }
 

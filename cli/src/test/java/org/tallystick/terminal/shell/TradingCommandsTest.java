@@ -1,6 +1,7 @@
 package org.tallystick.terminal.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -150,7 +151,14 @@ final class TradingCommandsTest {
         seat.type("buy 10 TICK at 10,05").fails(2, "'10,05' is no price");
         seat.type("buy 10 TICK at 10 --price 11").fails(2, "said twice");
         seat.type("buy 10 TICK at 10 ioc gtc").fails(2, "do not go together");
-        seat.type("buy 10 TICK at 10 take-profit 11").fails(2, "needs both");
+        seat.type("buy 10 TICK at 10 take-profit 11 link one-cancels-other").fails(2, "needs both");
+        seat.type("buy 10 TICK at 10 link one-reduces-other").fails(2, "needs a pair or a bracket");
+        seat.type("buy 10 TICK at 10 stop-loss-limit 9").fails(2, "needs 'stop-loss'");
+        seat.type("quote TICK").fails(2, "say bid, ask or none");
+        seat.type("quote TICK bid 10").fails(2, "needs a quantity and a price");
+        seat.type("quote TICK none TICK none").fails(2, "quoted twice");
+        seat.type("quote TICK bid 10 at 10.01").fails(1, "10.00 or 10.05");
+        seat.type("mass-cancel --all-participants --session x").fails(2, "does not go with");
         seat.type("buy 10 TICK at 10 self-trade cancel-both").fails(2, "anonymous account");
         seat.type("sell 10 TICK at 11 or at 10 post-only")
                 .fails(1, "sell 10 TICK at 10.00 post-only", "never trades on arrival");
@@ -165,6 +173,77 @@ final class TradingCommandsTest {
                 Typed.alone("order open --json --cluster nowhere")
                         .fails(1, "cluster start")
                         .text("/error/code"));
+    }
+
+    @Test
+    void shouldLinkOrdersAsThePhraseSays() {
+        seat.type("instrument add LINK", "participant add LINA", "sell 100 LINK at 10")
+                .done();
+        assertFalse(seat.type("buy 10 LINK at 8 take-profit 12 stop-loss 7 --as LINA")
+                .done()
+                .contains("link"));
+        String stop = seat.type("buy 100 LINK at 10 take-profit 11 stop-loss 9 link one-reduces-other --as LINA --json")
+                .text("/orders/2/orderId");
+        seat.type("buy 1 LINK at 11", "status " + stop + " --as LINA")
+                .says("link one-reduces-other", "sleeping: 99 open");
+        seat.type("buy 1 LINK at 8 take-profit 12 --as LINA").says("sell 1 LINK at 12.00 link one-triggers-other");
+        seat.type("sell 1 LINK at 10", "buy 1 LINK at 10 stop-loss-trail 0.50 --as LINA")
+                .says("stop 9.50 trail 50");
+        seat.type("sell 5 LINK at 13 or stop 6 link one-reduces-other --as LINA")
+                .says("at 13.00 link one-reduces-other");
+    }
+
+    @Test
+    void shouldQuoteAndCancelByConditions() {
+        seat.type("instrument add QA", "instrument add QB", "participant add QUIN", "sell 2 QB at 7")
+                .done();
+        seat.type("quote QA bid 100 at 9.98 ask 100 at 10.02 QB bid 5 @7 --as QUIN")
+                .says("QA bid 100 at 9.98: order ", "buy 5 QB at 7.00 quote", "bought 2 at 7.00");
+        Typed again = seat.type("quote QA bid 60 at 9.98 ask 100 at 10.03 QB none --as QUIN --json");
+        assertEquals("KEPT NEW", again.text("/sides/0/status") + " " + again.text("/sides/1/status"));
+        seat.type("quote QB bid 1 at 8 ask 1 at 8 --as QUIN").fails(1, "Rejected: QB bid 1 at 8.00");
+
+        seat.type("mass-cancel --participant QUIN --as BOB").fails(1, "no participant 'QUIN'");
+        seat.type("mass-cancel --all-participants --as BOB").fails(1, "No order was cancelled");
+        seat.type("mass-cancel --ids " + again.text("/sides/0/orderId") + ",99999999 --as QUIN")
+                .says("1 order cancelled (2 found, 1 too late)");
+        String session = seat.type("participant sessions QUIN --json").text("/sessions/0/name");
+        seat.type("mass-cancel QA --participant QUIN --account QUIN --session " + session + " --side sell --json")
+                .says("{\"cancelled\":1,\"found\":1,\"tooLate\":0}");
+        seat.type("open --as QUIN", "watch --once --as QUIN").says("no open orders", "(2 found, 1 too late)");
+    }
+
+    @Test
+    void shouldShowRefusalsBandsAndBusts() {
+        seat.type("instrument add BAND", "participant add LIMA", "sell 5 BAND at 10", "sell 5 BAND at 11")
+                .done();
+        Typed bought = seat.type("buy 5 BAND at 10 --as LIMA --json");
+        seat.type(
+                        "participant limit LIMA order-quantity 10",
+                        "instrument protect BAND --collar 20 --dynamic-band 5 --auction-seconds 3600")
+                .done();
+        Typed refused = seat.type("buy 15 BAND at 9 --as LIMA --json")
+                .fails(1, "The participant's limit ORDER_QUANTITY (quantity of one order) is 10, and 15 was asked.");
+        assertEquals("10 15", refused.text("/refusal/limitValue") + " " + refused.text("/refusal/limitAsked"));
+        String order = enter("buy 1 BAND at 11 --as LIMA");
+        assertEquals(
+                "12.00",
+                seat.type("replace " + order + " at 13 --as LIMA --json")
+                        .fails(1, "ends at 12.00")
+                        .text("/refusal/collarPrice"));
+        seat.type("quote BAND bid 11 at 9 --as LIMA").fails(1, "is 10, and 11 was asked");
+
+        seat.type("instrument bust BAND " + bought.text("/orders/0/fills/0/tradeId"))
+                .done();
+        seat.type("book BAND --once")
+                .says(
+                        "volatility-auction",
+                        "volume 0",
+                        "continuous in ",
+                        "bands 9.50 to 10.50  collar 8.00 to 12.00",
+                        "10.00 X");
+        seat.type("watch --once --as LIMA").says("is busted (bought 5 BAND at 10.00)", "ends at 12.00", "15 was asked");
+        seat.type("status " + bought.text("/orders/0/orderId") + " --as LIMA").says("bought 5 at 10.00, busted");
     }
 
     @Test

@@ -18,9 +18,11 @@ import org.jline.terminal.impl.DumbTerminal;
 import org.jline.utils.AttributedString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.client.protection.NextPhase;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.desk.Inbox;
 
@@ -42,12 +44,35 @@ final class LadderTest {
                 new Inbox.Indication(price, indicated, -indicated),
                 side.apply(-1),
                 side.apply(1),
-                Collections.nCopies(30, new BookPicture.Print(1, 0, price, quantity, AggressorSide.BUY, true)),
-                List.of(9L));
+                Collections.nCopies(30, new BookPicture.Print(1, 0, price, quantity, AggressorSide.BUY, true, false)),
+                List.of(9L),
+                null,
+                null,
+                null);
+    }
+
+    private static String secondLine(long nowNs, long seconds, long latestSeconds) {
+        BookPicture empty = book(0, 10_00, 1, 0);
+        NextPhase next = new NextPhase(
+                TradingPhase.CONTINUOUS, seconds * 1_000_000_000, latestSeconds * 1_000_000_000, PhaseReason.SCHEDULE);
+        BookPicture book = new BookPicture(
+                ABC,
+                TradingPhase.VOLATILITY_AUCTION,
+                10_00,
+                BigInteger.ONE,
+                empty.indicative(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new BookPicture.Range(9_50, 10_50),
+                null,
+                next);
+        return new Ladder(book, nowNs, 80, false).screen(24, 100, STATUS).get(1).toString();
     }
 
     private static List<String> screen(BookPicture book, int width, int height) {
-        return new Ladder(book, width, false)
+        return new Ladder(book, 0, width, false)
                 .screen(height, 100, STATUS).stream().map(Object::toString).toList();
     }
 
@@ -64,6 +89,13 @@ final class LadderTest {
                 }
             }
         }
+    }
+
+    @Test
+    void shouldCountDownToTheNextPhase() {
+        assertEquals("continuous in 0:42  bands 9.50 to 10.50", secondLine(1, 42, 42));
+        assertEquals("continuous in 59:59 to 2d 0:00:01  bands 9.50 to 10.50", secondLine(0, 3_599, 172_801));
+        assertEquals("continuous within 0:29  bands 9.50 to 10.50", secondLine(2_000_000_000, 1, 31));
     }
 
     @Test

@@ -1,0 +1,30 @@
+package org.tallystick.terminal.desk;
+
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.types.Side;
+
+/** A report of a busted trade, in words and in JSON. */
+public record BustNews(TerminalSession desk, TradeBustReportDecoder report) {
+    public String line() {
+        Tradable instrument = desk.directory().instrument(report.instrumentId());
+        return "order " + ReportFormatter.number(report.orderId()) + ": trade "
+                + ReportFormatter.number(report.tradeId())
+                + " is busted (" + (report.side() == Side.BUY ? "bought " : "sold ")
+                + instrument.quantityText(report.quantity()) + " " + instrument.symbol() + " at "
+                + instrument.priceText(report.price()) + ")";
+    }
+
+    public JsonFields json() {
+        Tradable instrument = desk.directory().instrument(report.instrumentId());
+        return new JsonFields()
+                .put("tradeId", ReportFormatter.number(report.tradeId()))
+                .put("orderId", ReportFormatter.number(report.orderId()))
+                .put("clOrdId", report.clOrdId())
+                .put("account", desk.directory().account(report.accountId()).name())
+                .put("symbol", instrument.symbol())
+                .put("side", report.side())
+                .put("price", instrument.priceText(report.price()))
+                .put("quantity", instrument.quantityText(report.quantity()));
+    }
+}

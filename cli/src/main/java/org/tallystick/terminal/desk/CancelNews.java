@@ -1,0 +1,17 @@
+package org.tallystick.terminal.desk;
+
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+
+/** The counts of a mass cancel by conditions, in words and in JSON. */
+public record CancelNews(MassCancelReportDecoder report) {
+    public String line() {
+        return Wording.count(report.cancelled(), "order") + " cancelled (" + report.found() + " found, "
+                + report.tooLate() + " too late)";
+    }
+
+    public JsonFields addTo(JsonFields json) {
+        return json.put("cancelled", Math.toIntExact(report.cancelled()))
+                .put("found", Math.toIntExact(report.found()))
+                .put("tooLate", Math.toIntExact(report.tooLate()));
+    }
+}
