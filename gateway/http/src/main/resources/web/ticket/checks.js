@@ -126,9 +126,9 @@ function* ofBlocks(order) {
 
 /** Findings about an order whose fields are each valid. */
 export function check(order, asset) {
-  return [ofBlocks, ofPhase, ofTerms, ofCollar, ofPrices, ofMatching, ofLinks].flatMap((rule) => [
-    ...rule(order, asset),
-  ]);
+  const blocks = [...ofBlocks(order)];
+  if (blocks.length > 0) return blocks;
+  return [ofPhase, ofTerms, ofCollar, ofPrices, ofMatching, ofLinks].flatMap((rule) => [...rule(order, asset)]);
 }
 
 /** Warnings about new prices of an open order. A slip of the hand must not trade unasked. */

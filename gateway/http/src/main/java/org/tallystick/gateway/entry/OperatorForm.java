@@ -3,6 +3,7 @@ package org.tallystick.gateway.entry;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import java.util.Map;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
@@ -115,6 +116,15 @@ final class OperatorForm {
                         .findFirst()
                         .orElse(null)
                 : command.definition().first(about == OrderField.PRICE ? FieldKind.PRICE : FieldKind.QUANTITY);
-        throw Rejections.ofCommand(reason, blamed == null ? null : fields.name(blamed.http()), fields, asset);
+        ApiException error =
+                Rejections.ofCommand(reason, blamed == null ? null : fields.name(blamed.http()), fields, asset);
+        if (reason == RejectReason.BAD_VALUE && blamed != null) {
+            String hint = "limitValue".equals(blamed.wire().name())
+                    ? "OPEN_ORDERS and MESSAGE_RATE take whole numbers, the rate up to "
+                            + MessageLimits.MAX_MESSAGE_RATE
+                    : blamed.description();
+            error.body().put("message", error.getMessage() + " " + hint + ".");
+        }
+        throw error;
     }
 }

@@ -37,6 +37,12 @@ final class Rejections {
             case MISSING_ROLE -> "The gateway's own key lacks the role for this.";
             case WORK_PENDING -> "An earlier mass cancel, kill or expiry has not ended; try again.";
             case DISPLAY_ABOVE_QUANTITY, MIN_QTY_ABOVE_QUANTITY -> field + " " + value + " is above qty.";
+            case PRICE_COLLAR -> "The price is beyond the collar.";
+            case LIMIT_EXCEEDED -> "A limit does not allow it.";
+            case BLOCKED -> "The participant, account or session is blocked until an operator releases it.";
+            case BAD_BRACKET ->
+                "The field " + field
+                        + " does not fit. A leg has the entry's quantity and the opposite side. A take-profit is a limit order on the side of profit, and a stop lies on the side of loss.";
             case ICEBERG_CANNOT_REST -> "Only an order that can rest has a display quantity.";
             case UNSUPPORTED_RULES ->
                 "The request needs a newer version of the rules than the exchange follows. An operator runs tally cluster upgrade.";
@@ -85,7 +91,8 @@ final class Rejections {
         String value = cause == null ? null : fields.asSent(field);
         String sentence = cause == null
                 ? switch (reason) {
-                    case NOT_ALLOWED_IN_PHASE -> "The asset's present phase does not allow this command.";
+                    case NOT_ALLOWED_IN_PHASE ->
+                        "The asset's present phase does not allow it. Only a call can be ended, and only a halt resumed.";
                     case NOT_OWNER -> "The account or session belongs to another participant.";
                     default -> null;
                 }
