@@ -123,7 +123,7 @@ final class ManyOrdersCommands {
             }
             desk().requireRules(RULES);
             RequestOutcome answer = desk().request(conditions()::send, () -> "order open");
-            desk().facts().check(answer, "CommandRejected", "No order was cancelled.");
+            desk().facts().check(answer, "MassCancelRequest", "No order was cancelled.");
             CancelNews counts = new CancelNews(answer.first(MassCancelReportDecoder::new));
             return isJson() ? print(counts.addTo(new JsonFields())) : print(counts.line());
         }

@@ -13,6 +13,7 @@ import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
@@ -94,6 +95,11 @@ final class NewOrderCommands {
             } else if (reason == RejectReason.NO_REFERENCE_PRICE
                     && cause.report().ordType() == OrdType.DARK) {
                 hint = "\nSay 'when above' or 'when below'.";
+            } else if (reason == RejectReason.BAD_BRACKET
+                    && Set.of(OrderField.PRICE, OrderField.STOP_PX)
+                            .contains(cause.report().rejectField())) {
+                hint =
+                        "\nThe take-profit must be beyond the entry's price on the side of profit, and the stop on the side of loss.";
             }
             return fail(
                     new JsonFields()

@@ -75,6 +75,10 @@ final class OlderExchangeTest {
             seat.type("buy 10 ABC at 10").says("order 1");
             seat.type("instrument add NEW --protect").fails(1, "needs version 3");
             seat.type("instrument halt ABC").fails(1, "needs version 3");
+            seat.type("quote ABC bid 1 at 9").fails(1, "needs version 3");
+            seat.type("buy 1 ABC at 9 stop-loss 8").fails(1, "needs version 3");
+            seat.type("mass-cancel --ids 1").fails(1, "needs version 3");
+            seat.type("mass-cancel ABC --side buy").says("1 order cancelled");
             seat.type("instrument add NEW --phase pre-open", "instrument phase NEW continuous --uncross")
                     .says("nothing traded", "was pre-open");
 

@@ -186,6 +186,7 @@ final class TradingCommandsTest {
                 .text("/orders/2/orderId");
         seat.type("buy 1 LINK at 11", "status " + stop + " --as LINA")
                 .says("link one-reduces-other", "sleeping: 99 open");
+        seat.type("buy 1 LINK at 8 stop-loss 9 --as LINA").fails(1, "on the side of loss");
         seat.type("buy 1 LINK at 8 take-profit 12 --as LINA").says("sell 1 LINK at 12.00 link one-triggers-other");
         seat.type("sell 1 LINK at 10", "buy 1 LINK at 10 stop-loss-trail 0.50 --as LINA")
                 .says("stop 9.50 trail 50");
@@ -204,7 +205,7 @@ final class TradingCommandsTest {
         seat.type("quote QB bid 1 at 8 ask 1 at 8 --as QUIN").fails(1, "Rejected: QB bid 1 at 8.00");
 
         seat.type("mass-cancel --participant QUIN --as BOB").fails(1, "no participant 'QUIN'");
-        seat.type("mass-cancel --all-participants --as BOB").fails(1, "No order was cancelled");
+        seat.type("mass-cancel --all-participants --as BOB").fails(1, "No order was cancelled", "Its roles: trader");
         seat.type("mass-cancel --ids " + again.text("/sides/0/orderId") + ",99999999 --as QUIN")
                 .says("1 order cancelled (2 found, 1 too late)");
         String session = seat.type("participant sessions QUIN --json").text("/sessions/0/name");

@@ -17,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.RequestOutcome.Status;
+import org.tallystick.client.order.Listing;
 import org.tallystick.client.protection.Block;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.protection.Owner;
@@ -295,6 +296,14 @@ class RequestClientTest {
             session = blocking.attach(SessionConfig.of("operator", "blocking"), new SessionListener() {});
             venue.exchange.loseLeader();
             assertEquals(Status.APPLIED, blocking.request(() -> buy(1, 100)).status());
+            assertEquals(
+                    2,
+                    blocking.list(session.listing().begin(ListKind.ACCOUNTS), ListedAccountDecoder::new)
+                            .size());
+            Listing limits = session.listing().begin(ListKind.LIMITS);
+            assertTrue(assertThrows(IOException.class, () -> blocking.list(limits, ListedLimitDecoder::new))
+                    .getMessage()
+                    .contains("tally cluster upgrade"));
 
             blocking.send(() -> buy(1, 100));
             venue.exchange.loseLeader();
