@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Set;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.ListKind;
-import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.StepAction;
-import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.reference.Event;
@@ -19,7 +17,6 @@ import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.ReferenceExchange;
 import org.tallystick.engine.reference.Request;
-import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
@@ -58,6 +55,7 @@ final class ControlMaker {
     private final ReferenceExchange shadow;
     private final LimitMaker limits;
     private final QuoteMaker quotes;
+    private final SequenceMaker sequences;
     private final Set<Area> favoured = EnumSet.noneOf(Area.class);
     private final List<Fields> blocked = new ArrayList<>();
     private final List<Event.Trade> trades = new ArrayList<>();
@@ -69,6 +67,7 @@ final class ControlMaker {
         this.shadow = shadow;
         limits = new LimitMaker(dice, orders, terms);
         quotes = new QuoteMaker(dice, orders, terms);
+        sequences = new SequenceMaker(dice, orders, terms);
         for (Area area : Area.values()) {
             if (dice.percent(area == Area.LIMITS || area == Area.BANDS ? 55 : 35)) {
                 favoured.add(area);
@@ -124,68 +123,17 @@ final class ControlMaker {
             return Collections.nCopies(18, new Request.Command(VenueAccess.OPERATOR, idle));
         }
         if (favoured.contains(Area.BLOCKS) && !terms.flowClock() && terms.maxWorkPerStep() < 10 && dice.percent(5)) {
-            return slowKill(listing);
+            return sequences.slowKill(listing, dice.oneOf(SCHEDULED));
         }
         if (CallPhases.include(shadow.phase(listing.id())) && dice.percent(5)) {
-            return dice.percent(85) ? timePasses() : crossedPairs(listing);
+            return dice.percent(85) ? sequences.timePasses() : sequences.crossedPairs(listing);
+        }
+        if (shadow.phase(listing.id()) == TradingPhase.CONTINUOUS && dice.percent(3)) {
+            return favoured.contains(Area.LIMITS) && dice.percent(60)
+                    ? sequences.busyTrader(listing, limits)
+                    : sequences.tradedBracket(listing);
         }
         return List.of(request(listing));
-    }
-
-    /** A kill that has not reached the newest orders of its owner, while another account trades. */
-    private List<Request> slowKill(MarketTerms.Listing listing) {
-        int account = dice.between(1, terms.accounts());
-        int session = VenueAccess.sessionOf(account);
-        List<Request> requests = new ArrayList<>();
-        for (int i = 0; i < 6 + 2 * terms.maxWorkPerStep(); i++) {
-            requests.add(orders.request(session, account, listing.id(), listing));
-        }
-        Request kill =
-                operator(Fields.of("KillRequest").with("participantId", session).with("accountId", account));
-        requests.add(kill);
-        int other = account % terms.accounts() + 1;
-        for (int i = 0; i < 8; i++) {
-            requests.add(orders.request(VenueAccess.sessionOf(other), other, listing.id(), listing));
-        }
-        requests.add(dice.percent(30) ? kill : new Request.ChangePhase(listing.id(), dice.oneOf(SCHEDULED)));
-        return requests;
-    }
-
-    /** Pairs of buys, of which the auction price counts both orders, and the end of the call. */
-    private List<Request> crossedPairs(MarketTerms.Listing listing) {
-        List<Request> requests = new ArrayList<>(List.of(limit(listing, Side.SELL, 1, 20)));
-        for (int ticks = 2; ticks <= 4; ticks++) {
-            requests.add(new Request.Linked(
-                    List.of(limit(listing, Side.BUY, ticks, 2), limit(listing, Side.BUY, ticks, 20))));
-        }
-        requests.add(operator(about("AuctionEndRequest", listing)));
-        return requests;
-    }
-
-    private Request.New limit(MarketTerms.Listing listing, Side side, long ticks, long lots) {
-        return new Request.New(
-                VenueAccess.OPERATOR,
-                1,
-                listing.id(),
-                orders.name(),
-                side,
-                OrdType.LIMIT,
-                TimeInForce.DAY,
-                ticks * listing.tick(),
-                lots * listing.lot(),
-                0,
-                StatedTerms.NONE);
-    }
-
-    /** The timer events of a second or two, which may draw a random end. */
-    private List<Request> timePasses() {
-        List<Request> requests = new ArrayList<>();
-        for (int i = dice.between(4, 10); i > 0; i--) {
-            orders.nowNs += BEAT_NS;
-            requests.add(new Request.Wait(orders.nowNs));
-            requests.add(new Request.Timer());
-        }
-        return requests;
     }
 
     private Request request(MarketTerms.Listing listing) {

@@ -73,6 +73,17 @@ final class LimitMaker {
         return dice.percent(94) ? command : spoiled(command);
     }
 
+    /** A limit on a sum for the operator's participant. It comes back later as its removal. */
+    Fields sumOfOperator(MarketTerms.Listing listing) {
+        LimitKind kind =
+                LimitKind.get((short) dice.between(LimitKind.OPEN_ORDERS.value(), LimitKind.DAY_VALUE.value()));
+        Fields command = Fields.of("LimitRequest")
+                .with("participantId", VenueAccess.OPERATOR)
+                .with("limitKind", kind);
+        made.add(command);
+        return command.with("limitValue", value(kind, listing));
+    }
+
     private Fields spoiled(Fields command) {
         return switch (dice.between(0, 4)) {
             case 0 -> command.with("permission", command.has("permission") ? null : Permission.FORBIDDEN);

@@ -130,6 +130,7 @@ final class ReferenceLinks {
             other.open -= quantity;
             market.events.add(new Event.Restated(other.state(), RestateReason.OTHER_FILLED));
             if (leg.open == 0 && entry != null) {
+                market.note(RareCase.FILLED_LEG_ENDS_ENTRY);
                 market.cancel(entry, CancelReason.OCO);
             }
         }
