@@ -73,8 +73,9 @@ final class ReplaceRules {
         }
         if (reason == NONE && request.stopPrice != NewOrder.ABSENT) {
             Standing standing = terms.standing(order);
-            boolean waits =
-                    terms.has(order, Term.STOP_PRICE) && standing != Standing.ACTIVE && standing != Standing.IN_AUCTION;
+            boolean waits = OrderRules.isStop(orders.ordType(order))
+                    && standing != Standing.ACTIVE
+                    && standing != Standing.IN_AUCTION;
             reason = request.refuse(
                     OrderField.STOP_PX,
                     waits ? OrderRules.checkLimit(request.stopPrice, instrument) : RejectReason.FIELD_NOT_ALLOWED);

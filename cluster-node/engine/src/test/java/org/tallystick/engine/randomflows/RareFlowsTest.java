@@ -21,16 +21,18 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.StepAction;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.ReferenceExchange;
 import org.tallystick.engine.reference.Request;
+import org.tallystick.engine.reference.StatedLink;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** Flows that chance draws too seldom, through the whole engine and the reference, with one order of work in a step. */
+/** Flows that chance draws too seldom, through the whole engine and the reference, mostly with one order of work in a step. */
 class RareFlowsTest {
     private static final MarketTerms TERMS = new MarketTerms(
             List.of(new MarketTerms.Listing(1, InstrumentKind.SPOT, 1, 1, 1, 100)), 2, 0, 2, false, 100, 100, 100, 1);
@@ -142,6 +144,37 @@ class RareFlowsTest {
         assertEquals(RejectReason.LIMIT_EXCEEDED, ((Event.ChangeRejected) events.get(0)).reason());
     }
 
+    @Test
+    void shouldGiveAHeldTrailingLegItsFirstStopPriceByAReplace() {
+        StatedTerms link = StatedTerms.NONE.with(StatedTerm.CONTINGENCY_TYPE, StatedLink.ONE_TRIGGERS_OTHER.value());
+        StatedTerms trailing = StatedTerms.NONE
+                .with(StatedTerm.TRAIL_UNIT, TrailUnit.TICKS.value())
+                .with(StatedTerm.TRAIL_OFFSET, 3);
+        List<Event> events = assertAlikeUnderNewestRules(
+                2,
+                OPEN,
+                new Request.Linked(List.of(
+                        order(1, Side.BUY, OrdType.LIMIT, 10L, link),
+                        order(1, Side.SELL, OrdType.TRAILING_STOP, null, trailing))),
+                new Request.Change(
+                        ChangeKind.REPLACE,
+                        1,
+                        1,
+                        1,
+                        2L,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        QuantityMeaning.OPEN,
+                        8L,
+                        "",
+                        ""));
+
+        assertEquals(8, ((Event.Replaced) events.get(0)).order().terms().get(StatedTerm.STOP_PRICE));
+    }
+
     /** Each uncross counts on the large buy of the best pair, which the fill of the small one cancels. */
     @Test
     void shouldUncrossAtTheBestAskFromTheNinthTimeOn() {
@@ -185,9 +218,14 @@ class RareFlowsTest {
 
     /** Answers what the last request leads to. */
     private static List<Event> assertAlikeUnderNewestRules(Request... requests) {
+        return assertAlikeUnderNewestRules(1, requests);
+    }
+
+    private static List<Event> assertAlikeUnderNewestRules(long maxWorkPerStep, Request... requests) {
         List<MarketTerms.Listing> two =
                 List.of(TERMS.listings().get(0), new MarketTerms.Listing(2, InstrumentKind.SPOT, 1, 1, 1, 100));
-        Flow flow = new Flow(TERMS.with(two), true, List.of(requests)).underNewestRules();
+        MarketTerms terms = new MarketTerms(two, 2, 0, 2, false, 100, 100, 100, maxWorkPerStep);
+        Flow flow = new Flow(terms, true, List.of(requests)).underNewestRules();
         assertNull(RandomFlowsTest.comparison(true).run(flow));
         ReferenceExchange reference = Comparison.reference(flow);
         List<Event> last = List.of();
