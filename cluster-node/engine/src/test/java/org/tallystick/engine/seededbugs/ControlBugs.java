@@ -22,10 +22,14 @@ final class ControlBugs {
     }
 
     private static void addShares(List<SeededBug> bugs) {
-        bug(bugs, "the reserve is open to everybody").in("risk/Shares.java", "&& own + more <= guaranteed(bound)", "");
+        bug(bugs, "the reserve is open to everybody")
+                .fromSeed(15)
+                .in("risk/Shares.java", "&& own + more <= guaranteed(bound)", "");
         bug(bugs, "earlier ids do not count for a share")
+                .fromSeed(51)
                 .in("market/LiveOrders.java", "shares.countIds(participantId, oldIds() - oldIds);", "");
         bug(bugs, "a full book in a call refuses the guaranteed share")
+                .fromSeed(17)
                 .in("market/OrderShares.java", "return more <= guaranteed &&", "return used + more <= bound &&");
     }
 
@@ -33,35 +37,50 @@ final class ControlBugs {
         bug(bugs, "a limit refuses what just reaches it")
                 .in("risk/LimitSet.java", "asked > most &&", "asked >= most &&");
         bug(bugs, "trades do not lower the room that the short check knows")
+                .fromSeed(72)
                 .in("risk/OrderLimits.java", "room.traded(side, quantity, value);", "");
         bug(bugs, "the general limit beats the instrument's")
+                .fromSeed(5)
                 .in(
                         "risk/Limits.java",
                         "own != null && own.get(kind) != null ? own : sets.general",
                         "sets.general != null && sets.general.get(kind) != null ? sets.general : own");
         bug(bugs, "a replace counts on top of its order")
+                .fromSeed(3)
                 .in("risk/Limits.java", "if (order.order != Orders.NONE) {", "if (false) {");
-        bug(bugs, "values are rounded down").in("risk/Amounts.java", "if (last % divisor != 0) {", "if (false) {");
-        bug(bugs, "a new day keeps the traded value").in("risk/LimitSet.java", "dayValue = 0;", "");
-        bug(bugs, "each side of a mass quote takes a token").in("risk/LimitSet.java", "&& message != paidMessage", "");
-        bug(bugs, "a bust leaves the holding").in("market/Controls.java", "live.limits().busted(trade);", "");
+        bug(bugs, "values are rounded down")
+                .fromSeed(3)
+                .in("risk/Amounts.java", "if (last % divisor != 0) {", "if (false) {");
+        bug(bugs, "a new day keeps the traded value").fromSeed(29).in("risk/LimitSet.java", "dayValue = 0;", "");
+        bug(bugs, "each side of a mass quote takes a token")
+                .fromSeed(12)
+                .in("risk/LimitSet.java", "&& message != paidMessage", "");
+        bug(bugs, "a bust leaves the holding")
+                .fromSeed(95)
+                .in("market/Controls.java", "live.limits().busted(trade);", "");
         bug(bugs, "used tokens lost in the snapshot")
+                .fromSeed(12)
                 .in("risk/LimitSet.java", "spentTokens = history.spentTokens;", "");
     }
 
     private static void addKills(List<SeededBug> bugs) {
         bug(bugs, "a block lifts a kill")
+                .fromSeed(6)
                 .in(
                         "market/Controls.java",
                         "blocks.statusOf(owner.scope(), owner.id()) != TraderStatus.KILLED",
                         "true");
         bug(bugs, "a blocked session replaces the orders of another")
+                .fromSeed(14)
                 .in("risk/TraderBlocks.java", "|| refuses(Scope.SESSION, order.senderId, order)", "");
         bug(bugs, "the stops of a killed owner run")
+                .fromSeed(4)
                 .in("market/PreTradeChecks.java", "checks.length == 0 && blocks.count() == 0", "checks.length == 0");
         bug(bugs, "an unfinished mass cancel keeps its turn")
+                .fromSeed(4)
                 .in("market/CancelJobs.java", "} else { turns.add(job);", "} else { turns.addFirst(job);");
         bug(bugs, "orders that ended before their turn count as cancelled")
+                .fromSeed(4)
                 .in(
                         "market/CancelJobs.java",
                         "job.filter.cancelled += job.equals(running) ? 1 : 0;",
@@ -70,39 +89,52 @@ final class ControlBugs {
 
     private static void addBands(List<SeededBug> bugs) {
         bug(bugs, "the collar skips orders that await their auction")
+                .fromSeed(7)
                 .in("market/PreTradeChecks.java", "&& candidate.standing != Standing.AWAITING_AUCTION", "");
-        bug(bugs, "a buy trades below the lower band").in("market/Executions.java", "best < lower ? best - 1 :", "");
+        bug(bugs, "a buy trades below the lower band")
+                .fromSeed(6)
+                .in("market/Executions.java", "best < lower ? best - 1 :", "");
         bug(bugs, "an auction does not move the static band")
+                .fromSeed(5)
                 .in(
                         "market/PostTradeEffects.java",
                         "instrument.traded(price, aggressor == AggressorSide.NONE);",
                         "instrument.traded(price, false);");
         bug(bugs, "fill-or-kill counts orders beyond the bands")
+                .fromSeed(9)
                 .in(
                         "market/Executions.java",
                         "whyNotFillable(instrument.book(), taker, furthest, limit)",
                         "whyNotFillable(instrument.book(), taker, limit, limit)");
         bug(bugs, "a volatility auction is prolonged again and again")
+                .fromSeed(29)
                 .in("market/ScheduledSteps.java", "&& !schedule.isProlonged", "");
     }
 
     private static void addSchedules(List<SeededBug> bugs) {
         bug(bugs, "a step ends an operator's halt")
+                .fromSeed(9)
                 .in("market/ScheduledSteps.java", "if (schedule.isHeld) {", "if (false) {");
         bug(bugs, "an operator's phase keeps the end of the auction")
+                .fromSeed(6)
                 .in(
                         "market/TradingPhases.java",
                         "if (instrument.schedule() != null) {",
                         "if (instrument.schedule() != null && !org.tallystick.codecs.CallPhases.include(phase)) {");
         bug(bugs, "an instrument trades while its step waits")
+                .fromSeed(11)
                 .in("market/ScheduledSteps.java", "expiries.postpone(instrument);", "");
         bug(bugs, "a moved step keeps its time")
+                .fromSeed(6)
                 .in("market/Schedule.java", "step.timeNs() == movedStepNs ? movedToNs :", "");
-        bug(bugs, "a trade is busted twice").in("market/Controls.java", "effects.recent().bust(tradeId);", "");
+        bug(bugs, "a trade is busted twice")
+                .fromSeed(3)
+                .in("market/Controls.java", "effects.recent().bust(tradeId);", "");
     }
 
     private static void addLinksAndQuotes(List<SeededBug> bugs) {
         bug(bugs, "a fill cancels the leg that it should reduce")
+                .fromSeed(2)
                 .in("market/LinkedOrders.java", "!reduces(leg) ||", "true ||");
         bug(bugs, "the entry outlives a leg that was filled")
                 .in(
@@ -110,8 +142,10 @@ final class ControlBugs {
                         "reduce(partner, quantity); } cancel(entry);",
                         "reduce(partner, quantity); }");
         bug(bugs, "a trailing leg ignores its stated stop price")
+                .fromSeed(6)
                 .in("market/TrailingStops.java", "tighter(buy, terms.get(leg, Term.STOP_PRICE), behind)", "behind");
         bug(bugs, "a quote that grows keeps its place")
+                .fromSeed(8)
                 .in("market/Quotes.java", "&& quantity <= orders.leavesQty(old)", "");
         bug(bugs, "a locked quote is accepted")
                 .in(
