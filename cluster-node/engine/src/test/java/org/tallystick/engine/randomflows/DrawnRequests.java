@@ -10,7 +10,7 @@ import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.ReferenceExchange;
 import org.tallystick.engine.reference.Request;
 
-/** Counts each kind of order × phase × request under version 2 of the rules, accepted or not. */
+/** Counts each kind of order × phase × request from version 2 of the rules on, accepted or not. */
 final class DrawnRequests {
     private enum Asked {
         NEW,
@@ -21,14 +21,17 @@ final class DrawnRequests {
         MASS_CANCEL
     }
 
-    private static final Set<TradingPhase> PHASES = EnumSet.complementOf(EnumSet.of(TradingPhase.NULL_VAL));
+    private static final Set<TradingPhase> PHASES =
+            EnumSet.complementOf(EnumSet.of(TradingPhase.NULL_VAL, TradingPhase.REOPENING_AUCTION));
     private static final OrderKind[] KINDS = OrderKind.values();
     private static final Asked[] ASKED = Asked.values();
 
     private final long[] counts = new long[TradingPhase.values().length * KINDS.length * ASKED.length];
 
+    /** Orders fare alike in both auctions that end by themselves, so these count as one phase. */
     private static int cell(OrderKind kind, TradingPhase phase, Asked asked) {
-        return (phase.ordinal() * KINDS.length + kind.ordinal()) * ASKED.length + asked.ordinal();
+        TradingPhase counted = phase == TradingPhase.REOPENING_AUCTION ? TradingPhase.VOLATILITY_AUCTION : phase;
+        return (counted.ordinal() * KINDS.length + kind.ordinal()) * ASKED.length + asked.ordinal();
     }
 
     /** Notes a request before it is asked. */

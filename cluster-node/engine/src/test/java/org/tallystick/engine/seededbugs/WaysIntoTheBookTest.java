@@ -40,12 +40,9 @@ class WaysIntoTheBookTest {
     static Stream<Named<SeededBug>> skippedChecks() {
         return Stream.of(
                         new SeededBug("a new order with terms")
-                                .in(CHECKS, "? judgeNew(Way.NEW,", "&& request.terms.areAbsent() ? judgeNew(Way.NEW,"),
+                                .in(CHECKS, "? judgeAlone(", "&& request.terms.areAbsent() ? judgeAlone("),
                         new SeededBug("a new order on the fast path")
-                                .in(
-                                        CHECKS,
-                                        "? judgeNew(Way.NEW,",
-                                        "&& !OrderRules.isPlain(request) ? judgeNew(Way.NEW,"),
+                                .in(CHECKS, "? judgeAlone(", "&& !OrderRules.isPlain(request) ? judgeAlone("),
                         new SeededBug("a linked order")
                                 .in(CHECKS, "hasChecks(instrument) && leg < requests.length", "leg < 1"),
                         new SeededBug("a replace")
