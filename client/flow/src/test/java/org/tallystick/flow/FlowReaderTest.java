@@ -233,8 +233,8 @@ final class FlowReaderTest {
                     -1,NEW,ABC,1,B,LIMIT,1,1           | time_ns: "-1" is not a whole number of nanoseconds since the Unix epoch or a date like 2024-06-10 13:30:00.5
                     ,NEW,ABC,1,B,LIMIT,1,1             | time_ns: empty, must be a whole number of nanoseconds since the Unix epoch or a date like 2024-06-10 13:30:00.5
                     4,NEW,ABC,1,B,LIMIT,1,1            | time_ns: "4" is not a time at or after the row before, 5
-                    5,BUY,ABC,1,B,LIMIT,1,1            | action: "BUY" is not one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES
-                    5,,ABC,1,B,LIMIT,1,1               | action: empty, must be one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES
+                    5,BUY,ABC,1,B,LIMIT,1,1            | action: "BUY" is not one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES, REMOVE_SESSION
+                    5,,ABC,1,B,LIMIT,1,1               | action: empty, must be one of NEW, CANCEL, REPLACE, REDUCE, MASS_CANCEL, PHASE, UNCROSS, QUOTE, CANCEL_ALL, CALENDAR, WAIT, SELF_TRADE_DEFAULT, END_AUCTION, HALT, RESUME, PROTECT, REFERENCE_PRICE, BUST, SCHEDULE, STEP, LIMIT, BLOCK, KILL, RELEASE, SHARES, REMOVE_SESSION
                     5,NEW,ABD,1,B,LIMIT,1,1            | symbol: "ABD" is not a symbol of the instruments file
                     5,NEW,,1,B,LIMIT,1,1               | symbol: empty, must be a symbol of the instruments file
                     5,NEW,ABC,0,B,LIMIT,1,1            | cl_ord_id: "0" is not a whole number from 1 to 9223372036854775807

@@ -2,6 +2,7 @@ package org.tallystick.engine;
 
 import static org.tallystick.engine.request.Owner.NO_ID;
 
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -11,6 +12,7 @@ import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.entry.AuctionEndRequestDecoder;
 import org.tallystick.codecs.entry.BlockRequestDecoder;
 import org.tallystick.codecs.entry.CalendarRequestDecoder;
+import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.HaltRequestDecoder;
 import org.tallystick.codecs.entry.KillRequestDecoder;
 import org.tallystick.codecs.entry.LimitRequestDecoder;
@@ -57,7 +59,6 @@ final class ControlCommands {
     private Session sender;
     private DirectBuffer buffer;
     private int body;
-    private int entityId;
 
     ControlCommands(TradingVenue venue, EventSink events) {
         this.venue = venue;
@@ -75,7 +76,7 @@ final class ControlCommands {
         sender = session;
         buffer = from;
         body = offset;
-        entityId = EventSink.NO_ENTITY;
+        int entityId = entityOf(templateId);
         Problem problem = switch (templateId) {
             case MassCancelRequestDecoder.TEMPLATE_ID -> massCancel(wrap(massCancel));
             case CalendarRequestDecoder.TEMPLATE_ID -> isOperator() ? setCalendar() : NOT_AUTHORIZED;
@@ -84,7 +85,7 @@ final class ControlCommands {
                     BlockRequestDecoder.TEMPLATE_ID,
                     KillRequestDecoder.TEMPLATE_ID,
                     ReleaseRequestDecoder.TEMPLATE_ID -> applyToOwner(templateId);
-            default -> applyToInstrument(templateId);
+            default -> applyToInstrument(templateId, entityId);
         };
         if (problem != null) {
             events.commandRejected(session.id(), templateId, entityId, problem);
@@ -98,18 +99,26 @@ final class ControlCommands {
         return decoder;
     }
 
+    /** What a command is about: its first field, where that is an instrument or a participant. */
+    private int entityOf(int templateId) {
+        return switch (templateId) {
+            case MassCancelRequestDecoder.TEMPLATE_ID,
+                    CalendarRequestDecoder.TEMPLATE_ID,
+                    SharesRequestDecoder.TEMPLATE_ID -> EventSink.NO_ENTITY;
+            default -> buffer.getInt(body + CommandHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        };
+    }
+
     private boolean isOperator() {
         return venue.participants().hasRole(sender.participantId(), Participant.OPERATOR);
     }
 
-    /** Each of these messages begins with the instrument, as a halt does. */
-    private Problem applyToInstrument(int templateId) {
-        entityId = wrap(new HaltRequestDecoder()).instrumentId();
-        Instrument instrument = exchange.instruments().get(entityId);
+    private Problem applyToInstrument(int templateId, int instrumentId) {
+        Instrument instrument = exchange.instruments().get(instrumentId);
         if (!isOperator()) {
             return NOT_AUTHORIZED;
         }
-        if (instrument == null && entityId != NO_ID) {
+        if (isUnknown(instrumentId)) {
             return UNKNOWN_INSTRUMENT;
         }
         return switch (templateId) {
@@ -188,10 +197,10 @@ final class ControlCommands {
     private Problem applyToOwner(int templateId) {
         BlockRequestDecoder message = wrap(new BlockRequestDecoder());
         Owner owner = new Owner(message.participantId(), message.accountId(), message.targetSessionId());
-        entityId = owner.participantId();
+
         boolean kills = templateId == KillRequestDecoder.TEMPLATE_ID;
         boolean blocks = kills || templateId == BlockRequestDecoder.TEMPLATE_ID;
-        if (!isOperator() && !(blocks && entityId == sender.participantId())) {
+        if (!isOperator() && !(blocks && owner.participantId() == sender.participantId())) {
             return NOT_AUTHORIZED;
         }
         Problem problem = check(venue, owner);

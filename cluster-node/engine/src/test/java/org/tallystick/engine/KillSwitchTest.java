@@ -20,14 +20,15 @@ class KillSwitchTest {
     private static final String KILL = "KillRequest";
     private static final String PARTICIPANT = "participantId";
 
-    private SessionStory story;
     private EngineFixture log;
     private EngineScenario scenario;
     private Sender alice;
     private Sender bob;
 
     private void open(long maxWorkPerStep, int ordersOfAlice) {
-        story = new SessionStory(3, bounds -> bounds.maxWorkPerStep = maxWorkPerStep);
+        SessionStory story = new SessionStory(3, bounds -> {
+            bounds.maxWorkPerStep = maxWorkPerStep;
+        });
         log = story.log;
         scenario = story.scenario;
         bob = story.attach("BOB", "b");

@@ -50,7 +50,9 @@ class OrderSharesTest {
     @ParameterizedTest
     @CsvSource({"3, 9000, 10", "2, 10000, 0"})
     void shouldKeepPegsForOthers(int rulesVersion, int ofAlice, int ofBob) {
-        open(rulesVersion, bounds -> bounds.maxWorkPerStep = 10_000);
+        open(rulesVersion, bounds -> {
+            bounds.maxWorkPerStep = 10_000;
+        });
 
         assertEquals(ofAlice, count(ACCEPTED, alice, 10_000, id -> log.peg(ALICE, id)));
         assertEquals(ofBob, count(ACCEPTED, bob, 20, id -> log.peg(BOB, id)));
@@ -58,7 +60,9 @@ class OrderSharesTest {
 
     @Test
     void shouldCountOldIdsForTheirOwner() {
-        open(3, bounds -> bounds.maxOpenOrders = 100);
+        open(3, bounds -> {
+            bounds.maxOpenOrders = 100;
+        });
         bid(ALICE, 1);
 
         assertEquals(89, count("OrderReplaced", alice, 100, id -> log.replace(ALICE, INSTRUMENT, 1, id + 1, 1_000, 1)));
@@ -73,7 +77,9 @@ class OrderSharesTest {
 
     @Test
     void shouldLetOthersIntoACallWhoseBookOneTraderFilledBefore() {
-        open(3, bounds -> bounds.maxAuctionOrders = 20);
+        open(3, bounds -> {
+            bounds.maxAuctionOrders = 20;
+        });
         assertEquals(30, count(ACCEPTED, alice, 30, id -> bid(ALICE, id)));
         log.as(log.operator).phase(INSTRUMENT, TradingPhase.CLOSING_AUCTION);
 
@@ -86,7 +92,9 @@ class OrderSharesTest {
 
     @Test
     void shouldTakeOtherPercentages() {
-        open(3, bounds -> bounds.maxOpenOrders = 100);
+        open(3, bounds -> {
+            bounds.maxOpenOrders = 100;
+        });
         log.as(log.operator).command("SharesRequest", "reservePercent", 51, "guaranteedPercent", 20);
         assertEquals(List.of("reservePercent"), values(story.scenario.fullEvents(), "CommandRejected", "badField"));
         log.command("SharesRequest", "reservePercent", 50, "guaranteedPercent", 20);

@@ -47,15 +47,15 @@ final class CalendarFile {
     private final Map<String, Integer> settingLines = new HashMap<>();
     private int namedDates;
 
-    // What a line that begins with a digit belongs to.
+    /** The day that a line which begins with a digit belongs to, if any. */
     private TradingDay openDay;
-    private boolean isInHolidays;
 
     CalendarFile(String text) {
+        boolean isInHolidays = false;
         for (CalendarLine line : CalendarLine.split(text)) {
             if (!Character.isDigit(line.text().charAt(0))) {
                 closeDay();
-                readSetting(line);
+                isInHolidays = readSetting(line);
             } else if (openDay != null) {
                 readPeriod(line);
             } else if (isInHolidays) {
@@ -77,22 +77,30 @@ final class CalendarFile {
         return byDate.getOrDefault(date, weekdays.contains(weekday) ? byWeekday.getOrDefault(weekday, usual) : null);
     }
 
-    private void readSetting(CalendarLine line) {
+    /** Answers whether it begins the holidays. */
+    private boolean readSetting(CalendarLine line) {
         Matcher parts = SETTING.matcher(line.text());
         String setting =
                 Words.oneOf(line.number(), "setting", parts.matches() ? parts.group(1) : line.text(), SETTINGS);
         String value = parts.group(2).replaceFirst("^[\"'\\p{Pi}](.*)[\"'\\p{Pf}]$", "$1");
-        isInHolidays = "holidays".equals(setting);
+        boolean isHolidays = "holidays".equals(setting);
         Integer earlier = settingLines.put(setting, line.number());
-        if (earlier != null && !isInHolidays && !"day".equals(setting)) {
+        if (earlier != null && !isHolidays && !"day".equals(setting)) {
             throw line.problem(setting, "it is set in line " + earlier + " already");
         }
         switch (setting) {
-            case "name" -> name = CalendarMessage.checkName(line.number(), value);
-            case "zone" -> zone = line.zone(value);
-            case "weekdays" -> weekdays = line.weekdays(value);
-            case "ahead" ->
+            case "name" -> {
+                name = CalendarMessage.checkName(line.number(), value);
+            }
+            case "zone" -> {
+                zone = line.zone(value);
+            }
+            case "weekdays" -> {
+                weekdays = line.weekdays(value);
+            }
+            case "ahead" -> {
                 daysAhead = line.amount("ahead", value, DAYS, MAX_DAYS_AHEAD, "1 day to 10 years, like 90 days");
+            }
             case "until" -> {
                 until = line.date("until", value);
                 untilLine = line.number();
@@ -100,6 +108,7 @@ final class CalendarFile {
             case "holidays" -> readHolidays(line, value);
             default -> beginDay(line, value.replaceFirst(" ?:$", ""));
         }
+        return isHolidays;
     }
 
     private void readHolidays(CalendarLine line, String value) {

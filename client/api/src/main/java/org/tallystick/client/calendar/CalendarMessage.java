@@ -17,6 +17,8 @@ import org.tallystick.codecs.types.TradingPhase;
  * @param fromTimeNs steps at or after it are replaced; {@link ExchangeCommands#ABSENT} for all
  * @param steps      at most 64, in the order of their times
  */
+// PMD does not see that Javadoc belongs to a compact constructor, and the compiler requires it there.
+@SuppressWarnings("PMD.DanglingJavadoc")
 public record CalendarMessage(String calendar, long fromTimeNs, List<ScheduledStep> steps) {
     /**
      * Checks the name and the number of steps.

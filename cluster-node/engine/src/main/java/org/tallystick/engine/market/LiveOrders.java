@@ -153,7 +153,7 @@ final class LiveOrders {
                 Orders.attributes(
                         request.instrumentId, request.side, request.ordType, request.timeInForce, request.flags),
                 request.sessionId);
-        shares.countOrder(order, 1);
+        shares.countOrder(order, request.accountId, 1);
         if ((request.flags & NewOrder.QUOTE) != 0) {
             addQuote(order);
         }
@@ -241,7 +241,7 @@ final class LiveOrders {
 
     /** Frees an order that was not admitted. */
     void discard(int order) {
-        shares.countOrder(order, -1);
+        shares.countOrder(order, orders.accountId(order), -1);
         orders.free(order);
     }
 
@@ -251,7 +251,7 @@ final class LiveOrders {
         byId.remove(order);
         if (orders.extras(order) == 0 && orders.flags(order) == 0) {
             names.removePresent(order);
-            shares.countOrder(order, -1);
+            shares.countOrder(order, orders.accountId(order), -1);
             orders.freeRecord(order);
         } else {
             retireWithExtras(order);
@@ -268,7 +268,7 @@ final class LiveOrders {
         }
         int participantId = participantOf(order);
         int oldIds = oldIds();
-        shares.countOrder(order, -1);
+        shares.countOrder(order, orders.accountId(order), -1);
         names.remove(order);
         orders.free(order);
         shares.countIds(participantId, oldIds() - oldIds);

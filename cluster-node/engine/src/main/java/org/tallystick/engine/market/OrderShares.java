@@ -34,6 +34,7 @@ final class OrderShares {
     /** Only for instruments that have come near a bound, so that other orders cost nothing; never walked through. */
     private final Int2ObjectHashMap<Counts> byInstrument = new Int2ObjectHashMap<>();
 
+    private boolean countsInstruments;
     private long maxOpenOrders;
     private long commonOrders;
 
@@ -98,6 +99,7 @@ final class OrderShares {
         if (counts == null) {
             counts = countAll(instrument);
             byInstrument.put(instrument.id(), counts);
+            countsInstruments = true;
         }
         return counts.byKey.get(live.participantOfAccount(accountId) * KINDS + kind);
     }
@@ -120,9 +122,9 @@ final class OrderShares {
     }
 
     /** An order has begun or ended. */
-    void countOrder(int order, int change) {
-        countIds(live.participantOf(order), change);
-        if (!byInstrument.isEmpty()) {
+    void countOrder(int order, int accountId, int change) {
+        countIds(live.participantOfAccount(accountId), change);
+        if (countsInstruments) {
             countInInstrument(order, ALL, change);
         }
     }
@@ -130,13 +132,17 @@ final class OrderShares {
     /** The orders of a participant have more or fewer earlier ids. */
     void countIds(int participantId, int change) {
         if (participantId >= byParticipant.length) {
-            byParticipant = Arrays.copyOf(byParticipant, 2 * participantId);
+            grow(participantId);
         }
         byParticipant[participantId] += change;
     }
 
+    private void grow(int participantId) {
+        byParticipant = Arrays.copyOf(byParticipant, 2 * participantId);
+    }
+
     void countInList(int order, EntryList list, int change) {
-        if (!byInstrument.isEmpty()) {
+        if (countsInstruments) {
             countInInstrument(order, kindOf(live.instruments().of(order), list), change);
         }
     }
@@ -148,6 +154,7 @@ final class OrderShares {
             counts.orders += kind == ALL ? change : 0;
             if (counts.orders < counts.ordersAtFirst / 2) {
                 byInstrument.remove(orders.instrumentId(order));
+                countsInstruments = !byInstrument.isEmpty();
             }
         }
     }

@@ -4,6 +4,7 @@ import static org.tallystick.codecs.MessageLimits.DECIMAL_ONE;
 import static org.tallystick.engine.request.NewOrder.ABSENT;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.LimitKind;
@@ -44,19 +45,13 @@ public final class LimitSet {
     /** Null where a kind is not set. */
     private final LimitSetting[] settings = new LimitSetting[KINDS.length];
 
-    // The same as plain numbers.
+    /** What each kind allows. */
+    private final long[] allowed = new long[KINDS.length];
+
     private boolean restrictsAll;
     private boolean restrictsSales;
-    private long bucket = NO_LIMIT;
-    private long holding = NO_LIMIT;
     private long messageRate = NO_LIMIT;
-    private long maxOrderQuantity = NO_LIMIT;
-    private long maxOrderValue = NO_LIMIT;
-    private long maxOpenOrders = NO_LIMIT;
-    private long maxOpenQuantity = NO_LIMIT;
-    private long maxOpenValue = NO_LIMIT;
-    private long maxDayQuantity = NO_LIMIT;
-    private long maxDayValue = NO_LIMIT;
+    private long bucket = NO_LIMIT;
 
     // Sums over the live orders. Each stays below Amounts.MOST; what is above that stands in the carries.
     private long openOrders;
@@ -82,6 +77,7 @@ public final class LimitSet {
     LimitSet(Owner owner, int instrumentId) {
         this.owner = owner;
         this.instrumentId = instrumentId;
+        Arrays.fill(allowed, NO_LIMIT);
     }
 
     public Owner owner() {
@@ -112,29 +108,17 @@ public final class LimitSet {
     void set(LimitSetting setting, long nowNs, long nextTradeId) {
         LimitKind kind = setting.kind();
         settings[kind.ordinal()] = setting.removes() ? null : setting;
-        long most = setting.hasValue() ? setting.value() : NO_LIMIT;
-        long count = setting.hasValue() ? most / DECIMAL_ONE : NO_LIMIT;
-        switch (kind) {
-            case MARKET -> restrictsAll = setting.permission() == Permission.FORBIDDEN;
-            case SHORT_SALES -> {
-                restrictsSales = !setting.removes() && setting.permission() != Permission.ALLOWED;
-
-                holding = mostOf(setting);
-                netSold = 0;
-                holdingTradeId = nextTradeId;
-            }
-            case MESSAGE_RATE -> {
-                messageRate = count;
-                bucket = count == NO_LIMIT ? NO_LIMIT : count * TOKEN;
-                spentTokens = 0;
-            }
-            case ORDER_QUANTITY -> maxOrderQuantity = most;
-            case ORDER_VALUE -> maxOrderValue = most;
-            case OPEN_ORDERS -> maxOpenOrders = count;
-            case OPEN_QUANTITY -> maxOpenQuantity = most;
-            case OPEN_VALUE -> maxOpenValue = most;
-            case DAY_QUANTITY -> maxDayQuantity = most;
-            default -> maxDayValue = most;
+        allowed[kind.ordinal()] = mostOf(setting);
+        if (kind == LimitKind.MARKET) {
+            restrictsAll = setting.permission() == Permission.FORBIDDEN;
+        } else if (kind == LimitKind.SHORT_SALES) {
+            restrictsSales = !setting.removes() && setting.permission() != Permission.ALLOWED;
+            netSold = 0;
+            holdingTradeId = nextTradeId;
+        } else if (kind == LimitKind.MESSAGE_RATE) {
+            messageRate = setting.hasValue() ? setting.value() / DECIMAL_ONE : NO_LIMIT;
+            bucket = setting.hasValue() ? messageRate * TOKEN : NO_LIMIT;
+            spentTokens = 0;
         }
         if (setting.dayStartHour() != Owner.NO_ID) {
             beginDay(nowNs);
@@ -145,16 +129,18 @@ public final class LimitSet {
 
     /** Lowers the room to what this set allows. That passes most orders; only {@link #refuses} refuses. */
     void narrow(LimitRoom room) {
-        room.orderQuantity = restrictsAll || carries != null ? -1 : Math.min(room.orderQuantity, maxOrderQuantity);
-        room.orderValue = Math.min(room.orderValue, maxOrderValue);
-        room.orders = Math.min(room.orders, maxOpenOrders - openOrders);
-        room.buyQuantity = Math.min(room.buyQuantity, maxOpenQuantity - buyQuantity);
-        room.sellQuantity = Math.min(room.sellQuantity, maxOpenQuantity - sellQuantity);
-        room.buyValue = Math.min(room.buyValue, maxOpenValue - buyValue);
-        room.sellValue = Math.min(room.sellValue, maxOpenValue - sellValue);
-        room.longSales = Math.min(room.longSales, holding - longSales - Math.max(0, netSold));
-        room.dayQuantity = Math.min(room.dayQuantity, maxDayQuantity - dayQuantity - buyQuantity - sellQuantity);
-        room.dayValue = Math.min(room.dayValue, maxDayValue - dayValue - buyValue - sellValue);
+        room.orderQuantity =
+                restrictsAll || carries != null ? -1 : Math.min(room.orderQuantity, most(LimitKind.ORDER_QUANTITY));
+        room.orderValue = Math.min(room.orderValue, most(LimitKind.ORDER_VALUE));
+        room.orders = Math.min(room.orders, most(LimitKind.OPEN_ORDERS) / DECIMAL_ONE - openOrders);
+        room.buyQuantity = Math.min(room.buyQuantity, most(LimitKind.OPEN_QUANTITY) - buyQuantity);
+        room.sellQuantity = Math.min(room.sellQuantity, most(LimitKind.OPEN_QUANTITY) - sellQuantity);
+        room.buyValue = Math.min(room.buyValue, most(LimitKind.OPEN_VALUE) - buyValue);
+        room.sellValue = Math.min(room.sellValue, most(LimitKind.OPEN_VALUE) - sellValue);
+        room.longSales = Math.min(room.longSales, most(LimitKind.SHORT_SALES) - longSales - Math.max(0, netSold));
+        room.dayQuantity =
+                Math.min(room.dayQuantity, most(LimitKind.DAY_QUANTITY) - dayQuantity - buyQuantity - sellQuantity);
+        room.dayValue = Math.min(room.dayValue, most(LimitKind.DAY_VALUE) - dayValue - buyValue - sellValue);
     }
 
     /** Not negative where a token is left even without those that have come since the last message. */
@@ -191,9 +177,13 @@ public final class LimitSet {
             case DAY_QUANTITY -> more.buyQuantity + more.sellQuantity;
             default -> more.buyValue + more.sellValue;
         };
-        long most = mostOf(limit);
+        long most = most(kind);
         long asked = count(kind, isBuy, nowNs) + added;
         return added > 0 && asked > most && breach(order, kind, most, asked);
+    }
+
+    private long most(LimitKind kind) {
+        return allowed[kind.ordinal()];
     }
 
     private static long mostOf(LimitSetting limit) {
@@ -221,7 +211,7 @@ public final class LimitSet {
         boolean hasSides = kind == LimitKind.OPEN_QUANTITY || kind == LimitKind.OPEN_VALUE;
         boolean addsUp = switch (kind) {
             case MARKET, ORDER_QUANTITY, ORDER_VALUE -> false;
-            case SHORT_SALES -> mostOf(get(kind)) != NO_LIMIT;
+            case SHORT_SALES -> most(kind) != NO_LIMIT;
             default -> true;
         };
         return addsUp && (byBuys || hasSides) ? shown(count(kind, byBuys, nowNs)) : ABSENT;
