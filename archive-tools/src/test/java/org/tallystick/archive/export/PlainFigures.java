@@ -4,9 +4,11 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.agrona.DirectBuffer;
@@ -29,6 +31,7 @@ import org.tallystick.codecs.events.OrderReplacedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 
 /** Candles and activity of a recording, computed as plainly as can be. */
@@ -63,16 +66,28 @@ final class PlainFigures implements EventHandler {
     private final Map<Integer, String> sessions = new HashMap<>();
     private final List<Fill> fills = new ArrayList<>();
     private final Map<String, Map<String, Long>> activity = new TreeMap<>();
+    private final Set<Long> busted = new HashSet<>();
     private long timeNs;
 
     static PlainFigures of(Path folder) {
         PlainFigures figures = new PlainFigures();
-        try (EventReader reader = new EventReader(NodeFolder.open(folder), figures)) {
+        read(folder, (seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == TradeBustedDecoder.TEMPLATE_ID) {
+                figures.busted.add(new TradeBustedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, figures.header)
+                        .tradeId());
+            }
+        });
+        read(folder, figures);
+        return figures;
+    }
+
+    private static void read(Path folder, EventHandler handler) {
+        try (EventReader reader = new EventReader(NodeFolder.open(folder), handler)) {
             while (reader.next()) {
                 // To the end.
             }
         }
-        return figures;
     }
 
     @Override
@@ -111,6 +126,9 @@ final class PlainFigures implements EventHandler {
     }
 
     private void onTrade(TradeDecoder event) {
+        if (busted.contains(event.tradeId())) {
+            return;
+        }
         Instrument instrument = instruments.get(event.instrumentId());
         fills.add(new Fill(
                 timeNs,

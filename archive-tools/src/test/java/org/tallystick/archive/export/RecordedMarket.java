@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -18,8 +19,10 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.events.BlockEndedDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -124,9 +127,38 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                                 .note("a, \"b\"")
                                 .send());
             }
+            protect(connection, operator);
             send(connection, operator, operator::hash);
             await(connection, () -> operator.unacknowledged() == 0);
             awaitBlock(connection);
+        }
+    }
+
+    /** Gives each table of protection some rows. */
+    private void protect(ExchangeConnection connection, ExchangeSession operator) {
+        for (int i = 1; i <= 4; i++) {
+            List<ScheduledStep> steps = List.of(new ScheduledStep(timeNs + i * DAY_NS, TradingPhase.PRE_OPEN, 0));
+            send(
+                    connection,
+                    operator,
+                    () -> operator.calendar("days", steps.get(0).timeNs(), steps));
+            for (OperatorCommand command : List.of(
+                    OperatorCommand.of("TradeBustRequest")
+                            .set("instrumentId", 1)
+                            .set("tradeId", i),
+                    OperatorCommand.of("TradeBustRequest")
+                            .set("instrumentId", 2)
+                            .set("tradeId", i),
+                    OperatorCommand.of("ProtectionRequest")
+                            .set("instrumentId", 1)
+                            .set("collar", i + ".5"),
+                    OperatorCommand.of("LimitRequest")
+                            .set("participantId", 2)
+                            .set("limitKind", "open-value")
+                            .set("limitValue", i),
+                    OperatorCommand.of("KillRequest").set("participantId", 3))) {
+                send(connection, operator, () -> operator.command(command));
+            }
         }
     }
 

@@ -80,7 +80,7 @@ final class Frames {
         Frame header = ofTemplate(recording, SnapshotHeaderDecoder.TEMPLATE_ID);
         ByteBuffer.wrap(header.data())
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .putLong(BODY + SnapshotHeaderDecoder.nextTradeIdEncodingOffset(), 1_000_000);
+                .putLong(BODY + SnapshotHeaderDecoder.nextOrderIdEncodingOffset(), 1_000_000);
         StoredRecording.writeFrame(recording, header);
         Frame footer = ofTemplate(recording, SnapshotFooterDecoder.TEMPLATE_ID);
         ByteBuffer.wrap(footer.data())
