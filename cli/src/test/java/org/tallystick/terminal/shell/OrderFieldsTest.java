@@ -34,6 +34,7 @@ import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldDefinition.Role;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.InstrumentSpec;
@@ -85,6 +86,11 @@ final class OrderFieldsTest {
                 field.getPayload().isTagged() && field.getPayload().role() != Role.STATE);
     }
 
+    /** A link needs a pair, so other tests send it. */
+    static Stream<Named<FieldDefinition>> termsOfOneOrder() {
+        return taggedFields().filter(field -> field.getPayload().tag() != OrderField.CONTINGENCY_TYPE);
+    }
+
     @ParameterizedTest
     @MethodSource("fields")
     void shouldBeInEveryInterfaceThatNamesIt(FieldDefinition field) {
@@ -109,7 +115,7 @@ final class OrderFieldsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("taggedFields")
+    @MethodSource("termsOfOneOrder")
     void shouldGoFromAFlowToDumpsAndExport(FieldDefinition field) throws IOException {
         String node = run("with", field, sample(field));
 
@@ -129,7 +135,7 @@ final class OrderFieldsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("taggedFields")
+    @MethodSource("termsOfOneOrder")
     void shouldGoFromTheTerminalToReportsAndHttp(FieldDefinition field) {
         String word = field.kind() == FieldKind.ENUM ? word(sample(field)) : sample(field);
         String term = field.terminal() + " " + word;
