@@ -64,7 +64,7 @@ public final class MemoryNeed {
     private static final long REQUEST_KEY_BYTES = 80 + INDEX_BYTES;
 
     /** With all its limits. */
-    private static final long LIMIT_SET_BYTES = 2_048;
+    private static final long LIMIT_SET_BYTES = 2_560;
 
     private static final long BLOCK_BYTES = 192;
     private static final long CANCEL_JOB_BYTES = 160;

@@ -49,6 +49,16 @@ public final class SideTable implements Rows {
         chunks[row >>> CHUNK_BITS][(row & CHUNK_ROWS - 1) * columns + column] = value;
     }
 
+    /** The array that holds a row, for those who write several of its columns. */
+    public long[] chunkOf(int row) {
+        return chunks[row >>> CHUNK_BITS];
+    }
+
+    /** Where a row begins in that array. */
+    public int offsetOf(int row) {
+        return (row & CHUNK_ROWS - 1) * columns;
+    }
+
     public int columns() {
         return columns;
     }

@@ -41,6 +41,11 @@ public final class DueHeap {
         return size > 0 && entries[TIME] <= nowNs;
     }
 
+    /** The greatest time where it is empty. */
+    public long firstTimeNs() {
+        return size > 0 ? entries[TIME] : Long.MAX_VALUE;
+    }
+
     /** Only where there is one. */
     public int first() {
         return (int) entries[HANDLE];

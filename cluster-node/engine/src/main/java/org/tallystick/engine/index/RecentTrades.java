@@ -55,18 +55,24 @@ public final class RecentTrades {
     }
 
     public void add(long tradeId, long price, long quantity, Orders orders, int buy, int sell) {
-        int row = claim(tradeId, price, quantity);
-        table.set(row, ORDER_ID, orders.orderId(buy));
-        table.set(row, ORDER_ID + 1, orders.orderId(sell));
-        table.set(row, CL_ORD_ID, orders.clOrdId(buy));
-        table.set(row, CL_ORD_ID + 1, orders.clOrdId(sell));
-        table.set(row, SESSIONS, sessions(orders.sessionId(buy), orders.sessionId(sell)));
-        table.set(row, IDS, ids(orders.accountId(buy), orders.accountId(sell), orders.instrumentId(buy)));
+        int row = claim(tradeId);
+        long[] cells = table.chunkOf(row);
+        int at = table.offsetOf(row);
+        cells[at + PRICE] = price;
+        cells[at + QUANTITY] = quantity;
+        cells[at + ORDER_ID] = orders.orderId(buy);
+        cells[at + ORDER_ID + 1] = orders.orderId(sell);
+        cells[at + CL_ORD_ID] = orders.clOrdId(buy);
+        cells[at + CL_ORD_ID + 1] = orders.clOrdId(sell);
+        cells[at + SESSIONS] = sessions(orders.sessionId(buy), orders.sessionId(sell));
+        cells[at + IDS] = ids(orders.accountId(buy), orders.accountId(sell), orders.instrumentId(buy));
     }
 
     /** As a snapshot says. */
     public void add(RecentTrade trade) {
-        int row = claim(trade.tradeId, trade.price, trade.isBusted ? -trade.quantity : trade.quantity);
+        int row = claim(trade.tradeId);
+        table.set(row, PRICE, trade.price);
+        table.set(row, QUANTITY, trade.isBusted ? -trade.quantity : trade.quantity);
         for (int side = 0; side < 2; side++) {
             table.set(row, ORDER_ID + side, trade.orderIds[side]);
             table.set(row, CL_ORD_ID + side, trade.clOrdIds[side]);
@@ -85,7 +91,7 @@ public final class RecentTrades {
                 | (long) instrumentId << 2 * ID_BITS;
     }
 
-    private int claim(long tradeId, long price, long quantity) {
+    private int claim(long tradeId) {
         int row = nextRow;
         if (row == rows) {
             grow();
@@ -93,8 +99,7 @@ public final class RecentTrades {
         nextRow = row + 1 & capacity - 1;
         count = Math.min(count + 1, capacity);
         lastId = tradeId;
-        table.set(row, PRICE, price);
-        table.set(row, QUANTITY, quantity);
+
         return row;
     }
 

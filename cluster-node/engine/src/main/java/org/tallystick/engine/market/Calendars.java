@@ -91,7 +91,7 @@ public final class Calendars {
     }
 
     private void forgetPast(List<Step> steps, List<Instrument> followers) {
-        int past = Math.max(0, TradingCalendar.countUpTo(steps, timetable.nowNs) - 1);
+        int past = Math.max(0, TradingCalendar.countUpTo(steps, timetable.nowNs()) - 1);
         for (Instrument follower : followers) {
             past = Math.min(past, TradingCalendar.countUpTo(steps, follower.schedule().doneNs));
         }
@@ -125,7 +125,7 @@ public final class Calendars {
         TradingCalendar before = instrument.calendar();
         if (!Objects.equals(calendar, before)) {
             Schedule schedule = instrument.openSchedule();
-            Step present = calendar == null ? null : calendar.upTo(timetable.nowNs);
+            Step present = calendar == null ? null : calendar.upTo(timetable.nowNs());
             schedule.isHeld =
                     calendar != null && (before == null ? instrument.phase() == TradingPhase.HALTED : schedule.isHeld);
             schedule.calendar = calendar;

@@ -13,6 +13,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.OrderIds;
+import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.MassQuote;
@@ -32,6 +33,7 @@ import org.tallystick.engine.risk.TraderBlocks;
  */
 public final class Exchange {
     private final LiveOrders live;
+    private final EngineClock clock;
     private final ListedInstruments instruments;
     private final Executions executions;
     private final PendingWork work;
@@ -61,6 +63,7 @@ public final class Exchange {
     public Exchange(Orders orders, long indexSeed, MarketEvents events) {
         live = new LiveOrders(orders, indexSeed);
         this.events = events;
+        clock = live.clock();
         instruments = live.instruments();
         expiries = live.expiries();
         selfTrades = new SelfTrades(orders);
@@ -70,7 +73,7 @@ public final class Exchange {
         checks = new PreTradeChecks(live, newOrders, replaces, pegPrices, blocks);
         cancellations = new Cancellations(live, checks, events);
         effects = new PostTradeEffects(live, cancellations.links(), events);
-        timetable = new Timetable(instruments, events);
+        timetable = new Timetable(instruments, clock, events);
         executions = new Executions(live, cancellations, selfTrades, checks, effects, timetable, events);
         Pegs pegs = new Pegs(live, pegPrices, executions);
         work = new PendingWork(live, cancellations, events);
@@ -125,15 +128,13 @@ public final class Exchange {
     /** Begins a transaction at this engine time: orders that are due expire, and scheduled steps are taken. */
     public void advance(long nowNs) {
         expire(nowNs);
-        if (timetable.isDue()) {
+        if (timetable.isDue(nowNs)) {
             steps.takeDue();
         }
     }
 
     private void expire(long nowNs) {
-        newOrders.nowNs = nowNs;
-        timetable.nowNs = nowNs;
-        live.limits().advance(nowNs);
+        clock.nowNs = nowNs;
         if (expiries.areDue(nowNs)) {
             expiries.expire(nowNs, stepBudget, cancellations);
         }

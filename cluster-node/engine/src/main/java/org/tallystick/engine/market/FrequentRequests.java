@@ -67,7 +67,7 @@ final class FrequentRequests {
         instrument.touched();
         orders.lowerLeaves(order, open);
         live.limits().ended(order, open);
-        live.shares().countOrder(order, request.accountId, -1);
+        live.shares().countOrder(order, -1);
         events.orderCancelled(order, open, CancelReason.REQUESTED);
         orders.freeRecord(order);
         return true;

@@ -203,6 +203,12 @@ public final class Instrument {
 
     void traded(long price, boolean isAuction) {
         lastPrice = price;
+        if (protection != null || watcher != null || special != null) {
+            tell(price, isAuction);
+        }
+    }
+
+    private void tell(long price, boolean isAuction) {
         if (protection != null && isAuction) {
             protection.auctioned(price);
         } else if (protection != null) {

@@ -10,6 +10,7 @@ import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OrderNames;
 import org.tallystick.engine.index.OwnedOrders;
+import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.risk.Limits;
@@ -25,6 +26,7 @@ final class LiveOrders {
     private final IdCounter ids = new IdCounter();
     private final OrderShares shares;
     private final Limits limits;
+    private final EngineClock clock = new EngineClock();
     private final long indexSeed;
 
     /** The sides of quotes, by account, instrument and side; null before the first. */
@@ -44,7 +46,7 @@ final class LiveOrders {
         byId = new OrderIds(orders, indexSeed);
         expiries = new Expiries(orders, instruments);
         shares = new OrderShares(this, orders);
-        limits = new Limits(orders, byId, instruments);
+        limits = new Limits(orders, byId, instruments, clock);
         this.indexSeed = indexSeed;
     }
 
@@ -67,6 +69,10 @@ final class LiveOrders {
         limits.owners(accounts);
         shares.shares().follow(rules);
         shares.update();
+    }
+
+    EngineClock clock() {
+        return clock;
     }
 
     AccountOwners owners() {
@@ -153,11 +159,15 @@ final class LiveOrders {
                 Orders.attributes(
                         request.instrumentId, request.side, request.ordType, request.timeInForce, request.flags),
                 request.sessionId);
-        shares.countOrder(order, request.accountId, 1);
-        if ((request.flags & NewOrder.QUOTE) != 0) {
+        begin(order, request.flags);
+        return order;
+    }
+
+    private void begin(int order, int flags) {
+        shares.countOrder(order, 1);
+        if ((flags & NewOrder.QUOTE) != 0) {
             addQuote(order);
         }
-        return order;
     }
 
     private void addQuote(int order) {
@@ -241,7 +251,7 @@ final class LiveOrders {
 
     /** Frees an order that was not admitted. */
     void discard(int order) {
-        shares.countOrder(order, orders.accountId(order), -1);
+        shares.countOrder(order, -1);
         orders.free(order);
     }
 
@@ -250,12 +260,16 @@ final class LiveOrders {
         jobs.onRetire(order);
         byId.remove(order);
         if (orders.extras(order) == 0 && orders.flags(order) == 0) {
-            names.removePresent(order);
-            shares.countOrder(order, orders.accountId(order), -1);
-            orders.freeRecord(order);
+            retirePlain(order);
         } else {
             retireWithExtras(order);
         }
+    }
+
+    private void retirePlain(int order) {
+        names.removePresent(order);
+        shares.countOrder(order, -1);
+        orders.freeRecord(order);
     }
 
     private void retireWithExtras(int order) {
@@ -268,7 +282,7 @@ final class LiveOrders {
         }
         int participantId = participantOf(order);
         int oldIds = oldIds();
-        shares.countOrder(order, orders.accountId(order), -1);
+        shares.countOrder(order, -1);
         names.remove(order);
         orders.free(order);
         shares.countIds(participantId, oldIds() - oldIds);

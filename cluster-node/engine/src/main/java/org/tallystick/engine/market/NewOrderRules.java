@@ -25,7 +25,6 @@ final class NewOrderRules {
     long maxAuctionOrders = Long.MAX_VALUE;
     long maxFollowers;
     Rules rules = new Rules(1);
-    long nowNs;
 
     private final ListedInstruments instruments;
     private final LiveOrders live;
@@ -97,7 +96,7 @@ final class NewOrderRules {
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        RejectReason reason = OrderRules.checkNew(request, instrument, rules, nowNs);
+        RejectReason reason = OrderRules.checkNew(request, instrument, rules, live.clock().nowNs);
         return reason == NONE && !live.names().isFree(request.accountId, request.clOrdId)
                 ? RejectReason.DUPLICATE_CL_ORD_ID
                 : reason;

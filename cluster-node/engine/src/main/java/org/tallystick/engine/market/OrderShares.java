@@ -1,6 +1,5 @@
 package org.tallystick.engine.market;
 
-import java.util.Arrays;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.MessageLimits;
@@ -17,7 +16,10 @@ final class OrderShares {
     private static final int AUCTION_ORDERS = 3;
     private static final int KINDS = 4;
 
-    /** The counts of one instrument, by participant and kind. They follow from its orders, so they are no state. */
+    /** No instrument has this id. */
+    private static final int EXCHANGE = 0;
+
+    /** The counts of one instrument or of all, by participant and kind. They follow from its orders, so they are no state. */
     private static final class Counts {
         final Int2IntCounterMap byKey = new Int2IntCounterMap(0);
         int orders;
@@ -28,13 +30,13 @@ final class OrderShares {
     private final LiveOrders live;
     private final Orders orders;
 
-    /** Live orders and their earlier ids. */
-    private int[] byParticipant = new int[16];
+    /** The earlier ids of each participant's live orders; looked up, and never walked through. */
+    private final Int2IntCounterMap oldIds = new Int2IntCounterMap(0);
 
-    /** Only for instruments that have come near a bound, so that other orders cost nothing; never walked through. */
+    /** By instrument, or for the {@link #EXCHANGE}. Only what has come near a bound is counted, so other orders cost nothing. */
     private final Int2ObjectHashMap<Counts> byInstrument = new Int2ObjectHashMap<>();
 
-    private boolean countsInstruments;
+    private boolean isCounting;
     private long maxOpenOrders;
     private long commonOrders;
 
@@ -63,8 +65,8 @@ final class OrderShares {
 
     private boolean allowsFromReserve(int accountId, long used, int more) {
         int participantId = live.participantOfAccount(accountId);
-        long own = participantId < byParticipant.length ? byParticipant[participantId] : 0;
-        return shares.allows(maxOpenOrders, used, own, more);
+        return used + more <= maxOpenOrders
+                && shares.allows(maxOpenOrders, used, own(null, accountId, ALL) + oldIds.get(participantId), more);
     }
 
     boolean allowsInCall(Instrument instrument, int accountId, long bound, int more) {
@@ -94,14 +96,28 @@ final class OrderShares {
         return list.equals(instrument.special().trailingStops) ? TRAILING_STOPS : AUCTION_ORDERS;
     }
 
+    /** The instrument is null for the whole exchange. */
     private int own(Instrument instrument, int accountId, int kind) {
-        Counts counts = byInstrument.get(instrument.id());
+        int id = instrument == null ? EXCHANGE : instrument.id();
+        Counts counts = byInstrument.get(id);
         if (counts == null) {
-            counts = countAll(instrument);
-            byInstrument.put(instrument.id(), counts);
-            countsInstruments = true;
+            counts = instrument == null ? countAll() : countAll(instrument);
+            byInstrument.put(id, counts);
+            isCounting = true;
         }
         return counts.byKey.get(live.participantOfAccount(accountId) * KINDS + kind);
+    }
+
+    private Counts countAll() {
+        Counts counts = new Counts();
+        for (int order = 0; order < orders.handleCount(); order++) {
+            if (orders.isLive(order)) {
+                counts.byKey.incrementAndGet(live.participantOf(order) * KINDS);
+            }
+        }
+        counts.orders = orders.liveCount();
+        counts.ordersAtFirst = counts.orders;
+        return counts;
     }
 
     private Counts countAll(Instrument instrument) {
@@ -122,39 +138,34 @@ final class OrderShares {
     }
 
     /** An order has begun or ended. */
-    void countOrder(int order, int accountId, int change) {
-        countIds(live.participantOfAccount(accountId), change);
-        if (countsInstruments) {
-            countInInstrument(order, ALL, change);
+    void countOrder(int order, int change) {
+        if (isCounting) {
+            count(EXCHANGE, order, ALL, change);
+            count(orders.instrumentId(order), order, ALL, change);
         }
     }
 
     /** The orders of a participant have more or fewer earlier ids. */
     void countIds(int participantId, int change) {
-        if (participantId >= byParticipant.length) {
-            grow(participantId);
+        if (change != 0) {
+            oldIds.addAndGet(participantId, change);
         }
-        byParticipant[participantId] += change;
-    }
-
-    private void grow(int participantId) {
-        byParticipant = Arrays.copyOf(byParticipant, 2 * participantId);
     }
 
     void countInList(int order, EntryList list, int change) {
-        if (countsInstruments) {
-            countInInstrument(order, kindOf(live.instruments().of(order), list), change);
+        if (isCounting) {
+            count(orders.instrumentId(order), order, kindOf(live.instruments().of(order), list), change);
         }
     }
 
-    private void countInInstrument(int order, int kind, int change) {
-        Counts counts = byInstrument.get(orders.instrumentId(order));
+    private void count(int id, int order, int kind, int change) {
+        Counts counts = byInstrument.get(id);
         if (counts != null) {
             counts.byKey.addAndGet(live.participantOf(order) * KINDS + kind, change);
             counts.orders += kind == ALL ? change : 0;
             if (counts.orders < counts.ordersAtFirst / 2) {
-                byInstrument.remove(orders.instrumentId(order));
-                countsInstruments = !byInstrument.isEmpty();
+                byInstrument.remove(id);
+                isCounting = !byInstrument.isEmpty();
             }
         }
     }

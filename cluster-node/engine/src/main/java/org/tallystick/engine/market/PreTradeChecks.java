@@ -80,10 +80,9 @@ public final class PreTradeChecks {
 
     /** Accepts most ordinary orders without describing them. Only {@link #judge} refuses. */
     private boolean isCertainlyAllowed(NewOrder request, Instrument instrument) {
-        int participantId = live.participantOfAccount(request.accountId);
         int side = request.side.ordinal();
-        return isUnhindered(participantId, instrument, side, request.price)
-                && limits.certainlyAllow(participantId, request, valuePrice(instrument, side, request.price));
+        return isUnhindered(request.accountId, instrument, side, request.price)
+                && limits.certainlyAllow(request, valuePrice(instrument, side, request.price));
     }
 
     /** The same for the move of an ordinary order. */
@@ -91,14 +90,14 @@ public final class PreTradeChecks {
         int side = orders.sideIndex(order);
         return request.isMove()
                 && orders.isOrdinary(order, instrument.id())
-                && isUnhindered(live.participantOf(order), instrument, side, request.price)
+                && isUnhindered(request.accountId, instrument, side, request.price)
                 && limits.certainlyAllow(order, valuePrice(instrument, side, request.price), open);
     }
 
-    private boolean isUnhindered(int participantId, Instrument instrument, int side, long price) {
+    private boolean isUnhindered(int accountId, Instrument instrument, int side, long price) {
         PriceProtection protection = instrument.protection();
         return checks.length == 0
-                && !blocks.concern(participantId)
+                && (blocks.count() == 0 || !blocks.concern(live.participantOfAccount(accountId)))
                 && (protection == null || protection.isInCollar(side == 0, price));
     }
 

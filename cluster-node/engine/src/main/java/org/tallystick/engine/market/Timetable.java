@@ -2,6 +2,7 @@ package org.tallystick.engine.market;
 
 import java.util.BitSet;
 import org.tallystick.engine.index.DueHeap;
+import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.Step;
 
 /** Knows which instrument's {@link Schedule} is due next, and tells when a schedule changes. */
@@ -9,6 +10,7 @@ final class Timetable {
     private static final long FIRING_NS = Step.SECOND_NS / 10;
 
     private final ListedInstruments instruments;
+    private final EngineClock clock;
     private final MarketEvents events;
 
     /** By the time at which a step is taken at the latest. Instruments that wait for the timer are not in it. */
@@ -20,9 +22,12 @@ final class Timetable {
     private final BitSet random = new BitSet();
 
     private boolean isTimerClock;
-    long nowNs;
 
-    Timetable(ListedInstruments instruments, MarketEvents events) {
+    /** Time of the first that is due. Every transaction compares it. */
+    private long firstDueNs = Long.MAX_VALUE;
+
+    Timetable(ListedInstruments instruments, EngineClock clock, MarketEvents events) {
+        this.clock = clock;
         this.instruments = instruments;
         this.events = events;
     }
@@ -34,7 +39,7 @@ final class Timetable {
     /** Lets the call that an instrument has just entered end by itself. */
     void timeAuction(Instrument instrument, int seconds) {
         Schedule schedule = instrument.openSchedule();
-        schedule.auctionEndNs = Step.after(nowNs, seconds);
+        schedule.auctionEndNs = Step.after(clock.nowNs, seconds);
         schedule.randomEndSeconds = instrument.settings().randomEndSeconds();
     }
 
@@ -58,13 +63,22 @@ final class Timetable {
             long delayNs = isTimerClock ? spanNs : Long.remainderUnsigned(mix(next.timeNs(), id), spanNs + 1);
             due.add(id, next.timeNs() + delayNs, id);
         }
+        firstDueNs = due.firstTimeNs();
         NextPhase before = schedule.published;
         schedule.published = schedule.isHeld ? NextPhase.NONE : next;
         return !before.equals(schedule.published);
     }
 
     boolean isDue() {
-        return due.isDue(nowNs);
+        return isDue(clock.nowNs);
+    }
+
+    boolean isDue(long timeNs) {
+        return firstDueNs <= timeNs && due.isDue(timeNs);
+    }
+
+    long nowNs() {
+        return clock.nowNs;
     }
 
     Instrument first() {
@@ -88,9 +102,9 @@ final class Timetable {
     Instrument drawAbove(int instrumentId, long hash) {
         for (int id = random.nextSetBit(instrumentId + 1); id >= 0; id = random.nextSetBit(id + 1)) {
             NextPhase next = instruments.get(id).schedule().next;
-            if (next.timeNs() <= nowNs && nowNs < next.latestNs()) {
-                long firingsLeft = (next.latestNs() - nowNs) / FIRING_NS + 1;
-                if (Long.remainderUnsigned(mix(mix(hash, nowNs), id), firingsLeft) == 0) {
+            if (next.timeNs() <= clock.nowNs && clock.nowNs < next.latestNs()) {
+                long firingsLeft = (next.latestNs() - clock.nowNs) / FIRING_NS + 1;
+                if (Long.remainderUnsigned(mix(mix(hash, clock.nowNs), id), firingsLeft) == 0) {
                     return instruments.get(id);
                 }
             }

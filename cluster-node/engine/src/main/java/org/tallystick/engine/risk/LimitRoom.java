@@ -13,6 +13,9 @@ final class LimitRoom {
     long dayQuantity;
     long dayValue;
 
+    /** Trades before this time may be added up before the sets hear of them. */
+    long sumsTradesUntilNs;
+
     void clear() {
         orderQuantity = Amounts.MOST;
         orderValue = Amounts.MOST;
@@ -24,33 +27,6 @@ final class LimitRoom {
         longSales = Amounts.MOST;
         dayQuantity = Amounts.MOST;
         dayValue = Amounts.MOST;
-    }
-
-    boolean holds(long quantity, long value) {
-        return (orderQuantity - quantity | orderValue - value) >= 0;
-    }
-
-    /** Whether it holds what is used, and so much more on one side. */
-    boolean holds(OrderUse used, int side, long moreOrders, long quantity, long value) {
-        long ofSide = side == 0
-                ? buyQuantity - used.buyQuantity - quantity | buyValue - used.buyValue - value
-                : sellQuantity - used.sellQuantity - quantity
-                        | sellValue - used.sellValue - value
-                        | longSales - used.longSales - quantity;
-        return (ofSide
-                        | orders - used.orders - moreOrders
-                        | dayQuantity - used.buyQuantity - used.sellQuantity - quantity
-                        | dayValue - used.buyValue - used.sellValue - value)
-                >= 0;
-    }
-
-    void traded(int side, long quantity, long value) {
-        dayQuantity = less(dayQuantity, quantity);
-        dayValue = less(dayValue, value);
-        longSales = less(longSales, side * quantity);
-    }
-
-    private static long less(long room, long amount) {
-        return Math.max(-4 * Amounts.MOST, room - amount);
+        sumsTradesUntilNs = Long.MAX_VALUE;
     }
 }

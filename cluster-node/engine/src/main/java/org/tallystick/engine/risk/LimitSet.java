@@ -141,6 +141,9 @@ public final class LimitSet {
         room.dayQuantity =
                 Math.min(room.dayQuantity, most(LimitKind.DAY_QUANTITY) - dayQuantity - buyQuantity - sellQuantity);
         room.dayValue = Math.min(room.dayValue, most(LimitKind.DAY_VALUE) - dayValue - buyValue - sellValue);
+        // Near its bound, the sum of sales depends on the order of the trades.
+        boolean isFarFromBound = Math.abs(netSold) < Amounts.MOST / 2;
+        room.sumsTradesUntilNs = Math.min(room.sumsTradesUntilNs, isFarFromBound ? dayEndNs : 0);
     }
 
     /** Not negative where a token is left even without those that have come since the last message. */
@@ -263,21 +266,22 @@ public final class LimitSet {
         return sum & Amounts.MOST - 1;
     }
 
-    /** Takes the token of a message. One that another limit has let pass may find the bucket empty. */
-    void pay(long message, long nowNs) {
-        if (messageRate != NO_LIMIT && message != paidMessage) {
+    /** Takes the token of a message, and answers {@link #tokensAfterOne}. Another limit may have let it pass an empty bucket. */
+    long pay(long message, long nowNs) {
+        if (message != paidMessage) {
             paidMessage = message;
             spentTokens = Math.min(spentAt(nowNs) + TOKEN, bucket);
             tokenTimeNs = nowNs;
         }
+        return tokensAfterOne();
     }
 
-    void traded(int side, long quantity, long value, long nowNs) {
-        beginDay(nowNs);
-        dayQuantity = Math.min(dayQuantity + quantity, Amounts.MOST);
+    /** Trades of the day that has begun last. */
+    void addTrades(long bought, long sold, long value) {
+        dayQuantity = Math.min(dayQuantity + bought + sold, Amounts.MOST);
         dayValue = Math.min(dayValue + value, Amounts.MOST);
         if (restrictsSales) {
-            sold(side == 0 ? -quantity : quantity);
+            sold(sold - bought);
         }
     }
 
@@ -291,7 +295,7 @@ public final class LimitSet {
         netSold = Math.max(-Amounts.MOST, Math.min(netSold + quantity, Amounts.MOST));
     }
 
-    private void beginDay(long nowNs) {
+    void beginDay(long nowNs) {
         if (nowNs >= dayEndNs) {
             dayQuantity = 0;
             dayValue = 0;

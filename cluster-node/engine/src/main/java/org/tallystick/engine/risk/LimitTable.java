@@ -65,15 +65,19 @@ final class LimitTable {
     }
 
     /** The sets in which an order counts; null where its participant has no limit. Valid until the next call. */
-    OrderLimits of(int participantId, int accountId, int sessionId, int instrumentId) {
+    OrderLimits of(int participantId, int accountId, int sessionId, int instrumentId, Amounts amounts) {
         Sets sets = participant(participantId);
         if (sets == null) {
             return null;
         }
-        if (!sets.latest.isFor(accountId, sessionId, instrumentId)) {
-            sets.latest.take(accountId, sessionId, instrumentId, sets, account(accountId), session(sessionId));
+        OrderLimits limits = sets.latest;
+        if (!limits.isFor(accountId, sessionId, instrumentId)) {
+            limits.begin(accountId, sessionId, instrumentId, amounts);
+            limits.add(sets);
+            limits.add(account(accountId));
+            limits.add(session(sessionId));
         }
-        return sets.latest;
+        return limits;
     }
 
     /** To be called before a limit of the participant changes or is read. */

@@ -11,6 +11,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OwnedOrders;
+import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.LimitSetting;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Owner;
@@ -36,6 +37,7 @@ public final class Limits implements OrderCheck {
     private final Orders orders;
     private final OrderIds byId;
     private final Instruments instruments;
+    private final EngineClock clock;
     private final LimitTable table = new LimitTable();
     private final OrderUse asked = new OrderUse();
 
@@ -45,11 +47,12 @@ public final class Limits implements OrderCheck {
     private long[] prices = {};
 
     private boolean isEmpty = true;
-    private long nowNs;
+    private OrderLimits latest = new OrderLimits();
     private long message;
     private long changes;
 
-    public Limits(Orders orders, OrderIds byId, Instruments instruments) {
+    public Limits(Orders orders, OrderIds byId, Instruments instruments, EngineClock clock) {
+        this.clock = clock;
         this.orders = orders;
         this.byId = byId;
         this.instruments = instruments;
@@ -57,10 +60,6 @@ public final class Limits implements OrderCheck {
 
     public void owners(AccountOwners accounts) {
         owners = accounts;
-    }
-
-    public void advance(long timeNs) {
-        nowNs = timeNs;
     }
 
     public boolean isEmpty() {
@@ -82,7 +81,7 @@ public final class Limits implements OrderCheck {
             }
             set = open(owner, limit.instrumentId());
         }
-        set.set(limit, nowNs, nextTradeId);
+        set.set(limit, clock.nowNs, nextTradeId);
         if (set.settings().isEmpty()) {
             table.remove(set);
         }
@@ -174,43 +173,33 @@ public final class Limits implements OrderCheck {
         message++;
     }
 
-    /**
-     * Passes most new orders without flags with few comparisons, at the price for their value. Only {@link #check} refuses.
-     */
-    public boolean certainlyAllow(int participantId, NewOrder order, long price) {
-        OrderLimits limits = table.of(participantId, order.accountId, order.sessionId, order.instrumentId);
-        if (limits == null) {
-            return true;
-        }
-        Amounts amounts = instruments.amounts(order.instrumentId);
-        long quantity = amounts.quantity(order.quantity);
-        long value = amounts.value(price, order.quantity);
-        return limits.certainlyAllow(order.side.ordinal(), quantity, value, 1, quantity, value);
+    /** Passes most orders without flags with few comparisons, at the price for their value. Only {@link #check} refuses. */
+    public boolean certainlyAllow(NewOrder order, long price) {
+        OrderLimits limits = limitsOf(order.accountId, order.sessionId, order.instrumentId);
+        return limits == null || limits.certainlyAllow(order.side.ordinal(), price, order.quantity);
     }
 
     /** The same for a replace. */
     public boolean certainlyAllow(int order, long price, long open) {
         OrderLimits limits = limitsOf(order);
-        if (limits == null) {
-            return true;
-        }
-        Amounts amounts = instruments.amounts(orders.instrumentId(order));
-        long quantity = amounts.quantity(open);
-        long value = amounts.value(price, open);
-        long before = orders.leavesQty(order);
-        return limits.certainlyAllow(
-                orders.sideIndex(order),
-                quantity,
-                value,
-                0,
-                quantity - amounts.quantity(before),
-                value - amounts.value(prices[order], before));
+        return limits == null || limits.certainlyAllow(orders.sideIndex(order), price, open);
     }
 
     private OrderLimits limitsOf(int order) {
-        int accountId = orders.accountId(order);
-        return table.of(
-                owners.participantOf(accountId), accountId, orders.sessionId(order), orders.instrumentId(order));
+        return limitsOf(orders.accountId(order), orders.sessionId(order), orders.instrumentId(order));
+    }
+
+    private OrderLimits limitsOf(int accountId, int sessionId, int instrumentId) {
+        return latest.isFor(accountId, sessionId, instrumentId)
+                ? latest
+                : findLimits(accountId, sessionId, instrumentId);
+    }
+
+    private OrderLimits findLimits(int accountId, int sessionId, int instrumentId) {
+        OrderLimits limits = table.of(
+                owners.participantOf(accountId), accountId, sessionId, instrumentId, instruments.amounts(instrumentId));
+        latest = limits == null ? latest : limits;
+        return limits;
     }
 
     @Override
@@ -250,7 +239,9 @@ public final class Limits implements OrderCheck {
         Amounts amounts = instruments.amounts(order.instrumentId);
         for (LimitKind kind : KINDS) {
             LimitSet set = own != null && own.get(kind) != null ? own : sets.general;
-            if (set != null && set.get(kind) != null && set.refuses(kind, order, asked, amounts, message, nowNs)) {
+            if (set != null
+                    && set.get(kind) != null
+                    && set.refuses(kind, order, asked, amounts, message, clock.nowNs)) {
                 return true;
             }
         }
@@ -274,17 +265,14 @@ public final class Limits implements OrderCheck {
     /** An order has ended without a fill. */
     public void ended(int order, long previousOpen) {
         if (!isEmpty) {
-            countWhole(limitsOf(order), order, previousOpen, -1);
+            end(order, previousOpen);
         }
     }
 
-    /** Adds a whole order at the price at which it is counted, or takes it off. The limits may be null. */
-    private void countWhole(OrderLimits limits, int order, long open, int sign) {
+    private void end(int order, long previousOpen) {
+        OrderLimits limits = limitsOf(order);
         if (limits != null) {
-            Amounts amounts = instruments.amounts(orders.instrumentId(order));
-            long value = amounts.value(prices[order], open);
-            limits.count(
-                    orders.sideIndex(order), orders.flags(order), sign, sign * amounts.quantity(open), sign * value);
+            limits.countWhole(orders.sideIndex(order), orders.flags(order), prices[order], previousOpen, -1);
         }
     }
 
@@ -298,9 +286,9 @@ public final class Limits implements OrderCheck {
     private void enter(int order) {
         OrderLimits limits = limitsOf(order);
         if (limits != null) {
-            findFirstPrice(order);
-            countWhole(limits, order, orders.leavesQty(order), 1);
-            limits.pay(message, nowNs);
+            limits.countWhole(
+                    orders.sideIndex(order), orders.flags(order), findFirstPrice(order), orders.leavesQty(order), 1);
+            limits.pay(message, clock.nowNs);
         }
     }
 
@@ -308,7 +296,7 @@ public final class Limits implements OrderCheck {
         OrderLimits limits = limitsOf(order);
         if (limits != null) {
             count(limits, order, previousOpen);
-            limits.pay(message, nowNs);
+            limits.pay(message, clock.nowNs);
         }
     }
 
@@ -322,7 +310,7 @@ public final class Limits implements OrderCheck {
 
     /** Counts the change since the order was counted last, and notes its price. */
     private void count(OrderLimits limits, int order, long previousOpen, long price) {
-        Amounts amounts = instruments.amounts(orders.instrumentId(order));
+        Amounts amounts = limits.amounts();
         long open = orders.leavesQty(order);
         long quantity = amounts.quantity(open) - amounts.quantity(previousOpen);
         long value = amounts.value(price, open) - amounts.value(prices[order], previousOpen);
@@ -330,10 +318,11 @@ public final class Limits implements OrderCheck {
         limits.count(orders.sideIndex(order), orders.flags(order), open == 0 ? -1 : 0, quantity, value);
     }
 
-    private void findFirstPrice(int order) {
+    private long findFirstPrice(int order) {
         makeRoom(order);
         long own = ownPrice(order);
         prices[order] = own == Orders.NO_PRICE ? instruments.lastPriceSize(orders.instrumentId(order)) : Math.abs(own);
+        return prices[order];
     }
 
     private void makeRoom(int order) {
@@ -362,9 +351,9 @@ public final class Limits implements OrderCheck {
     private void traded(int order, long price, long units) {
         OrderLimits limits = limitsOf(order);
         if (limits != null) {
-            Amounts amounts = instruments.amounts(orders.instrumentId(order));
+            Amounts amounts = limits.amounts();
             count(limits, order, orders.leavesQty(order) + units);
-            limits.traded(orders.sideIndex(order), amounts.quantity(units), amounts.value(price, units), nowNs);
+            limits.traded(orders.sideIndex(order), amounts.quantity(units), amounts.value(price, units), clock.nowNs);
         }
     }
 

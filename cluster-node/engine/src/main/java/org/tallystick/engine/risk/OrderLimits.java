@@ -1,58 +1,89 @@
 package org.tallystick.engine.risk;
 
+import org.tallystick.codecs.types.LimitKind;
+import org.tallystick.engine.request.NewOrder;
+
 /**
  * The sets in which the orders of one account, session and instrument count. A participant keeps those of its latest order,
- * because the next is often of the same kind. Changes of the open orders are then added up here, and compared with the
- * least room that any set has. So an order costs about the same however many sets there are. The sets get the changes when
- * another order needs them, or when somebody reads them.
+ * because the next is often of the same kind. Small changes are then added up here, and compared with the least room that any
+ * set has. So an order costs about the same however many sets there are. The sets get the sums when another order needs them,
+ * or when somebody reads them. No result depends on when that is.
  */
 final class OrderLimits {
     private static final int MOST_SETS = 6;
 
-    /** So many changes of at most {@link Amounts#MOST} / 4,096 cannot add up to an overflow. */
+    // So many changes of such amounts cannot add up to an overflow.
     private static final int MOST_PENDING = 1 << 10;
+    private static final long SMALL = Amounts.MOST >> 13;
 
-    private static final long MOST_PENDING_AMOUNT = Amounts.MOST >> 12;
+    /** What is pending on one side, and the room that the side had before. */
+    private static final class OfSide {
+        long quantity;
+        long value;
+        long traded;
+        long quantityRoom;
+        long valueRoom;
+    }
 
     private final LimitSet[] sets = new LimitSet[MOST_SETS];
-    private final OrderUse pending = new OrderUse();
+    private final LimitSet[] withRate = new LimitSet[MOST_SETS];
+    private final OfSide[] sides = {new OfSide(), new OfSide()};
+    private final OrderUse use = new OrderUse();
     private final LimitRoom room = new LimitRoom();
+    private Amounts amounts;
     private int count;
-    private int pendingCount;
-    private boolean isRoomKnown;
+    private int rateCount;
     private int accountId;
     private int sessionId;
     private int instrumentId;
+
+    private int pendingCount;
+    private long orders;
+    private long tradedValue;
+
+    /** Open and traded together, on both sides. */
+    private long dayQuantity;
+
+    private long dayValue;
+
+    private boolean isRoomKnown;
+
+    /** Negative where a set may have no token left. */
+    private long tokens;
 
     boolean isFor(int account, int session, int instrument) {
         return (account ^ accountId | session ^ sessionId | instrument ^ instrumentId) == 0;
     }
 
-    void take(
-            int account,
-            int session,
-            int instrument,
-            LimitTable.Sets participant,
-            LimitTable.Sets ofAccount,
-            LimitTable.Sets ofSession) {
+    /** Begins with other orders. The sets of their owners are to be added. */
+    void begin(int account, int session, int instrument, Amounts ofInstrument) {
         settle();
         accountId = account;
         sessionId = session;
         instrumentId = instrument;
+        amounts = ofInstrument;
         count = 0;
-        add(participant);
-        add(ofAccount);
-        add(ofSession);
+        rateCount = 0;
     }
 
-    private void add(LimitTable.Sets owner) {
-        if (owner != null && owner.general != null) {
-            sets[count++] = owner.general;
+    void add(LimitTable.Sets owner) {
+        if (owner != null) {
+            add(owner.general);
+            add(owner.of(instrumentId));
         }
-        LimitSet own = owner == null ? null : owner.of(instrumentId);
-        if (own != null) {
-            sets[count++] = own;
+    }
+
+    private void add(LimitSet set) {
+        if (set != null) {
+            sets[count++] = set;
         }
+        if (set != null && set.get(LimitKind.MESSAGE_RATE) != null) {
+            withRate[rateCount++] = set;
+        }
+    }
+
+    Amounts amounts() {
+        return amounts;
     }
 
     /** Settles, and is for no order any more: no account has the id 0. */
@@ -62,60 +93,132 @@ final class OrderLimits {
     }
 
     /** Gives the sets what is pending. */
-    void settle() {
-        for (int i = 0; pendingCount > 0 && i < count; i++) {
-            sets[i].add(pending);
-        }
-        pending.clear();
-        pendingCount = 0;
+    private void settle() {
         isRoomKnown = false;
-    }
-
-    /** Passes most orders that are not marked short. The added amounts are less than the order's own in a replace. */
-    boolean certainlyAllow(int side, long quantity, long value, long orders, long addedQuantity, long addedValue) {
-        if (!isRoomKnown) {
-            findRoom();
+        if (pendingCount == 0) {
+            return;
         }
-        return room.holds(quantity, value)
-                && room.holds(pending, side, orders, addedQuantity, addedValue)
-                && haveTokens();
+        use.clear();
+        use.add(0, 0, orders, sides[0].quantity, sides[0].value);
+        use.add(1, 0, 0, sides[1].quantity, sides[1].value);
+        for (int i = 0; i < count; i++) {
+            sets[i].add(use);
+            sets[i].addTrades(sides[0].traded, sides[1].traded, tradedValue);
+        }
+        for (OfSide side : sides) {
+            side.quantity = 0;
+            side.value = 0;
+            side.traded = 0;
+        }
+        pendingCount = 0;
+        orders = 0;
+        tradedValue = 0;
+        dayQuantity = 0;
+        dayValue = 0;
     }
 
     private void findRoom() {
+        settle();
         room.clear();
+        tokens = 0;
         for (int i = 0; i < count; i++) {
             sets[i].narrow(room);
+            tokens |= sets[i].tokensAfterOne();
         }
+        sides[0].quantityRoom = room.buyQuantity;
+        sides[0].valueRoom = room.buyValue;
+        sides[1].quantityRoom = Math.min(room.sellQuantity, room.longSales);
+        sides[1].valueRoom = room.sellValue;
         isRoomKnown = true;
     }
 
-    private boolean haveTokens() {
-        long left = 0;
-        for (int i = 0; i < count; i++) {
-            left |= sets[i].tokensAfterOne();
+    /** Passes most orders that are not marked short. A replace counts as one more order, which only makes it less certain. */
+    boolean certainlyAllow(int side, long price, long units) {
+        if (!isRoomKnown) {
+            findRoom();
         }
-        return left >= 0;
+        long quantity = amounts.quantity(units);
+        long value = amounts.value(price, units);
+        return (leftOf(sides[side], quantity, value) | leftOfOrder(quantity, value) | leftOfDay(quantity, value)) >= 0;
     }
 
-    void count(int side, int flags, long orders, long quantity, long value) {
-        boolean isSmall = Math.abs(quantity) + Math.abs(value) < MOST_PENDING_AMOUNT;
-        if (!isSmall || pendingCount == MOST_PENDING) {
-            settle();
+    /** A sale that has traded still takes the room of a holding. */
+    private static long leftOf(OfSide side, long quantity, long value) {
+        return side.quantityRoom - side.quantity - side.traded - quantity | side.valueRoom - side.value - value;
+    }
+
+    private long leftOfOrder(long quantity, long value) {
+        return room.orderQuantity - quantity | room.orderValue - value | room.orders - orders - 1 | tokens;
+    }
+
+    private long leftOfDay(long quantity, long value) {
+        return room.dayQuantity - dayQuantity - quantity | room.dayValue - dayValue - value;
+    }
+
+    /** Adds a whole order at the price at which it is counted, or takes it off. */
+    void countWhole(int side, int flags, long price, long units, int sign) {
+        count(side, flags, sign, sign * amounts.quantity(units), sign * amounts.value(price, units));
+    }
+
+    void count(int side, int flags, long moreOrders, long quantity, long value) {
+        if (mayWait(quantity, value) && (flags & NewOrder.SHORT_SALE) == 0) {
+            addUp(sides[side], moreOrders, quantity, value);
+        } else {
+            countAtOnce(side, flags, moreOrders, quantity, value);
         }
-        pending.add(side, flags, orders, quantity, value);
-        pendingCount = isSmall ? pendingCount + 1 : MOST_PENDING;
+    }
+
+    private boolean mayWait(long quantity, long value) {
+        return (quantity + SMALL | value + SMALL) >>> 1 < SMALL && pendingCount < MOST_PENDING;
+    }
+
+    private void addUp(OfSide side, long moreOrders, long quantity, long value) {
+        pendingCount++;
+        orders += moreOrders;
+        side.quantity += quantity;
+        side.value += value;
+        dayQuantity += quantity;
+        dayValue += value;
+    }
+
+    private void countAtOnce(int side, int flags, long moreOrders, long quantity, long value) {
+        settle();
+        use.clear();
+        use.add(side, flags, moreOrders, quantity, value);
+        for (int i = 0; i < count; i++) {
+            sets[i].add(use);
+        }
     }
 
     void pay(long message, long nowNs) {
-        for (int i = 0; i < count; i++) {
-            sets[i].pay(message, nowNs);
+        long left = 0;
+        for (int i = 0; i < rateCount; i++) {
+            left |= withRate[i].pay(message, nowNs);
         }
+        tokens = left;
     }
 
     void traded(int side, long quantity, long value, long nowNs) {
-        for (int i = 0; i < count; i++) {
-            sets[i].traded(side, quantity, value, nowNs);
+        if (isRoomKnown && nowNs < room.sumsTradesUntilNs && mayWait(quantity, value)) {
+            addTrade(sides[side], quantity, value);
+        } else {
+            tradeAtOnce(side, quantity, value, nowNs);
         }
-        room.traded(side, quantity, value);
+    }
+
+    private void addTrade(OfSide side, long quantity, long value) {
+        pendingCount++;
+        side.traded += quantity;
+        tradedValue += value;
+        dayQuantity += quantity;
+        dayValue += value;
+    }
+
+    private void tradeAtOnce(int side, long quantity, long value, long nowNs) {
+        settle();
+        for (int i = 0; i < count; i++) {
+            sets[i].beginDay(nowNs);
+            sets[i].addTrades(side == 0 ? quantity : 0, side * quantity, value);
+        }
     }
 }

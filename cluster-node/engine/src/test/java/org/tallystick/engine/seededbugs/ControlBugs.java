@@ -36,9 +36,9 @@ final class ControlBugs {
     private static void addLimits(List<SeededBug> bugs) {
         bug(bugs, "a limit refuses what just reaches it")
                 .in("risk/LimitSet.java", "asked > most &&", "asked >= most &&");
-        bug(bugs, "trades do not lower the room that the short check knows")
+        bug(bugs, "trades that were added up are lost")
                 .fromSeed(72)
-                .in("risk/OrderLimits.java", "room.traded(side, quantity, value);", "");
+                .in("risk/OrderLimits.java", "side.traded += quantity;", "");
         bug(bugs, "the general limit beats the instrument's")
                 .fromSeed(5)
                 .in(
@@ -54,7 +54,7 @@ final class ControlBugs {
         bug(bugs, "a new day keeps the traded value").fromSeed(29).in("risk/LimitSet.java", "dayValue = 0;", "");
         bug(bugs, "each side of a mass quote takes a token")
                 .fromSeed(12)
-                .in("risk/LimitSet.java", "&& message != paidMessage", "");
+                .in("risk/LimitSet.java", "if (message != paidMessage) {", "if (true) {");
         bug(bugs, "a bust leaves the holding")
                 .fromSeed(95)
                 .in("market/Controls.java", "live.limits().busted(trade);", "");
