@@ -83,7 +83,6 @@ final class MarketBook implements BenchedBook, AccountOwners {
 
     /** Says which instrument the orders from now on are for. */
     void instrument(int instrument) {
-
         change.instrumentId = instrument;
     }
 

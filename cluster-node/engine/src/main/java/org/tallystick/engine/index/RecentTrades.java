@@ -99,7 +99,6 @@ public final class RecentTrades {
         nextRow = row + 1 & capacity - 1;
         count = Math.min(count + 1, capacity);
         lastId = tradeId;
-
         return row;
     }
 

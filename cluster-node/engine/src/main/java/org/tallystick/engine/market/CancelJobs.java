@@ -191,6 +191,14 @@ public final class CancelJobs {
     /** Called before an order that was live is freed. */
     void onRetire(int order) {
         if (count > 0) {
+            countEnd(order);
+        }
+    }
+
+    private void countEnd(int order) {
+        if (count == 1 && running != null && running.next == order) {
+            countEnd(running, order);
+        } else {
             countEnd(byTarget.get(live.participantOf(order)), order);
             countEnd(byTarget.get(AccountOwners.ANY), order);
         }
@@ -198,14 +206,17 @@ public final class CancelJobs {
 
     private void countEnd(List<CancelJob> jobs, int order) {
         for (int i = 0; jobs != null && i < jobs.size(); i++) {
-            CancelJob job = jobs.get(i);
-            if (orders.orderId(order) < job.endOrderId && job.filter.matches(orders, order)) {
-                job.filter.cancelled += job.equals(running) ? 1 : 0;
-                job.filter.tooLate += job.equals(running) ? 0 : 1;
-            }
-            if (job.next == order) {
-                job.next = after(job, order);
-            }
+            countEnd(jobs.get(i), order);
+        }
+    }
+
+    private void countEnd(CancelJob job, int order) {
+        if (orders.orderId(order) < job.endOrderId && job.filter.matches(orders, order)) {
+            job.filter.cancelled += job.equals(running) ? 1 : 0;
+            job.filter.tooLate += job.equals(running) ? 0 : 1;
+        }
+        if (job.next == order) {
+            job.next = after(job, order);
         }
     }
 

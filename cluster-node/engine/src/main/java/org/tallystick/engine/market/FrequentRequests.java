@@ -22,7 +22,6 @@ final class FrequentRequests {
     private final OrderNames names;
     private final OrderIds byId;
     private final Executions executions;
-
     private final MarketEvents events;
     private final OrderText noText = new OrderText();
 
@@ -33,7 +32,6 @@ final class FrequentRequests {
         this.names = live.names();
         this.byId = live.byId();
         this.executions = executions;
-
         this.events = events;
     }
 

@@ -15,7 +15,6 @@ public final class PostTradeEffects {
     private final IdCounter tradeIds = new IdCounter();
     private final LinkedOrders links;
     private final MarketEvents events;
-
     private final Orders orders;
     private final Limits limits;
     private final RecentTrades recent = new RecentTrades(MessageLimits.MAX_RECENT_TRADES);
