@@ -19,9 +19,9 @@ import org.tallystick.codecs.types.TradingPhase;
 /** Phases, auctions and the orders for one of them: sections 3, 6 and 13 of the matching rules. */
 record ReferencePhases(ReferenceMarket market) {
     void change(Request.ChangePhase request) {
-        ReferenceInstrument instrument = ReferenceChecks.instrument(market, request.instrumentId());
         TradingPhase phase = request.phase();
         refuseIf(market.rulesVersion < 3 && phase.value() > TradingPhase.CLOSED.value(), RejectReason.BAD_ENUM);
+        ReferenceInstrument instrument = ReferenceChecks.instrument(market, request.instrumentId());
         refuseIf(instrument.expiring, RejectReason.WORK_PENDING);
         refuseIf(phase == TradingPhase.CONTINUOUS && instrument.isCrossedOrLocked(), RejectReason.BOOK_CROSSED);
         enter(instrument, phase, null, null);
