@@ -129,13 +129,13 @@ final class Executions {
     private boolean aggress(Instrument instrument, int taker) {
         boolean buy = orders.isBuy(taker);
         long price = orders.price(taker);
-        long limit = price != Instrument.NO_PRICE ? price : buy ? Long.MAX_VALUE : Long.MIN_VALUE;
+        long limit = price != Instrument.NO_PRICE ? price : buy ? Long.MAX_VALUE : -Long.MAX_VALUE;
         long furthest = instrument.protection() == null ? limit : furthestPrice(instrument, buy, limit);
         CancelReason ended = null;
         if (orders.timeInForce(taker) == TimeInForce.FOK || terms.has(taker, Term.MIN_QTY)) {
             ended = whyNotFillable(instrument.book(), taker, furthest, limit);
         }
-        if (ended == null) {
+        if (ended == null && furthest != Instrument.NO_PRICE) {
             ended = match(instrument, taker, buy, furthest);
         }
         if (orders.leavesQty(taker) == 0) {
@@ -154,7 +154,7 @@ final class Executions {
         return ended == null;
     }
 
-    /** The worst price at which an aggressor with this limit may trade within the bands. */
+    /** The worst price at which an aggressor with this limit may trade within the bands; {@link Instrument#NO_PRICE} for none. */
     private static long furthestPrice(Instrument instrument, boolean buy, long limit) {
         PriceProtection protection = instrument.protection();
         BookSide opposite = instrument.book().side(!buy);
@@ -167,9 +167,9 @@ final class Executions {
         long upper = hasReference ? protection.band(true) : protection.bandAround(best, true);
         // Where the best price is beyond the other edge, the aggressor may not even trade there.
         if (buy) {
-            return best < lower ? best - 1 : Math.min(limit, upper);
+            return best < lower ? Instrument.NO_PRICE : Math.min(limit, upper);
         }
-        return best > upper ? best + 1 : Math.max(limit, lower);
+        return best > upper ? Instrument.NO_PRICE : Math.max(limit, lower);
     }
 
     private CancelReason whyNotFillable(OrderBook book, int taker, long furthest, long limit) {

@@ -42,10 +42,9 @@ final class FillForecast {
         fillsLeft = maxFills;
         open = orders.leavesQty(taker);
         missing = isWhole ? open : Math.min(open, terms.get(taker, Term.MIN_QTY));
-        int level = side.holds(missing, limit) ? side.best() : Levels.NONE;
+        int level = limit != Instrument.NO_PRICE && side.holds(missing, limit) ? side.best() : Levels.NONE;
         for (; goesOn() && level != Levels.NONE && side.isWithin(limit, side.price(level)); level = side.worse(level)) {
             icebergs.clear();
-
             for (int maker = book.levels().head(level); goesOn() && maker != Orders.NONE; maker = orders.next(maker)) {
                 if (left(maker) > 0) {
                     meet(taker, maker);

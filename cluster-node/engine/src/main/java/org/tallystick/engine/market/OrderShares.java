@@ -127,7 +127,8 @@ final class OrderShares {
                 .forEach(side -> side.forEachOrder(order -> {
                     int key = live.participantOf(order) * KINDS;
                     counts.byKey.incrementAndGet(key);
-                    EntryList list = orders.hasTerms(order) ? live.listOf(order) : null;
+                    // Asking for the list would add sides to an instrument that has none for special orders.
+                    EntryList list = instrument.special() != null && orders.hasTerms(order) ? live.listOf(order) : null;
                     if (list != null) {
                         counts.byKey.incrementAndGet(key + kindOf(instrument, list));
                     }

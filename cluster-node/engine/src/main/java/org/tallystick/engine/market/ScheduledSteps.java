@@ -98,7 +98,7 @@ final class ScheduledSteps {
         } else if (phase != instrument.phase() && !(opens && schedule.endsAuction())) {
             if (instrument.isCall() && (opens || phase == TradingPhase.CLOSED)
                     || opens && instrument.book().isCrossedOrLocked()) {
-                phases.uncrossWhole(instrument);
+                phases.uncrossBefore(instrument, phase);
             }
             phases.enter(instrument, phase, PhaseReason.SCHEDULE);
         }
@@ -113,7 +113,7 @@ final class ScheduledSteps {
             schedule.isProlonged = true;
         } else {
             PhaseReason reason = schedule.next.reason();
-            phases.uncrossWhole(instrument);
+            phases.uncrossBefore(instrument, TradingPhase.CONTINUOUS);
             phases.enter(instrument, TradingPhase.CONTINUOUS, reason);
         }
     }

@@ -29,6 +29,7 @@ public final class TradingPhases {
     private final Executions executions;
     private final Cancellations cancellations;
     private final Pegs pegs;
+    private final TrailingStops trailingStops;
     private final PendingWork work;
     private final Timetable timetable;
     private final MarketEvents events;
@@ -52,6 +53,7 @@ public final class TradingPhases {
         this.pegs = pegs;
         this.executions = executions;
         this.work = work;
+        trailingStops = new TrailingStops(live, executions);
         this.events = events;
     }
 
@@ -113,13 +115,14 @@ public final class TradingPhases {
         }
         boolean isClosing = instrument.phase() == TradingPhase.CLOSING_AUCTION;
         TradingPhase usual = isClosing ? TradingPhase.CLOSED : TradingPhase.CONTINUOUS;
-        uncrossWhole(instrument);
-        override(instrument, phase == TradingPhase.NULL_VAL ? usual : phase);
+        TradingPhase next = phase == TradingPhase.NULL_VAL ? usual : phase;
+        uncrossBefore(instrument, next);
+        override(instrument, next);
         return NONE;
     }
 
     /** Uncrosses until the book is not crossed: the cancels of linked orders may leave it so. */
-    void uncrossWhole(Instrument instrument) {
+    void uncrossBefore(Instrument instrument, TradingPhase next) {
         int searches = 0;
         do {
             if (searches < MOST_SEARCHES) {
@@ -129,6 +132,10 @@ public final class TradingPhases {
                 executions.uncross(instrument, instrument.book().asks().bestPrice());
             }
         } while (instrument.book().isCrossedOrLocked());
+        // A trailing stop that moved later could pass the expiry of day orders.
+        if (next == TradingPhase.CLOSED && instrument.special() != null) {
+            trailingStops.trail(instrument);
+        }
     }
 
     public void halt(Instrument instrument) {

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.LimitKind;
@@ -104,6 +105,55 @@ class RareFlowsTest {
                 command("ListRequest", Fields.of("").with("list", ListKind.LIMITS)));
 
         assertEquals(80_000, ((Event.Reported) events.get(0)).fields().number("used"));
+    }
+
+    @Test
+    void shouldExpireATrailingStopThatTheClosingAuctionMoves() {
+        StatedTerms trailing = StatedTerms.NONE
+                .with(StatedTerm.TRAIL_UNIT, TrailUnit.TICKS.value())
+                .with(StatedTerm.TRAIL_OFFSET, 2)
+                .with(StatedTerm.STOP_PRICE, 20);
+        List<Event> events = assertAlikeUnderNewestRules(
+                new Request.ChangePhase(1, TradingPhase.CLOSING_AUCTION),
+                order(1, Side.BUY, OrdType.LIMIT, 5L, StatedTerms.NONE),
+                order(2, Side.SELL, OrdType.LIMIT, 5L, StatedTerms.NONE),
+                order(2, Side.SELL, OrdType.LIMIT, 30L, StatedTerms.NONE),
+                order(1, Side.BUY, OrdType.STOP, null, StatedTerms.NONE.with(StatedTerm.STOP_PRICE, 10)),
+                new Request.New(1, 1, 1, 99, Side.BUY, OrdType.TRAILING_STOP, TimeInForce.DAY, null, 1, 0, trailing),
+                command("AuctionEndRequest", Fields.of("").with("instrumentId", 1)),
+                new Request.Timer());
+
+        assertEquals(99, ((Event.Expired) events.get(0)).order().clOrdId());
+    }
+
+    @Test
+    void shouldNotSellToABidAtTheGreatestPriceBeyondTheBand() {
+        Fields instrument = Fields.of("").with("instrumentId", 1);
+        List<Event> events = assertAlikeUnderNewestRules(
+                OPEN,
+                order(1, Side.BUY, OrdType.LIMIT, 5L, StatedTerms.NONE),
+                order(2, Side.SELL, OrdType.LIMIT, 5L, StatedTerms.NONE),
+                command("ProtectionRequest", instrument.with("dynamicBand", 100_000)),
+                order(1, Side.BUY, OrdType.LIMIT, Long.MAX_VALUE, StatedTerms.NONE),
+                order(2, Side.SELL, OrdType.LIMIT, 5L, StatedTerms.NONE));
+
+        assertEquals(CancelReason.PRICE_BAND, ((Event.Cancelled) events.get(1)).reason());
+    }
+
+    /** A replace gives the instrument its first order with terms. Then the call fills, and its orders are counted. */
+    @Test
+    void shouldCountTheSharesOfACallWithAnOrderThatGotItsTextLater() {
+        List<Request> requests = new ArrayList<>();
+        requests.add(new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION));
+        requests.add(order(1, Side.BUY, OrdType.LIMIT, 5L, StatedTerms.NONE));
+        requests.add(new Request.Change(
+                ChangeKind.REPLACE, 1, 1, 1, 1L, null, null, null, null, null, QuantityMeaning.OPEN, null, "", "A"));
+        for (int i = 0; i < 90; i++) {
+            requests.add(order(1, Side.BUY, OrdType.LIMIT, 5L, StatedTerms.NONE));
+        }
+        List<Event> events = assertAlikeUnderNewestRules(requests.toArray(Request[]::new));
+
+        assertEquals(RejectReason.BOUND_REACHED, ((Event.Rejected) events.get(0)).reason());
     }
 
     @Test
@@ -224,7 +274,7 @@ class RareFlowsTest {
     private static List<Event> assertAlikeUnderNewestRules(long maxWorkPerStep, Request... requests) {
         List<MarketTerms.Listing> two =
                 List.of(TERMS.listings().get(0), new MarketTerms.Listing(2, InstrumentKind.SPOT, 1, 1, 1, 100));
-        MarketTerms terms = new MarketTerms(two, 2, 0, 2, false, 100, 100, 100, maxWorkPerStep);
+        MarketTerms terms = new MarketTerms(two, 2, 0, 2, false, 1_000, 100, 100, maxWorkPerStep);
         Flow flow = new Flow(terms, true, List.of(requests)).underNewestRules();
         assertNull(RandomFlowsTest.comparison(true).run(flow));
         ReferenceExchange reference = Comparison.reference(flow);

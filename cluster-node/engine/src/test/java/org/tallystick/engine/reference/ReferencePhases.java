@@ -36,7 +36,6 @@ record ReferencePhases(ReferenceMarket market) {
             instrument.published = ReferenceAuction.NOTHING;
         }
         market.events.add(new Event.PhaseChanged(instrument.id, phase, instrument.phase));
-
         if (reason != null) {
             market.tell(Fields.of("cause").with("phaseReason", reason).with("triggerPrice", triggerPrice));
         }
@@ -62,14 +61,18 @@ record ReferencePhases(ReferenceMarket market) {
         }
     }
 
-    void parkPegs(ReferenceInstrument instrument) {
+    /** Answers how many pegs it parked. */
+    int parkPegs(ReferenceInstrument instrument) {
+        int parked = 0;
         for (ReferenceOrder peg : instrument.ofType(OrdType.PEGGED)) {
             if (instrument.isCall() && peg.standing == Standing.ACTIVE) {
                 instrument.takeOut(peg);
                 peg.price(null);
                 market.move(peg, Standing.PARKED, RestateReason.PARKED);
+                parked++;
             }
         }
+        return parked;
     }
 
     void expireDayOrders(ReferenceInstrument instrument) {
@@ -83,6 +86,9 @@ record ReferencePhases(ReferenceMarket market) {
         for (int count = 2; instrument.isCrossedOrLocked(); count++) {
             market.note(RareCase.SECOND_UNCROSS);
             uncross(instrument, count < 9 ? null : instrument.sells.firstKey());
+        }
+        if (next == TradingPhase.CLOSED) {
+            new ReferenceSettling(market, false).trail(instrument);
         }
         enter(instrument, next, reason, null);
     }

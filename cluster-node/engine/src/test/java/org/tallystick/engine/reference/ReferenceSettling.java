@@ -45,7 +45,7 @@ final class ReferenceSettling {
         do {
             runStops(instrument);
         } while (trail(instrument));
-        market.phases.parkPegs(instrument);
+        work -= market.phases.parkPegs(instrument);
         instrument.electedOrdersLeft =
                 isTrading(instrument) && !instrument.queue(Standing.ELECTED).isEmpty();
     }
@@ -107,7 +107,7 @@ final class ReferenceSettling {
     }
 
     /** Answers whether a trailing stop moved. */
-    private boolean trail(ReferenceInstrument instrument) {
+    boolean trail(ReferenceInstrument instrument) {
         boolean moved = false;
         for (ReferenceOrder stop : instrument.ofType(OrdType.TRAILING_STOP)) {
             stop.isJustWoken = false;
