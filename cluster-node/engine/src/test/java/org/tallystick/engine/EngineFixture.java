@@ -117,6 +117,7 @@ final class EngineFixture {
     long maxOpenOrders = 1_000_000;
     long maxFillsPerCommand = 1_000_000;
     long maxAuctionOrders = 1_000_000;
+    int maxInstruments = 100;
     long ringBytesPerSession = 8192;
     long ringBytesTotal = 1 << 20;
     int rulesVersion = 1;
@@ -208,7 +209,7 @@ final class EngineFixture {
                 .maxWorkPerStep(maxWorkPerStep)
                 .ringBytesPerSession(ringBytesPerSession)
                 .ringBytesTotal(ringBytesTotal)
-                .maxInstruments(100)
+                .maxInstruments(maxInstruments)
                 .maxParticipants(100)
                 .maxAccounts(100)
                 .maxSessions(maxSessions)
