@@ -65,7 +65,6 @@ final class CommandDispatcher {
     private final NewAlertDecoder newAlert = new NewAlertDecoder();
     private final AlertCancelRequestDecoder alertCancel = new AlertCancelRequestDecoder();
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
-
     private final MassQuote quote = new MassQuote(MessageLimits.MAX_QUOTES);
     private final Alert alert = new Alert();
     private final NewOrder[] bySide = NewOrder.bySide();

@@ -186,7 +186,6 @@ public final class ReportRing {
             return false;
         }
         resize((int) savedCapacity);
-
         oldestSeq = savedOldestSeq;
         nextSeq = savedOldestSeq;
         return true;
