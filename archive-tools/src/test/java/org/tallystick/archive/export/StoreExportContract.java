@@ -41,6 +41,8 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.schema.Name;
+import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.TradingPhase;
@@ -480,6 +482,32 @@ abstract class StoreExportContract {
                     connection,
                     "SELECT details FROM controls WHERE kind = 'SHARES_SET'",
                     "{\"reserve_percent\":12.5,\"guaranteed_percent\":2}");
+        }
+    }
+
+    @Test
+    void shouldResumeWithoutTheSessionsThatWereRemovedLongAgo() throws SQLException {
+        feed(new ProtectedDay(ClockMode.LOG).node, ExportOptions.ALL, Long.MAX_VALUE);
+        int oldest = 1_000_000;
+        boolean computesTime = address.startsWith("duckdb:");
+        String rows = "INSERT INTO %s, session_id, seq, participant_id, log_position, engine_time_ns"
+                + (computesTime ? ") SELECT '%s', i, i, 2, 0, 0" : ", engine_time) SELECT '%s', i, i, 2, 0, 0, now()")
+                + " FROM generate_series(" + oldest + ", " + (oldest + Names.MOST_REMOVED_SESSIONS) + ") AS g(i)";
+
+        try (RowStore store = RowStore.at(address)) {
+            store.open(ExportOptions.ALL);
+            try (Statement statement = store.connection().createStatement()) {
+                statement.execute(rows.formatted("sessions (name", "brief"));
+                statement.execute(rows.formatted("session_events (kind", "REMOVED"));
+            }
+            Names owners = store.owners();
+
+            assertEquals(1, owners.session(1).participantId(), "the operator's session was never removed");
+            assertEquals(Name.UNKNOWN, owners.session(oldest));
+            assertEquals(2, owners.session(oldest + 1).participantId());
+            owners.onSessionRemoved(1);
+            assertEquals(Name.UNKNOWN, owners.session(oldest + 1));
+            assertEquals(2, owners.session(oldest + 2).participantId());
         }
     }
 

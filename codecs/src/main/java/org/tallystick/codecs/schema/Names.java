@@ -67,12 +67,17 @@ public final class Names {
     public void follow(int templateId, DirectBuffer buffer, int offset) {
         learn(templateId, buffer, offset);
         if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {
-            removedSessions.addInt(new SessionRemovedDecoder()
+            onSessionRemoved(new SessionRemovedDecoder()
                     .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
                     .sessionId());
-            if (removedSessions.size() > MOST_REMOVED_SESSIONS) {
-                names.get(FieldKind.SESSION).remove(removedSessions.pollInt());
-            }
+        }
+    }
+
+    /** Forgets the session that was removed {@link #MOST_REMOVED_SESSIONS} before this one. */
+    public void onSessionRemoved(int sessionId) {
+        removedSessions.addInt(sessionId);
+        if (removedSessions.size() > MOST_REMOVED_SESSIONS) {
+            names.get(FieldKind.SESSION).remove(removedSessions.pollInt());
         }
     }
 

@@ -330,18 +330,30 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         }
     }
 
+    /** What a reader of the events knows at the checkpoint. Like that reader, it forgets sessions that were removed long ago. */
     public final Names owners() {
+        String query = """
+                WITH removals AS (
+                    SELECT session_id, row_number() OVER (ORDER BY seq DESC) AS age
+                    FROM session_events WHERE kind = 'REMOVED')
+                SELECT 1, account_id, participant_id, NULL, 0 AS age FROM accounts
+                UNION ALL SELECT 2, session_id, participant_id, NULL, coalesce(age, 0)
+                    FROM sessions LEFT JOIN removals USING (session_id) WHERE coalesce(age, 0) <= %s
+                UNION ALL SELECT 3, 0, 0, cluster_id, 0 FROM controls WHERE kind = 'GENESIS'
+                ORDER BY age DESC
+                """.formatted(Names.MOST_REMOVED_SESSIONS);
         Names names = new Names();
         working(() -> {
             try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery("SELECT 1, account_id, participant_id, NULL FROM accounts"
-                            + " UNION ALL SELECT 2, session_id, participant_id, NULL FROM sessions"
-                            + " UNION ALL SELECT 3, 0, 0, cluster_id FROM controls WHERE kind = 'GENESIS'")) {
+                    ResultSet row = statement.executeQuery(query)) {
                 while (row.next()) {
                     switch (row.getInt(1)) {
                         case 1 -> names.own(FieldKind.ACCOUNT, row.getInt(2), row.getInt(3));
                         case 2 -> names.own(FieldKind.SESSION, row.getInt(2), row.getInt(3));
                         default -> names.clusterId(bits(row.getString(4)));
+                    }
+                    if (row.getLong("age") > 0) {
+                        names.onSessionRemoved(row.getInt(2));
                     }
                 }
             }
