@@ -9,6 +9,8 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.tallystick.client.protection.NextPhase;
+import org.tallystick.codecs.EngineTime;
 
 /**
  * A JSON object on one line, in ASCII. Values of 64 bits and decimals become strings, so that no reader rounds them. It
@@ -28,6 +30,17 @@ public final class JsonFields {
     /** Leaves the field out where it is null. */
     public JsonFields optional(String name, Object value) {
         return value == null ? this : put(name, value);
+    }
+
+    /** Null where no phase is planned. */
+    public static JsonFields of(NextPhase next) {
+        return next == null
+                ? null
+                : new JsonFields()
+                        .put("phase", next.phase())
+                        .put("time", EngineTime.text(next.timeNs()))
+                        .put("latestTime", EngineTime.text(next.latestTimeNs()))
+                        .put("reason", next.reason());
     }
 
     public JsonFields error(String code, String message) {

@@ -51,19 +51,10 @@ record ProtectionView(Tradable instrument, Protection protection) {
     }
 
     JsonFields addTo(JsonFields json) {
-        NextPhase next = protection.nextPhase();
         return json.put(
                         "protection",
                         PriceProtection.Settings.NONE.equals(protection.settings()) ? null : settingsJson())
-                .put(
-                        "nextPhase",
-                        next == null
-                                ? null
-                                : new JsonFields()
-                                        .put("phase", next.phase())
-                                        .put("time", EngineTime.text(next.timeNs()))
-                                        .put("latestTime", EngineTime.text(next.latestTimeNs()))
-                                        .put("reason", next.reason()))
+                .put("nextPhase", JsonFields.of(protection.nextPhase()))
                 .put("calendar", hasCalendar() ? protection.calendar() : null)
                 .put(
                         "calendarEnd",

@@ -122,15 +122,7 @@ record BookPicture(
                         ownOutside.stream().map(ReportFormatter::number).toList())
                 .optional("bands", json(bands))
                 .optional("collar", json(collar))
-                .optional(
-                        "nextPhase",
-                        next == null
-                                ? null
-                                : new JsonFields()
-                                        .put("phase", next.phase())
-                                        .put("time", EngineTime.text(next.timeNs()))
-                                        .put("latestTime", EngineTime.text(next.latestTimeNs()))
-                                        .put("reason", next.reason()));
+                .optional("nextPhase", JsonFields.of(next));
     }
 
     private JsonFields json(Range range) {
