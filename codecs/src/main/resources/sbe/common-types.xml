@@ -158,6 +158,7 @@
         <validValue name="INSTRUMENTS">6</validValue>
         <validValue name="CONTROLS">7</validValue>
         <validValue name="BLOCKS">8</validValue>
+        <validValue name="MONEY" sinceVersion="2">9</validValue>
     </enum>
     <enum name="CancelReason" encodingType="uint8" description="Why an order ended without being filled">
         <validValue name="REQUESTED" description="Its owner cancelled it">1</validValue>
@@ -176,6 +177,11 @@
         <validValue name="PRICE_BAND" description="It would have traded outside the price band" sinceVersion="2">14</validValue>
         <validValue name="KILLED" description="Its participant, account or session was killed" sinceVersion="2">15</validValue>
         <validValue name="QUOTE_REPLACED" description="A newer quote of its account took its place" sinceVersion="2">16</validValue>
+        <validValue name="INSUFFICIENT_FUNDS" description="Its account lacks the money for it" sinceVersion="2">17</validValue>
+        <validValue name="CLOSE_OUT" description="The position of its account was closed out" sinceVersion="2">18</validValue>
+        <validValue name="NOT_REDUCING" description="A reduce-only order found no opposite position" sinceVersion="2">19</validValue>
+        <validValue name="POSITION_BOUND" description="A bound of positions or balances is reached" sinceVersion="2">20</validValue>
+        <validValue name="FINAL_PRICE" description="Its instrument expired" sinceVersion="2">21</validValue>
     </enum>
     <enum name="RejectReason" encodingType="uint8" description="Why something was refused; one list for all messages">
         <validValue name="NONE" description="Not refused">0</validValue>
@@ -276,6 +282,13 @@
         <validValue name="STEPS_OVERLAP" description="A step does not come after the one before it and its random end" sinceVersion="2">137</validValue>
         <validValue name="NO_NEXT_STEP" description="The instrument has no scheduled step left" sinceVersion="2">138</validValue>
         <validValue name="SESSION_IN_USE" description="The session is attached, has live orders or alerts, or is part of unfinished work" sinceVersion="2">139</validValue>
+
+        <validValue name="INSUFFICIENT_FUNDS" description="The available money is not enough" sinceVersion="2">140</validValue>
+        <validValue name="NOT_REDUCING" description="A reduce-only order finds no opposite position" sinceVersion="2">141</validValue>
+        <validValue name="EXPIRED" description="The instrument has had its final price" sinceVersion="2">142</validValue>
+        <validValue name="UNKNOWN_ASSET" description="No asset has this id" sinceVersion="2">143</validValue>
+        <validValue name="FRACTIONAL_VALUE" description="A lot at one tick, or a lot, is no whole number of the smallest unit of its asset" sinceVersion="2">144</validValue>
+        <validValue name="BAD_TIERS" description="Margin tiers begin at 0 and ascend, each with 0 &lt; maintenance &lt; initial &lt;= 1,000,000" sinceVersion="2">145</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -359,6 +372,10 @@
         <validValue name="PROTECTIONS" description="Collar, bands and next phase of the instruments that have any" sinceVersion="2">10</validValue>
         <validValue name="SCHEDULE" description="The steps that one instrument has ahead" sinceVersion="2">11</validValue>
         <validValue name="SESSIONS" description="Sessions of its participant, or of all whom it may see" sinceVersion="2">12</validValue>
+        <validValue name="ASSETS" sinceVersion="2">13</validValue>
+        <validValue name="CLEARING" description="Terms, mark and pool of the instruments that are cleared" sinceVersion="2">14</validValue>
+        <validValue name="BALANCES" description="Of its participant's accounts, or of all that it may see" sinceVersion="2">15</validValue>
+        <validValue name="POSITIONS" description="Of its participant's accounts, or of all that it may see" sinceVersion="2">16</validValue>
     </enum>
     <composite name="alertState" description="A price alert">
         <ref name="alertId" type="Sequence" description="Given by the exchange"/>
@@ -446,11 +463,84 @@
         <validValue name="ORDER_ID">1</validValue>
         <validValue name="CL_ORD_ID">2</validValue>
     </enum>
-    <composite name="refusal" description="What a limit, a block or a collar says of an order that it refuses; all null otherwise">
+    <composite name="refusal" description="What a limit, a block, a collar or the check of money says of an order that it refuses; all null otherwise">
         <ref name="limitValue" type="OptionalDecimal" description="What the limit allows"/>
         <ref name="limitAsked" type="OptionalDecimal" description="What the order would have made of it; saturates above 10^14"/>
         <ref name="collarPrice" type="OptionalPrice" description="The furthest price that the collar allows"/>
+        <ref name="shortfall" type="OptionalAmount" description="The money that is missing; saturates at 2^63 - 1"/>
+        <ref name="assetId" type="OptionalId" description="The asset that is missing"/>
         <ref name="limitKind" type="LimitKind"/>
         <ref name="limitScope" type="Scope" description="Whose limit or block it is"/>
+    </composite>
+
+    <type name="Amount" primitiveType="int64" description="Money in the smallest unit of its asset: the one that the message names, or else the quote asset of its instrument"/>
+    <type name="OptionalAmount" primitiveType="int64" presence="optional" description="As Amount; absent where it does not apply"/>
+    <type name="WideAmount" primitiveType="uint8" length="32" description="As Amount, in 256 bits of two's complement, the lowest byte first"/>
+    <type name="WideQuantity" primitiveType="uint8" length="32" description="As Quantity, in 256 bits of two's complement, the lowest byte first"/>
+    <type name="Ppm" primitiveType="int32" description="A rate in parts per million"/>
+    <type name="OptionalPpm" primitiveType="int32" presence="optional" description="As Ppm; absent where it does not apply"/>
+    <type name="OptionalRate" primitiveType="int64" presence="optional" description="A signed fraction with nine decimals: 100000 stands for 0.0001"/>
+    <type name="OptionalNumber" primitiveType="int64" presence="optional" description="Any number; its field says what it means"/>
+    <enum name="ClearingKind" encodingType="uint8" description="How the trades of an instrument are cleared">
+        <validValue name="SPOT" description="The base asset is exchanged for the quote asset">1</validValue>
+        <validValue name="FUTURE" description="Trades change positions, which marks settle">2</validValue>
+        <validValue name="PERPETUAL" description="As FUTURE, with funding">3</validValue>
+    </enum>
+    <enum name="LedgerAccount" encodingType="uint8" description="Where the money of an asset is">
+        <validValue name="CASH" description="Of an account">1</validValue>
+        <validValue name="HOLD" description="Of an account, for its spot orders">2</validValue>
+        <validValue name="FEES">3</validValue>
+        <validValue name="COMMON_POOL" description="Insures all derivatives of the asset">4</validValue>
+        <validValue name="POOL" description="Insures one derivative">5</validValue>
+        <validValue name="SETTLEMENT" description="Empty between runs">6</validValue>
+        <validValue name="OUTSIDE" description="Negative: what came in, less what went out">7</validValue>
+    </enum>
+    <enum name="TransferKind" encodingType="uint8" description="Why money moves">
+        <validValue name="DEPOSIT">1</validValue>
+        <validValue name="WITHDRAWAL">2</validValue>
+        <validValue name="TRANSFER" description="Between two accounts of one participant">3</validValue>
+        <validValue name="INSURANCE" description="From outside into a pool">4</validValue>
+        <validValue name="PAYOUT" description="Out of the fees or a pool">5</validValue>
+        <validValue name="HOLD" description="An order holds it">6</validValue>
+        <validValue name="RELEASE" description="An order holds it no longer">7</validValue>
+        <validValue name="TRADE" description="The quantity or the value of a spot trade">8</validValue>
+        <validValue name="FEE">9</validValue>
+        <validValue name="REBATE">10</validValue>
+        <validValue name="BUST" description="What a busted trade had moved goes back">11</validValue>
+        <validValue name="SETTLEMENT" description="A loss or a gain of a run">12</validValue>
+        <validValue name="FUNDING" description="The same in a run with funding, which it includes">13</validValue>
+        <validValue name="COVER" description="A pool adds what the losers of a run did not pay">14</validValue>
+        <validValue name="SURPLUS" description="What a run has left">15</validValue>
+        <validValue name="CLOSE_OUT" description="The backing of a position that was closed out">16</validValue>
+        <validValue name="POOL_MERGE" description="The pool of an expired derivative joins the common pool">17</validValue>
+    </enum>
+    <enum name="MarkKind" encodingType="uint8" description="What starts a run">
+        <validValue name="GIVEN">1</validValue>
+        <validValue name="COMPUTED" description="The median, on request">2</validValue>
+        <validValue name="TIMED" description="The median, after the interval">3</validValue>
+        <validValue name="FUNDING" description="At the present mark">4</validValue>
+        <validValue name="FINAL" description="The instrument expires">5</validValue>
+    </enum>
+    <enum name="PositionCause" encodingType="uint8" description="Why a position changes">
+        <validValue name="TRADE">1</validValue>
+        <validValue name="BUST">2</validValue>
+        <validValue name="CLOSE_OUT">3</validValue>
+        <validValue name="EXPIRY">4</validValue>
+    </enum>
+    <enum name="PayoutSource" encodingType="uint8" description="Which money of the exchange is taken out">
+        <validValue name="FEES">1</validValue>
+        <validValue name="POOL" description="Of a derivative, or the common pool of an asset">2</validValue>
+    </enum>
+    <composite name="clearingTerms" description="How an instrument is cleared, but for its margin tiers">
+        <ref name="multiplier" type="Bound" description="Its digits; 1 for spot"/>
+        <ref name="markIntervalMs" type="OptionalId" description="Time from a run to the next timed mark; absent: no timed marks"/>
+        <ref name="quoteAssetId" type="Id"/>
+        <ref name="baseAssetId" type="OptionalId" description="Spot only"/>
+        <ref name="makerFeePpm" type="Ppm" description="Negative for a rebate"/>
+        <ref name="takerFeePpm" type="Ppm"/>
+        <ref name="houseRangePpm" type="OptionalPpm" description="How far from the mark the house trades; absent: the maintenance rate of the first tier"/>
+        <ref name="maxPositions" type="OptionalId" description="Most accounts with a position, an unsettled amount or a counted order; absent: 131,072"/>
+        <type name="multiplierDecimals" primitiveType="uint8" description="How many of the multiplier's digits are decimals, 0 to 18"/>
+        <ref name="clearingKind" type="ClearingKind"/>
     </composite>
 </types>

@@ -203,6 +203,8 @@
         <field name="buyClOrdText" id="5203" type="ClOrdText" sinceVersion="1"/>
         <field name="sellClOrdText" id="5204" type="ClOrdText" sinceVersion="1"/>
         <field name="selfTrade" id="5205" type="uint8" sinceVersion="1" description="1: both orders of the trade have one owner"/>
+        <field name="buyFee" id="5837" type="OptionalAmount" sinceVersion="2" description="What the buy paid, negative for a rebate. Both fees are absent where both are 0"/>
+        <field name="sellFee" id="5838" type="OptionalAmount" sinceVersion="2"/>
     </sbe:message>
     <sbe:message name="TradeBusted" id="21" sinceVersion="2" description="An operator cancelled a trade; books and orders stay as they are">
         <field name="tradeId" id="1003" type="OrderId"/>
@@ -229,6 +231,17 @@
         <field name="volume" id="5065" type="Quantity"/>
         <field name="tradeCount" id="5112" type="Count"/>
         <field name="instrumentId" id="48" type="Id"/>
+    </sbe:message>
+    <sbe:message name="MarkSet" id="32" sinceVersion="2" description="A derivative has a mark, and a run begins">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="markKind" id="5839" type="MarkKind"/>
+        <field name="rate" id="5811" type="OptionalRate" description="Of funding, where it was given"/>
+        <field name="fundingPerLot" id="5840" type="WideAmount" description="What a long lot owes and a short lot is due; 0 without funding"/>
+    </sbe:message>
+    <sbe:message name="IndexSet" id="33" sinceVersion="2" description="A perpetual has an index price">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price"/>
     </sbe:message>
 
     <!-- Topic INSTRUMENTS -->
@@ -292,6 +305,20 @@
         <field name="nextPhase" id="5660" type="TradingPhase" presence="optional"/>
         <field name="phaseReason" id="5661" type="PhaseReason" presence="optional"/>
     </sbe:message>
+    <sbe:message name="AssetDefined" id="48" sinceVersion="2" description="Its id and its symbol are those of no instrument">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="decimals" id="5804" type="uint8"/>
+        <field name="symbol" id="55" type="Symbol"/>
+    </sbe:message>
+    <sbe:message name="ClearingSet" id="49" sinceVersion="2" description="Follows the InstrumentDefined of an instrument that is cleared">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="clearing" id="5805" type="clearingTerms"/>
+        <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
+            <field name="fromValue" id="5800" type="Amount"/>
+            <field name="initialPpm" id="5801" type="Ppm"/>
+            <field name="maintenancePpm" id="5802" type="Ppm"/>
+        </group>
+    </sbe:message>
 
     <!-- Topic ACCOUNTS -->
     <sbe:message name="ParticipantDefined" id="50">
@@ -342,6 +369,11 @@
         <field name="accountId" id="1" type="OptionalId"/>
         <field name="targetSessionId" id="5621" type="OptionalId"/>
         <field name="status" id="5651" type="TraderStatus"/>
+    </sbe:message>
+    <sbe:message name="FeeRatesSet" id="57" sinceVersion="2" description="A participant's own fee rates; an absent one is the instrument's">
+        <field name="participantId" id="453" type="Id"/>
+        <field name="makerFeePpm" id="5812" type="OptionalPpm"/>
+        <field name="takerFeePpm" id="5813" type="OptionalPpm"/>
     </sbe:message>
 
     <!-- Topic SESSIONS -->
@@ -425,6 +457,7 @@
         <field name="refTemplateId" id="372" type="Id"/>
         <field name="reason" id="5006" type="RejectReason"/>
         <field name="badField" id="5231" type="OptionalName" sinceVersion="2" description="The field for which a command of schema version 2 was refused"/>
+        <field name="badFieldBound" id="5815" type="OptionalNumber" sinceVersion="2" description="In the unit of that field: the most that it may be, the tick that it is off, or the tier that it must exceed"/>
     </sbe:message>
     <sbe:message name="HashReported" id="72" description="Answer to a HashRequest: the state before this event">
         <field name="marketHash" id="5062" type="Hash64"/>
@@ -461,5 +494,70 @@
         <field name="reported" id="5135" type="int32" description="Members that stated a hash"/>
         <field name="hashes" id="5136" type="int32" description="Different hashes that they stated"/>
         <field name="memberCount" id="5133" type="int32" description="Members of the cluster"/>
+    </sbe:message>
+
+    <!-- Topic MONEY -->
+    <sbe:message name="TransferBooked" id="90" sinceVersion="2" description="Money moved from one ledger account to another">
+        <field name="amount" id="5807" type="Amount" description="1 or more"/>
+        <field name="fromBalance" id="5841" type="Amount" description="What the ledger account that paid has afterwards"/>
+        <field name="toBalance" id="5842" type="Amount"/>
+        <field name="causeId" id="5843" type="OptionalNumber" description="HOLD, RELEASE: the order. TRADE, FEE, REBATE, BUST: the trade. Else the command's reference, if any"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="fromAccountId" id="5844" type="OptionalId" description="With CASH and HOLD"/>
+        <field name="toAccountId" id="5809" type="OptionalId"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="Of the order, the trade, the run or the POOL"/>
+        <field name="fromLedger" id="5845" type="LedgerAccount"/>
+        <field name="toLedger" id="5846" type="LedgerAccount"/>
+        <field name="transferKind" id="5847" type="TransferKind"/>
+    </sbe:message>
+    <sbe:message name="PositionChanged" id="91" sinceVersion="2" description="A position as it stands after a change. A run sets each settled value to the value at its mark, without this event">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="int32" description="0 for the house"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="tradeId" id="1003" type="OptionalOrderId" description="With TRADE and BUST"/>
+        <field name="positionCause" id="5848" type="PositionCause"/>
+        <field name="change" id="5849" type="WideQuantity" description="Negative for a sale"/>
+        <field name="position" id="5828" type="WideQuantity"/>
+        <field name="settledValue" id="5850" type="WideAmount" description="The value at the mark less this is unsettled"/>
+        <field name="cost" id="5831" type="WideAmount" description="The value at the mark less this is the unrealised profit"/>
+    </sbe:message>
+    <sbe:message name="LossUnpaid" id="92" sinceVersion="2" description="A loser of a run had less cash than it owed">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="due" id="5851" type="WideAmount"/>
+        <field name="paid" id="5852" type="Amount"/>
+    </sbe:message>
+    <sbe:message name="HaircutApplied" id="93" sinceVersion="2" description="A winner of a run got less than it was due">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="due" id="5851" type="WideAmount"/>
+        <field name="paid" id="5852" type="Amount"/>
+    </sbe:message>
+    <sbe:message name="RunSettled" id="94" sinceVersion="2" description="The losers of a run have paid, and the winners were paid">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="positions" id="5853" type="Count" description="Accounts in the run"/>
+        <field name="losses" id="5854" type="WideAmount" description="What the losers owed"/>
+        <field name="gains" id="5855" type="WideAmount" description="What the winners were due"/>
+        <field name="collected" id="5856" type="Amount" description="From the losers"/>
+        <field name="fromPool" id="5857" type="Amount"/>
+        <field name="fromCommonPool" id="5858" type="Amount"/>
+        <field name="paid" id="5852" type="Amount" description="To the winners"/>
+        <field name="pool" id="5818" type="Amount" description="What the pool has afterwards"/>
+    </sbe:message>
+    <sbe:message name="ClosedOut" id="95" sinceVersion="2" description="The backing of a position was below its maintenance margin: it goes to the house at the mark">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="position" id="5828" type="WideQuantity"/>
+        <field name="cash" id="5859" type="Amount" description="After the settlement of the run"/>
+        <field name="backing" id="5860" type="WideAmount" description="The cash, less unsettled losses and the maintenance of other positions. If positive, it goes to the pool"/>
+        <field name="maintenance" id="5835" type="WideAmount"/>
+    </sbe:message>
+    <sbe:message name="MarginCalled" id="96" sinceVersion="2" description="The available money of an account is negative after a run: its counted orders that do not reduce are cancelled">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="available" id="5826" type="WideAmount"/>
+        <field name="orders" id="5861" type="Count"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -494,6 +494,93 @@
         <field name="targetSessionId" id="5621" type="Id" description="The number of its session"/>
     </sbe:message>
 
+    <!-- Clearing: sequenced, answered by AdminReport. -->
+    <sbe:message name="AssetDefinition" id="115" sinceVersion="2" description="Define an asset. AdminReport answers with its id">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="newId" id="5803" type="OptionalId" description="Its id, which no instrument may have; the highest free one if left out"/>
+        <field name="symbol" id="55" type="Symbol" description="Its symbol, which no instrument may have"/>
+        <field name="decimals" id="5804" type="uint8" description="The decimals of its smallest unit, 0 to 18"/>
+    </sbe:message>
+    <sbe:message name="ClearedInstrumentDefinition" id="116" sinceVersion="2" description="Define an instrument whose trades move money; it begins CLOSED">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id" description="Chosen by the operator, 1 to the bound"/>
+        <field name="tickSize" id="969" type="Price"/>
+        <field name="lotSize" id="561" type="Quantity"/>
+        <field name="minQty" id="562" type="Quantity"/>
+        <field name="maxQty" id="1140" type="Quantity"/>
+        <field name="priceDecimals" id="5052" type="uint8"/>
+        <field name="qtyDecimals" id="5053" type="uint8"/>
+        <field name="symbol" id="55" type="Symbol"/>
+        <field name="description" id="107" type="Description" description="May be empty"/>
+        <field name="clearing" id="5805" type="clearingTerms"/>
+        <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
+            <field name="fromValue" id="5800" type="Amount"/>
+            <field name="initialPpm" id="5801" type="Ppm"/>
+            <field name="maintenancePpm" id="5802" type="Ppm"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="DepositRequest" id="117" sinceVersion="2" description="Book money from outside into an account">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+    </sbe:message>
+    <sbe:message name="WithdrawalRequest" id="118" sinceVersion="2" description="Book available money of an account to outside">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+    </sbe:message>
+    <sbe:message name="TransferRequest" id="119" sinceVersion="2" description="Operator, or the participant itself: move available money between two accounts of one participant">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id" description="The account that pays"/>
+        <field name="toAccountId" id="5809" type="Id" description="The account that receives"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+    </sbe:message>
+    <sbe:message name="InsuranceRequest" id="120" sinceVersion="2" description="Book money from outside into a pool">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id" description="A derivative for its pool, or an asset for the common pool"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+    </sbe:message>
+    <sbe:message name="PayoutRequest" id="121" sinceVersion="2" description="Book fees or pool money to outside">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id" description="An asset for its fees or the common pool, or a derivative for its pool"/>
+        <field name="source" id="5810" type="PayoutSource" description="Which money"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+    </sbe:message>
+    <sbe:message name="MarkRequest" id="122" sinceVersion="2" description="Set the mark of a derivative, and start a run">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="OptionalPrice" description="The mark; computed from the book and the last trade if left out"/>
+    </sbe:message>
+    <sbe:message name="IndexRequest" id="123" sinceVersion="2" description="Set the index price of a perpetual">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price" description="The index price"/>
+    </sbe:message>
+    <sbe:message name="FundingRequest" id="124" sinceVersion="2" description="Start a run with funding">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="rate" id="5811" type="OptionalRate" description="The share of their value that longs pay, like 0.0001; computed from mark and index if left out"/>
+    </sbe:message>
+    <sbe:message name="FinalPriceRequest" id="125" sinceVersion="2" description="Settle a derivative for the last time, and close it for ever">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="price" id="44" type="Price" description="The final price"/>
+    </sbe:message>
+    <sbe:message name="FeeRatesRequest" id="126" sinceVersion="2" description="Set a participant's own fee rates. Each applies where it is below the instrument's">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="makerFeePpm" id="5812" type="OptionalPpm" description="Parts per million, negative for a rebate; the instrument's if left out"/>
+        <field name="takerFeePpm" id="5813" type="OptionalPpm" description="Parts per million; the instrument's if left out"/>
+    </sbe:message>
+
     <!-- Reports: sequenced, kept in the session's ring. -->
     <sbe:message name="ExecutionReport" id="60" description="What happened to an order (FIX 8)" semanticType="8">
         <field name="header" id="5000" type="reportHeader"/>
@@ -524,6 +611,7 @@
         <field name="rejectField" id="371" type="OrderField" presence="optional" sinceVersion="1"/>
         <field name="selfTrade" id="5205" type="uint8" sinceVersion="1" description="1: both orders of the trade have one owner"/>
         <field name="refusal" id="5230" type="refusal" sinceVersion="2"/>
+        <field name="fee" id="5814" type="OptionalAmount" sinceVersion="2" description="Of a trade: what the order paid, negative for a rebate (FIX 137). Absent: nothing"/>
         <group name="taggedTerms" id="5220" dimensionType="groupSizeEncoding" sinceVersion="2">
             <field name="term" id="5221" type="taggedTerm"/>
         </group>
@@ -562,6 +650,7 @@
         <field name="entityId" id="5061" type="OptionalId" description="Participant, account or instrument"/>
         <field name="reason" id="5006" type="RejectReason" description="NONE: applied"/>
         <field name="badField" id="5231" type="OptionalName" sinceVersion="2" description="The field for which a command of schema version 2 was refused"/>
+        <field name="badFieldBound" id="5815" type="OptionalNumber" sinceVersion="2" description="In the unit of that field: the most that it may be, the tick that it is off, or the tier that it must exceed"/>
     </sbe:message>
     <sbe:message name="HashReport" id="65" description="Answer to HashRequest">
         <field name="header" id="5000" type="reportHeader"/>
@@ -751,5 +840,54 @@
         <field name="attached" id="5750" type="uint8" description="1 if it is attached to a connection, or negotiated on one"/>
         <field name="hasOrders" id="5751" type="uint8" description="1 if it has live orders"/>
         <field name="inUse" id="5752" type="uint8" description="1 if it cannot be removed: for one of these reasons, or for a cancel window, an alert or unfinished work"/>
+    </sbe:message>
+    <sbe:message name="ListedAsset" id="83" sinceVersion="2" description="An entry of the list ASSETS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="decimals" id="5804" type="uint8"/>
+        <field name="symbol" id="55" type="Symbol"/>
+    </sbe:message>
+    <sbe:message name="ListedClearing" id="84" sinceVersion="2" description="An entry of the list CLEARING">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="clearing" id="5805" type="clearingTerms"/>
+        <field name="markPrice" id="5816" type="OptionalPrice"/>
+        <field name="indexPrice" id="5817" type="OptionalPrice"/>
+        <field name="pool" id="5818" type="Amount" description="Of a derivative"/>
+        <field name="ownMakerFeePpm" id="5819" type="Ppm" description="What the participant that asks pays"/>
+        <field name="ownTakerFeePpm" id="5820" type="Ppm"/>
+        <field name="expired" id="5821" type="uint8" description="1 after its final price"/>
+        <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
+            <field name="fromValue" id="5800" type="Amount"/>
+            <field name="initialPpm" id="5801" type="Ppm"/>
+            <field name="maintenancePpm" id="5802" type="Ppm"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ListedBalance" id="85" sinceVersion="2" description="An entry of the list BALANCES">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="OptionalId" description="With CASH"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="With POOL"/>
+        <field name="ledgerAccount" id="5822" type="LedgerAccount" description="CASH for an account, with its hold; FEES, COMMON_POOL or POOL"/>
+        <field name="balance" id="5823" type="Amount" description="Cash and hold together"/>
+        <field name="hold" id="5824" type="Amount"/>
+        <field name="margin" id="5825" type="WideAmount"/>
+        <field name="available" id="5826" type="WideAmount"/>
+    </sbe:message>
+    <sbe:message name="ListedPosition" id="86" sinceVersion="2" description="An entry of the list POSITIONS">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="int32" description="0 for the house"/>
+        <field name="markPrice" id="5816" type="Price"/>
+        <field name="liquidationPrice" id="5827" type="OptionalPrice"/>
+        <field name="position" id="5828" type="WideQuantity" description="Negative for a short"/>
+        <field name="openBuys" id="5829" type="WideQuantity" description="Of its counted orders"/>
+        <field name="openSells" id="5830" type="WideQuantity"/>
+        <field name="cost" id="5831" type="WideAmount"/>
+        <field name="unrealised" id="5832" type="WideAmount"/>
+        <field name="unsettled" id="5833" type="WideAmount"/>
+        <field name="initial" id="5834" type="WideAmount"/>
+        <field name="maintenance" id="5835" type="WideAmount"/>
+        <field name="orderLoss" id="5836" type="WideAmount"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -321,8 +321,55 @@
             <field name="sellAccountId" id="5668" type="Id"/>
             <field name="buySessionId" id="5687" type="Id"/>
             <field name="sellSessionId" id="5688" type="Id"/>
+            <field name="buyFee" id="5837" type="Amount"/>
+            <field name="sellFee" id="5838" type="Amount"/>
             <field name="instrumentId" id="48" type="Id"/>
         </group>
+    </sbe:message>
+    <sbe:message name="AssetRecord" id="59" sinceVersion="2" description="In order of asset id; its balances follow">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="decimals" id="5804" type="uint8"/>
+        <field name="symbol" id="55" type="Symbol"/>
+        <field name="total" id="5862" type="Amount" description="What came in, less what went out"/>
+        <field name="fees" id="5863" type="Amount"/>
+        <field name="commonPool" id="5864" type="Amount"/>
+    </sbe:message>
+    <sbe:message name="BalanceChunk" id="60" sinceVersion="2" description="Balances of the asset before it, by account id. Holds are counted anew from the orders">
+        <group name="balances" id="5798" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="1" type="Id"/>
+            <field name="balance" id="5823" type="Amount" description="Cash and hold together"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ClearingRecord" id="61" sinceVersion="2" description="In order of instrument id, after all assets; its positions follow">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="clearing" id="5805" type="clearingTerms"/>
+        <field name="markPrice" id="5816" type="OptionalPrice"/>
+        <field name="indexPrice" id="5817" type="OptionalPrice"/>
+        <field name="lastPx" id="31" type="OptionalPrice" description="Of the last trade that the house had no part in"/>
+        <field name="lastRunTime" id="5865" type="TimeNs"/>
+        <field name="fundingSince" id="5866" type="TimeNs"/>
+        <field name="premiumTime" id="5867" type="TimeNs" description="Until when the premium is added up"/>
+        <field name="premium" id="5868" type="WideAmount" description="Sum of mark less index, in ticks, times nanoseconds"/>
+        <field name="pool" id="5818" type="Amount"/>
+        <field name="expired" id="5821" type="uint8"/>
+        <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
+            <field name="fromValue" id="5800" type="Amount"/>
+            <field name="initialPpm" id="5801" type="Ppm"/>
+            <field name="maintenancePpm" id="5802" type="Ppm"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="PositionChunk" id="62" sinceVersion="2" description="Positions of the instrument before it that are not 0 or are unsettled, by account id; 0 is the house">
+        <group name="positions" id="5797" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="1" type="int32"/>
+            <field name="lots" id="5869" type="WideQuantity"/>
+            <field name="settledValue" id="5850" type="WideAmount"/>
+            <field name="cost" id="5831" type="WideAmount"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="FeeRatesRecord" id="63" sinceVersion="2" description="In order of participant id">
+        <field name="participantId" id="453" type="Id"/>
+        <field name="makerFeePpm" id="5812" type="OptionalPpm"/>
+        <field name="takerFeePpm" id="5813" type="OptionalPpm"/>
     </sbe:message>
     <sbe:message name="SnapshotFooter" id="10" description="Last message: what must have been read">
         <field name="participants" id="1" type="Count"/>

@@ -30,6 +30,8 @@ final class ClientMessages {
             Map.entry("allParticipants", new ValueRange(0, 1)),
             Map.entry("priceDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("qtyDecimals", new ValueRange(0, MAX_DECIMALS)),
+            Map.entry("decimals", new ValueRange(0, MAX_DECIMALS)),
+            Map.entry("multiplierDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("Establish.cancelWindowNs", new ValueRange(0, MessageLimits.MAX_CANCEL_WINDOW_NS)),
             Map.entry("BlockHash.memberCount", from1(MessageLimits.MAX_MEMBERS)),
             Map.entry("Genesis.maxOpenOrders", from1(MessageLimits.MAX_OPEN_ORDERS)),

@@ -154,5 +154,17 @@ public final class MessageLimits {
     /** The newest trades, which an operator can bust. */
     public static final int MAX_RECENT_TRADES = 131_072;
 
+    /** Most margin tiers of a derivative; fixed by version 3 of the rules, like the next three. */
+    public static final int MAX_TIERS = 16;
+
+    /** Most balances: one for each account and each asset that it ever had or ordered. */
+    public static final int MAX_BALANCES = 524_288;
+
+    /** Most positions of all derivatives together. */
+    public static final int MAX_POSITIONS = 262_144;
+
+    /** Most positions of a derivative whose definition states no bound. */
+    public static final int USUAL_MAX_POSITIONS = 131_072;
+
     private MessageLimits() {}
 }

@@ -27,9 +27,9 @@ public record CommandParameter(
         return wire.kind();
     }
 
-    /** Whether it is a price or a quantity, which has the decimals of the command's instrument. */
+    /** Whether it is a price, a quantity or money, which has the decimals of the command's instrument or asset. */
     public boolean isAmount() {
-        return kind() == FieldKind.PRICE || kind() == FieldKind.QUANTITY;
+        return kind() == FieldKind.PRICE || kind() == FieldKind.QUANTITY || kind() == FieldKind.AMOUNT;
     }
 
     /** The words of an enumeration or a set, in capitals; empty for other kinds. */
@@ -54,6 +54,7 @@ public record CommandParameter(
             case TEXT -> "a text of at most " + wire.length() + " printable ASCII characters";
             case DECIMAL ->
                 "a number from " + format(least()) + " to " + format(greatest()) + " with at most four decimals";
+            case RATE -> "a fraction like 0.0001, with at most nine decimals";
             default -> "a whole number from " + least() + " to " + greatest();
         };
     }
@@ -98,7 +99,7 @@ public record CommandParameter(
                             .mapToLong(each -> 1L << valueOf(each))
                             .reduce(0, (a, b) -> a | b);
                 case TIME -> EngineTime.parse(text);
-                case DECIMAL -> decimal(text);
+                case DECIMAL, RATE -> decimal(text);
                 default -> Long.parseLong(text);
             };
         } catch (IllegalArgumentException e) {
@@ -107,11 +108,15 @@ public record CommandParameter(
     }
 
     private long decimal(String text) {
-        long number = DecimalText.parse(text, FieldKind.DECIMALS);
+        long number = DecimalText.parse(text, fixedDecimals());
         if (!DecimalText.isNumber(number)) {
             throw new IllegalArgumentException(text);
         }
         return number;
+    }
+
+    private int fixedDecimals() {
+        return kind() == FieldKind.RATE ? FieldKind.RATE_DECIMALS : FieldKind.DECIMALS;
     }
 
     private int valueOf(String text) {
@@ -124,7 +129,8 @@ public record CommandParameter(
 
     /** A number is in the unit of the wire. */
     String problem(long number) {
-        return problem(kind() == FieldKind.DECIMAL ? format(number) : Long.toString(number));
+        return problem(
+                kind() == FieldKind.DECIMAL || kind() == FieldKind.RATE ? format(number) : Long.toString(number));
     }
 
     String problem(String value) {
@@ -140,7 +146,7 @@ public record CommandParameter(
                         .mapToObj(this::word)
                         .collect(Collectors.joining("+"));
             case TIME -> EngineTime.text(number);
-            case DECIMAL -> DecimalText.toShortString(number, FieldKind.DECIMALS);
+            case DECIMAL, RATE -> DecimalText.toShortString(number, fixedDecimals());
             default -> Long.toString(number);
         };
     }

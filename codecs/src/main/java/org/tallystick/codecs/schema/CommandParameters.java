@@ -38,9 +38,10 @@ final class CommandParameters {
                 description.isEmpty()
                         ? names.getOrDefault("description", "The " + snake.replace('_', ' '))
                         : description);
-        WireField instrument = message.field("instrumentId");
+        WireField instrument = message.field(message.field("assetId") == null ? "instrumentId" : "assetId");
         if (parameter.isAmount() && (instrument == null || instrument.offset() > field.offset())) {
-            throw new IllegalStateException(path + " needs an instrumentId before it, which gives its decimals");
+            throw new IllegalStateException(
+                    path + " needs an instrumentId or an assetId before it, which gives its decimals");
         }
         return parameter;
     }

@@ -15,6 +15,7 @@ public enum FieldKind {
     HASH,
     /** A secret of a session, which is never shown. */
     TOKEN,
+    /** An instrument or an asset: no two of them have one id or one symbol. */
     INSTRUMENT,
     ACCOUNT,
     SESSION,
@@ -32,10 +33,26 @@ public enum FieldKind {
     /** Entries, as many as the message says, of several fields each. */
     GROUP,
     /** A number with {@link #DECIMALS} decimals, whatever the instrument: a limit, or a percentage. */
-    DECIMAL;
+    DECIMAL,
+    /** Money, in the smallest unit of the message's asset, or else of the quote asset of its instrument. */
+    AMOUNT,
+    /** A signed fraction with {@link #RATE_DECIMALS} decimals. */
+    RATE,
+    /** An {@link #AMOUNT} of 256 bits. */
+    WIDE_AMOUNT,
+    /** A {@link #QUANTITY} of 256 bits. */
+    WIDE_QUANTITY;
 
     /** Decimals of a {@link #DECIMAL}. */
     public static final int DECIMALS = 4;
+
+    /** Decimals of a {@link #RATE}. */
+    public static final int RATE_DECIMALS = 9;
+
+    /** Whether {@link WireField#wide} reads it, and not {@link WireField#number}. */
+    public boolean isWide() {
+        return this == WIDE_AMOUNT || this == WIDE_QUANTITY;
+    }
 
     /** What stands in front of a number of this kind that has no name, for example {@code instrument:}. */
     String label() {

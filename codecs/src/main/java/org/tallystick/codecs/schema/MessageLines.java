@@ -1,5 +1,6 @@
 package org.tallystick.codecs.schema;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +145,11 @@ public final class MessageLines {
         if (field.kind() == FieldKind.TEXT) {
             return text(out, field);
         }
+        if (field.kind().isWide()) {
+            out.put(new BigDecimal(field.wide(buffer, body), Math.max(0, scale.decimals(field.kind())))
+                    .toPlainString());
+            return true;
+        }
         long value = field.number(buffer, body);
         return switch (part.how()) {
             case TEST -> value == part.operand();
@@ -155,8 +161,9 @@ public final class MessageLines {
 
     private boolean value(ByteText out, LinePattern.Part part, long value) {
         switch (part.kind()) {
-            case PRICE, QUANTITY -> out.decimal(value, Math.max(0, scale.decimals(part.kind())));
+            case PRICE, QUANTITY, AMOUNT -> out.decimal(value, Math.max(0, scale.decimals(part.kind())));
             case DECIMAL -> out.put(DecimalText.toShortString(value, FieldKind.DECIMALS));
+            case RATE -> out.put(DecimalText.toShortString(value, FieldKind.RATE_DECIMALS));
             case TIME -> out.time(value);
             case HASH -> out.hex(value);
             case TOKEN -> out.put("***");

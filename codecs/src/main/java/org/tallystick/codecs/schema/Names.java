@@ -6,8 +6,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayQueue;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.types.ClockMode;
@@ -18,21 +20,38 @@ public final class Names {
     public static final int MOST_REMOVED_SESSIONS = 1 << 16;
 
     private static final String CLOCK = "clockMode";
+    private static final String QUOTE_ASSET = "quoteAssetId";
     private static final int MOST_LISTED = 20;
 
     private static final Map<String, FieldKind> DEFINING = Map.of(
-            "InstrumentDefined", FieldKind.INSTRUMENT,
-            "InstrumentRecord", FieldKind.INSTRUMENT,
-            "AccountDefined", FieldKind.ACCOUNT,
-            "AccountRecord", FieldKind.ACCOUNT,
-            "SessionCreated", FieldKind.SESSION,
-            "SessionRecord", FieldKind.SESSION,
-            "ParticipantDefined", FieldKind.PARTICIPANT,
-            "ParticipantRecord", FieldKind.PARTICIPANT);
+            "InstrumentDefined",
+            FieldKind.INSTRUMENT,
+            "InstrumentRecord",
+            FieldKind.INSTRUMENT,
+            "AssetDefined",
+            FieldKind.INSTRUMENT,
+            "AssetRecord",
+            FieldKind.INSTRUMENT,
+            "AccountDefined",
+            FieldKind.ACCOUNT,
+            "AccountRecord",
+            FieldKind.ACCOUNT,
+            "SessionCreated",
+            FieldKind.SESSION,
+            "SessionRecord",
+            FieldKind.SESSION,
+            "ParticipantDefined",
+            FieldKind.PARTICIPANT,
+            "ParticipantRecord",
+            FieldKind.PARTICIPANT);
 
+    private static final Name HOUSE = Name.owned(Contract.HOUSE_NAME, Name.NO_PARTICIPANT);
     private static final boolean[] IS_DEFINITION = definitions();
 
     private final Map<FieldKind, Int2ObjectHashMap<Name>> names = new EnumMap<>(FieldKind.class);
+    /** Of each cleared instrument its quote asset, and of each asset itself. */
+    private final Int2IntHashMap assets = new Int2IntHashMap(0);
+
     /** Sessions that were removed and are still known, the oldest first. */
     private final IntArrayQueue removedSessions = new IntArrayQueue();
 
@@ -46,7 +65,9 @@ public final class Names {
     private static boolean[] definitions() {
         boolean[] found = new boolean[WireSchema.events().templates()];
         for (WireMessage message : WireSchema.events().messages()) {
-            found[message.templateId()] = DEFINING.containsKey(message.name()) || message.field(CLOCK) != null;
+            found[message.templateId()] = DEFINING.containsKey(message.name())
+                    || message.field(QUOTE_ASSET) != null
+                    || message.field(CLOCK) != null;
         }
         return found;
     }
@@ -85,7 +106,19 @@ public final class Names {
     public void learn(WireMessage message, DirectBuffer buffer, int offset) {
         FieldKind kind = DEFINING.get(message.name());
         int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        if (kind == FieldKind.INSTRUMENT) {
+        if (kind == FieldKind.INSTRUMENT && message.field("assetId") != null) {
+            int id = number(message, "assetId", buffer, body);
+            names.get(kind)
+                    .put(
+                            id,
+                            Name.instrument(
+                                    message.field("symbol").text(buffer, body),
+                                    Name.NO_DECIMALS,
+                                    number(message, "decimals", buffer, body)));
+            assets.put(id, id);
+        } else if (message.field(QUOTE_ASSET) != null) {
+            assets.put(number(message, "instrumentId", buffer, body), number(message, QUOTE_ASSET, buffer, body));
+        } else if (kind == FieldKind.INSTRUMENT) {
             Name name = Name.instrument(
                     message.field("symbol").text(buffer, body),
                     number(message, "priceDecimals", buffer, body),
@@ -112,6 +145,7 @@ public final class Names {
     /** Takes over what others learnt from later events. */
     public void add(Names others) {
         others.names.forEach((kind, known) -> names.get(kind).putAll(known));
+        assets.putAll(others.assets);
         isLogClock |= others.isLogClock;
         clusterId = others.clusterId == 0 ? clusterId : others.clusterId;
     }
@@ -137,12 +171,24 @@ public final class Names {
 
     /** The name of an instrument, account, session or participant; {@link Name#UNKNOWN} where nothing defined it. */
     public Name of(FieldKind kind, int id) {
-        Name name = names.get(kind).get(id);
+        Name name = id == Contract.HOUSE && kind == FieldKind.ACCOUNT
+                ? HOUSE
+                : names.get(kind).get(id);
         return name == null ? Name.UNKNOWN : name;
     }
 
     public Name instrument(int id) {
         return of(FieldKind.INSTRUMENT, id);
+    }
+
+    /** Whether an id is that of an asset. */
+    public boolean isAsset(int id) {
+        return id > 0 && assets.get(id) == id;
+    }
+
+    /** The asset with this id, or the quote asset of that instrument; its decimals are those of a quantity. */
+    public Name asset(int id) {
+        return instrument(assets.get(id));
     }
 
     /** An account, whose name is empty if it is anonymous. */
@@ -183,6 +229,9 @@ public final class Names {
         Name name = of(kind, id);
         if (name == Name.UNKNOWN) {
             return text(kind, id);
+        }
+        if (name.equals(HOUSE)) {
+            return name.text();
         }
         String owner = participantName(name.participantId());
         return name.text().isEmpty() ? owner : owner + '/' + name.text();

@@ -8,6 +8,7 @@ public final class Scale {
     private final Names names;
     private int priceDecimals;
     private int qtyDecimals;
+    private int amountDecimals;
 
     public Scale(Names names) {
         this.names = names;
@@ -18,13 +19,15 @@ public final class Scale {
         private final WireField price;
         private final WireField quantity;
         private final WireField instrument;
+        private final WireField asset;
 
         public Source(WireMessage message) {
             price = message.field("priceDecimals");
             quantity = message.field("qtyDecimals");
+            asset = message.field(message.field("assetId") == null ? "quoteAssetId" : "assetId");
             WireField found = null;
             for (WireField field : message.flatFields()) {
-                found = found == null && field.kind() == FieldKind.INSTRUMENT ? field : found;
+                found = found == null && field.kind() == FieldKind.INSTRUMENT && !field.equals(asset) ? field : found;
             }
             instrument = found;
         }
@@ -32,6 +35,9 @@ public final class Scale {
 
     /** Looks at a message, whose block begins at the body. */
     public void of(Source source, DirectBuffer buffer, int body, int blockLength) {
+        int assetId = idOf(source.asset, buffer, body, blockLength);
+        amountDecimals = names.asset(assetId > 0 ? assetId : idOf(source.instrument, buffer, body, blockLength))
+                .qtyDecimals();
         if (source.price != null && source.quantity != null) {
             priceDecimals = own(source.price, buffer, body, blockLength);
             qtyDecimals = own(source.quantity, buffer, body, blockLength);
@@ -45,6 +51,10 @@ public final class Scale {
         }
     }
 
+    private static int idOf(WireField field, DirectBuffer buffer, int body, int blockLength) {
+        return field != null && isThere(field, blockLength) ? (int) field.number(buffer, body) : 0;
+    }
+
     private static int own(WireField field, DirectBuffer buffer, int body, int blockLength) {
         long stated = isThere(field, blockLength) ? field.number(buffer, body) : Name.NO_DECIMALS;
         return stated <= DecimalText.MAX_DECIMALS ? (int) stated : Name.NO_DECIMALS;
@@ -55,8 +65,12 @@ public final class Scale {
         return field.offset() + field.length() <= blockLength;
     }
 
-    /** Decimals of a price or a quantity; {@link Name#NO_DECIMALS} where nobody knows them. */
+    /** Decimals of a price, a quantity or money; {@link Name#NO_DECIMALS} where nobody knows them. */
     public int decimals(FieldKind kind) {
-        return kind == FieldKind.PRICE ? priceDecimals : qtyDecimals;
+        return switch (kind) {
+            case PRICE -> priceDecimals;
+            case AMOUNT, WIDE_AMOUNT -> amountDecimals;
+            default -> qtyDecimals;
+        };
     }
 }

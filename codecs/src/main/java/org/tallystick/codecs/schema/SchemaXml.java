@@ -27,30 +27,35 @@ final class SchemaXml {
     private static final Map<String, FieldKind> BY_TYPE = Map.of(
             "Price",
             FieldKind.PRICE,
-            "OptionalPrice",
-            FieldKind.PRICE,
             "Quantity",
-            FieldKind.QUANTITY,
-            "OptionalQuantity",
             FieldKind.QUANTITY,
             "TimeNs",
             FieldKind.TIME,
-            "OptionalTimeNs",
-            FieldKind.TIME,
             "Decimal",
             FieldKind.DECIMAL,
-            "OptionalDecimal",
-            FieldKind.DECIMAL,
-            "OptionalPercent",
+            "Percent",
             FieldKind.DECIMAL,
             "Hash64",
-            FieldKind.HASH);
+            FieldKind.HASH,
+            "Amount",
+            FieldKind.AMOUNT,
+            "Rate",
+            FieldKind.RATE,
+            "WideAmount",
+            FieldKind.WIDE_AMOUNT,
+            "WideQuantity",
+            FieldKind.WIDE_QUANTITY);
 
     /** Parts of composites have primitive types; what they mean stands in their names. */
     private static final Map<String, FieldKind> BY_NAME = Map.ofEntries(
             Map.entry("token", FieldKind.TOKEN),
             Map.entry("instrumentId", FieldKind.INSTRUMENT),
+            Map.entry("assetId", FieldKind.INSTRUMENT),
+            Map.entry("quoteAssetId", FieldKind.INSTRUMENT),
+            Map.entry("baseAssetId", FieldKind.INSTRUMENT),
             Map.entry("accountId", FieldKind.ACCOUNT),
+            Map.entry("fromAccountId", FieldKind.ACCOUNT),
+            Map.entry("toAccountId", FieldKind.ACCOUNT),
             Map.entry("sessionId", FieldKind.SESSION),
             Map.entry("targetSessionId", FieldKind.SESSION),
             Map.entry("buyAccountId", FieldKind.ACCOUNT),
@@ -220,11 +225,12 @@ final class SchemaXml {
         int length = LENGTHS.get(primitive) * count;
         boolean isCharacter = primitive.equals(CHARACTER);
         boolean isOptional = !isNamed && count == 1 && (isOptional(field) || isOptional(type));
-        FieldKind kind = FieldKind.TEXT;
+        FieldKind kind =
+                BY_TYPE.getOrDefault(typeName.replace("Optional", ""), count == 1 ? FieldKind.NUMBER : FieldKind.TEXT);
         if (isNamed) {
             kind = isEnum ? FieldKind.ENUM : FieldKind.SET;
         } else if (count == 1) {
-            kind = BY_NAME.getOrDefault(name, BY_TYPE.getOrDefault(typeName, FieldKind.NUMBER));
+            kind = BY_NAME.getOrDefault(name, kind);
         }
         long absent = length == Long.BYTES ? Long.MIN_VALUE : Integer.MIN_VALUE;
         return new WireField(

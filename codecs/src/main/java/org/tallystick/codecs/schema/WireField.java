@@ -1,10 +1,12 @@
 package org.tallystick.codecs.schema;
 
+import java.math.BigInteger;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.tallystick.codecs.clearing.ExactNumber;
 
 /** A field of a message, a composite or a group's entry. Names are those of values or bits; some may be null. */
 public record WireField(
@@ -53,6 +55,11 @@ public record WireField(
         }
     }
 
+    /** Reads a field whose kind {@linkplain FieldKind#isWide is wide}. */
+    public BigInteger wide(DirectBuffer buffer, int base) {
+        return new ExactNumber().read(buffer, base + offset).toBigInteger();
+    }
+
     /** Whether it holds the text id of an order, which is empty where there is none. */
     public boolean isTextId() {
         return typeName.equals("ClOrdText");
@@ -93,6 +100,9 @@ public record WireField(
     public String raw(DirectBuffer buffer, int base) {
         if (kind == FieldKind.TEXT) {
             return '"' + text(buffer, base) + '"';
+        }
+        if (kind.isWide()) {
+            return wide(buffer, base).toString();
         }
         long number = number(buffer, base);
         String name = kind == FieldKind.ENUM ? nameOf(number) : null;

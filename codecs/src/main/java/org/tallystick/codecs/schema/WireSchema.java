@@ -25,7 +25,8 @@ public final class WireSchema {
         Topic.ACCOUNTS,
         Topic.SESSIONS,
         Topic.CONTROLS,
-        Topic.BLOCKS
+        Topic.BLOCKS,
+        Topic.MONEY
     };
 
     private static final int EVENTS_PER_TOPIC = 10;

@@ -1,0 +1,162 @@
+package org.tallystick.codecs.clearing;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.ClearingTermsDecoder;
+import org.tallystick.codecs.types.ClearingTermsEncoder;
+
+/**
+ * How an instrument is cleared, as an operator states it. {@code clearingTerms} in the schema says what each value means.
+ * What is left out is {@link #ABSENT}.
+ *
+ * @param kind           spot, future or perpetual
+ * @param quoteAssetId   the asset of values, fees and margin
+ * @param baseAssetId    the asset that a spot trade delivers
+ * @param multiplier     of a derivative's value; 1 for spot
+ * @param makerFeePpm    negative for a rebate
+ * @param takerFeePpm    0 to 1,000,000
+ * @param tiers          the margin tiers of a derivative, the first from 0
+ * @param markIntervalMs time from a run to the next timed mark
+ * @param houseRangePpm  how far from the mark the house trades
+ * @param maxPositions   most accounts with a position, an unsettled amount or a counted order
+ */
+public record ClearingTerms(
+        ClearingKind kind,
+        int quoteAssetId,
+        int baseAssetId,
+        BigDecimal multiplier,
+        int makerFeePpm,
+        int takerFeePpm,
+        List<Tier> tiers,
+        int markIntervalMs,
+        int houseRangePpm,
+        int maxPositions) {
+    /** A value that is left out. */
+    public static final int ABSENT = Integer.MIN_VALUE;
+
+    private static final int GROUP_HEADER_LENGTH = 2 * Short.BYTES;
+    private static final int TIER_LENGTH = Long.BYTES + 2 * Integer.BYTES;
+
+    /**
+     * The margin rates of the part of a value that lies above an amount and below the next tier.
+     *
+     * @param fromValue      in the smallest unit of the quote asset
+     * @param initialPpm     rate of the initial margin
+     * @param maintenancePpm rate of the maintenance margin
+     */
+    public record Tier(long fromValue, int initialPpm, int maintenancePpm) {}
+
+    /** Keeps a copy of the tiers. */
+    public ClearingTerms {
+        tiers = List.copyOf(tiers);
+    }
+
+    /** The terms of a spot instrument. */
+    public static ClearingTerms spot(int baseAssetId, int quoteAssetId, int makerFeePpm, int takerFeePpm) {
+        return new ClearingTerms(
+                ClearingKind.SPOT,
+                quoteAssetId,
+                baseAssetId,
+                BigDecimal.ONE,
+                makerFeePpm,
+                takerFeePpm,
+                List.of(),
+                ABSENT,
+                ABSENT,
+                ABSENT);
+    }
+
+    /** The terms of a future or a perpetual with the multiplier 1 and without timed marks. */
+    public static ClearingTerms derivative(
+            ClearingKind kind, int quoteAssetId, int makerFeePpm, int takerFeePpm, List<Tier> tiers) {
+        return new ClearingTerms(
+                kind, quoteAssetId, ABSENT, BigDecimal.ONE, makerFeePpm, takerFeePpm, tiers, ABSENT, ABSENT, ABSENT);
+    }
+
+    /** The same terms with timed marks. */
+    public ClearingTerms withMarkInterval(int intervalMs) {
+        return new ClearingTerms(
+                kind,
+                quoteAssetId,
+                baseAssetId,
+                multiplier,
+                makerFeePpm,
+                takerFeePpm,
+                tiers,
+                intervalMs,
+                houseRangePpm,
+                maxPositions);
+    }
+
+    /** Whether it is a future or a perpetual. */
+    public boolean isDerivative() {
+        return kind != ClearingKind.SPOT;
+    }
+
+    /** Reads the terms of a message, whose group {@code tiers} begins at an offset of the same buffer. */
+    public static ClearingTerms read(ClearingTermsDecoder from, int groupOffset) {
+        DirectBuffer buffer = from.buffer();
+        List<Tier> tiers = new ArrayList<>();
+        int count = Short.toUnsignedInt(buffer.getShort(groupOffset + Short.BYTES, LITTLE_ENDIAN));
+        for (int i = 0; i < count; i++) {
+            int at = groupOffset + GROUP_HEADER_LENGTH + i * TIER_LENGTH;
+            tiers.add(new Tier(
+                    buffer.getLong(at, LITTLE_ENDIAN),
+                    buffer.getInt(at + Long.BYTES, LITTLE_ENDIAN),
+                    buffer.getInt(at + Long.BYTES + Integer.BYTES, LITTLE_ENDIAN)));
+        }
+        return new ClearingTerms(
+                from.clearingKind(),
+                from.quoteAssetId(),
+                from.baseAssetId(),
+                BigDecimal.valueOf(from.multiplier(), from.multiplierDecimals()),
+                from.makerFeePpm(),
+                from.takerFeePpm(),
+                tiers,
+                from.markIntervalMs(),
+                from.houseRangePpm(),
+                from.maxPositions());
+    }
+
+    /** Length in bytes of the group {@code tiers}. */
+    public int groupLength() {
+        return GROUP_HEADER_LENGTH + tiers.size() * TIER_LENGTH;
+    }
+
+    /**
+     * Writes the terms of a message, and its group {@code tiers} at an offset of the same buffer.
+     *
+     * @return the offset behind the group
+     * @throws ArithmeticException where the digits of the multiplier exceed 63 bits
+     */
+    public int write(ClearingTermsEncoder to, int groupOffset) {
+        BigDecimal digits = multiplier.setScale(Math.max(0, multiplier.scale()));
+        to.multiplier(digits.unscaledValue().longValueExact())
+                .multiplierDecimals((short) Math.min(digits.scale(), Byte.MAX_VALUE))
+                .markIntervalMs(markIntervalMs)
+                .quoteAssetId(quoteAssetId)
+                .baseAssetId(baseAssetId)
+                .makerFeePpm(makerFeePpm)
+                .takerFeePpm(takerFeePpm)
+                .houseRangePpm(houseRangePpm)
+                .maxPositions(maxPositions)
+                .clearingKind(kind);
+        MutableDirectBuffer buffer = to.buffer();
+        buffer.putShort(groupOffset, (short) TIER_LENGTH, LITTLE_ENDIAN);
+        buffer.putShort(groupOffset + Short.BYTES, (short) tiers.size(), LITTLE_ENDIAN);
+        int at = groupOffset + GROUP_HEADER_LENGTH;
+        for (Tier tier : tiers) {
+            buffer.putLong(at, tier.fromValue(), LITTLE_ENDIAN);
+            buffer.putInt(at + Long.BYTES, tier.initialPpm(), LITTLE_ENDIAN);
+            buffer.putInt(at + Long.BYTES + Integer.BYTES, tier.maintenancePpm(), LITTLE_ENDIAN);
+            at += TIER_LENGTH;
+        }
+        return at;
+    }
+}

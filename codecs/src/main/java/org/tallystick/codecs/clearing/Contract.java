@@ -1,0 +1,194 @@
+package org.tallystick.codecs.clearing;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/**
+ * The arithmetic of a cleared instrument, as {@code docs/clearing.md} specifies it. Quantities are in lots, prices in ticks,
+ * and money is in the smallest unit of its asset. A method that takes an {@link ExactNumber} changes it to the result. A
+ * contract never changes.
+ */
+public final class Contract {
+    /** The account id of the house, in orders, trades and positions. */
+    public static final int HOUSE = 0;
+
+    /** What people read for that account. No account can have this name, because it has a blank. */
+    public static final String HOUSE_NAME = "the house";
+
+    /** The whole, in parts per million. */
+    public static final int MILLION = 1_000_000;
+
+    private final ClearingTerms terms;
+    private final Units units;
+    private final long tickValue;
+    private final long lotAmount;
+    private final Tiers initial;
+    private final Tiers maintenance;
+
+    /**
+     * The units of an instrument and of its assets.
+     *
+     * @param tickSize      in the smallest unit of a price
+     * @param lotSize       in the smallest unit of a quantity
+     * @param priceDecimals of the instrument
+     * @param qtyDecimals   of the instrument
+     * @param quoteDecimals of the quote asset
+     * @param baseDecimals  of the base asset; any number for a derivative
+     */
+    public record Units(
+            long tickSize, long lotSize, int priceDecimals, int qtyDecimals, int quoteDecimals, int baseDecimals) {
+        /** The value of a lot at one tick, in the smallest unit of the quote asset. A contract needs a whole number of 63 bits. */
+        public BigDecimal tickValue(BigDecimal multiplier) {
+            return BigDecimal.valueOf(tickSize, priceDecimals)
+                    .multiply(BigDecimal.valueOf(lotSize, qtyDecimals))
+                    .multiply(multiplier)
+                    .movePointRight(quoteDecimals);
+        }
+
+        /** A lot, in the smallest unit of the base asset. A spot contract needs a whole number of 63 bits. */
+        public BigDecimal lotAmount() {
+            return BigDecimal.valueOf(lotSize, qtyDecimals).movePointRight(baseDecimals);
+        }
+    }
+
+    /** One kind of margin: where each tier begins, its rate, and the margin below it times a million. */
+    private static final class Tiers {
+        private final long[] from;
+        private final int[] rates;
+        private final ExactNumber[] below;
+
+        Tiers(List<ClearingTerms.Tier> tiers, ToIntFunction<ClearingTerms.Tier> rate) {
+            from = new long[tiers.size()];
+            rates = new int[from.length];
+            below = new ExactNumber[from.length];
+            for (int i = 0; i < from.length; i++) {
+                from[i] = tiers.get(i).fromValue();
+                rates[i] = rate.applyAsInt(tiers.get(i));
+                below[i] = i == 0
+                        ? new ExactNumber()
+                        : new ExactNumber()
+                                .set(from[i] - from[i - 1])
+                                .multiply(rates[i - 1])
+                                .add(below[i - 1]);
+            }
+        }
+
+        ExactNumber marginOn(ExactNumber value) {
+            int tier = 0;
+            while (tier + 1 < from.length && value.isAbove(from[tier + 1])) {
+                tier++;
+            }
+            return value.add(-from[tier]).multiply(rates[tier]).add(below[tier]).divideUp(MILLION);
+        }
+    }
+
+    /** For terms that the exchange has accepted; an {@link ArithmeticException} where the units do not fit them. */
+    public Contract(ClearingTerms terms, Units units) {
+        this.terms = terms;
+        this.units = units;
+        tickValue = units.tickValue(terms.multiplier()).longValueExact();
+        lotAmount = terms.isDerivative() ? 0 : units.lotAmount().longValueExact();
+        initial = new Tiers(terms.tiers(), ClearingTerms.Tier::initialPpm);
+        maintenance = new Tiers(terms.tiers(), ClearingTerms.Tier::maintenancePpm);
+    }
+
+    /** What the operator has stated. */
+    public ClearingTerms terms() {
+        return terms;
+    }
+
+    /** The units of the instrument and its assets. */
+    public Units units() {
+        return units;
+    }
+
+    /** The value of a lot at one tick. */
+    public long tickValue() {
+        return tickValue;
+    }
+
+    /** What a spot lot is of the base asset. */
+    public long lotAmount() {
+        return lotAmount;
+    }
+
+    /** The highest price that the instrument can have, in ticks. */
+    public long mostTicks() {
+        return Long.MAX_VALUE / units.tickSize();
+    }
+
+    /** Turns signed lots into their value at a price, or at a difference of prices. */
+    public ExactNumber value(ExactNumber lots, long ticks) {
+        return lots.multiply(ticks).multiply(tickValue);
+    }
+
+    /** Turns a value of 0 or more into the fee on it at a rate of 0 or more. */
+    public static ExactNumber fee(ExactNumber value, int ratePpm) {
+        return value.multiply(ratePpm).divideUp(MILLION);
+    }
+
+    /** The same for a value that fits 63 bits. */
+    public static long fee(long value, int ratePpm) {
+        long millions = value / MILLION;
+        return millions * ratePpm + ((value - millions * MILLION) * ratePpm + MILLION - 1) / MILLION;
+    }
+
+    /** Turns lots into what a spot order holds: a buy of the quote asset, a sell of the base asset. */
+    public ExactNumber hold(ExactNumber lots, boolean isBuy, long limitTicks) {
+        if (!isBuy) {
+            return lots.multiply(lotAmount);
+        }
+        long value = limitTicks * tickValue;
+        boolean fits = Math.multiplyHigh(limitTicks, tickValue) == 0 && value >>> Long.SIZE - 2 == 0;
+        if (fits) {
+            return lots.multiply(value + fee(value, terms.takerFeePpm()));
+        }
+        return lots.multiply(fee(value(new ExactNumber().set(1), limitTicks), MILLION + terms.takerFeePpm()));
+    }
+
+    /** Turns a value of 0 or more into the initial margin on it. */
+    public ExactNumber initialMargin(ExactNumber value) {
+        return initial.marginOn(value);
+    }
+
+    /** Turns a value of 0 or more into the maintenance margin on it. */
+    public ExactNumber maintenanceMargin(ExactNumber value) {
+        return maintenance.marginOn(value);
+    }
+
+    /** Turns the lots of an order into what they would lose against the mark if they were filled at their limit. */
+    public ExactNumber orderLoss(ExactNumber lots, boolean isBuy, long limitTicks, long markTicks) {
+        return value(lots, Math.max(0, isBuy ? limitTicks - markTicks : markTicks - limitTicks));
+    }
+
+    /**
+     * The highest mark that would close out a long, or the lowest for a short. It changes none of its arguments.
+     *
+     * @param lots    the position, negative for a short
+     * @param backing the cash, less the position's settled value, less the unsettled losses and the maintenance margins of
+     *                the account's other positions
+     * @return in ticks; 0 where there is none
+     */
+    public long liquidationTicks(ExactNumber lots, ExactNumber backing) {
+        boolean isLong = lots.signum() > 0;
+        ExactNumber left = new ExactNumber();
+        ExactNumber needed = new ExactNumber();
+        // A long is closed out up to some mark and a short from some mark on. The search doubles, then halves.
+        long low = 0;
+        long high = mostTicks();
+        while (lots.signum() != 0 && low < high) {
+            long ticks = low + 1 + Math.min(low, (high - low - 1) / 2);
+            maintenanceMargin(needed.set(value(left.set(lots), ticks)).abs());
+            if (left.add(backing).isBelow(needed) == isLong) {
+                low = ticks;
+            } else {
+                high = ticks - 1;
+            }
+        }
+        if (isLong || lots.signum() == 0) {
+            return low;
+        }
+        return low == mostTicks() ? 0 : low + 1;
+    }
+}
