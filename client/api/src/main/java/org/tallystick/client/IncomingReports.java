@@ -10,10 +10,14 @@ import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedAssetDecoder;
+import org.tallystick.codecs.entry.ListedBalanceDecoder;
 import org.tallystick.codecs.entry.ListedBlockDecoder;
+import org.tallystick.codecs.entry.ListedClearingDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedPositionDecoder;
 import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.entry.ListedSessionDecoder;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
@@ -175,6 +179,14 @@ final class IncomingReports {
             case ListedSessionStateDecoder.TEMPLATE_ID ->
                 listener.onListedSessionState(
                         new ListedSessionStateDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedAssetDecoder.TEMPLATE_ID ->
+                listener.onListedAsset(new ListedAssetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedClearingDecoder.TEMPLATE_ID ->
+                listener.onListedClearing(new ListedClearingDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedBalanceDecoder.TEMPLATE_ID ->
+                listener.onListedBalance(new ListedBalanceDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ListedPositionDecoder.TEMPLATE_ID ->
+                listener.onListedPosition(new ListedPositionDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedStepDecoder.TEMPLATE_ID ->
                 listener.onListedStep(new ListedStepDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {

@@ -57,6 +57,7 @@ public final class RequestOutcome {
     private RejectReason reason = RejectReason.NONE;
     private OrderField rejectField;
     private String badField;
+    private long badFieldBound = ExchangeCommands.ABSENT;
     private Refusal refusal;
     private boolean isAnswered;
     private long logPosition;
@@ -87,6 +88,14 @@ public final class RequestOutcome {
     /** {@return the field of an operator command that the refusal names, by its name in the schema; or null} */
     public String badField() {
         return badField;
+    }
+
+    /**
+     * {@return what would have passed in the {@link #badField}, in its unit; else {@link ExchangeCommands#ABSENT}} It is the
+     * most that the field may be, the tick that it is off, or the tier that it must exceed.
+     */
+    public long badFieldBound() {
+        return badFieldBound;
     }
 
     /**
@@ -205,6 +214,7 @@ public final class RequestOutcome {
                 AdminReportDecoder admin = decode(report, new AdminReportDecoder());
                 refuse(admin.reason(), null, null);
                 badField = admin.badField().isEmpty() ? null : admin.badField();
+                badFieldBound = admin.badFieldBound();
             }
             case MassQuoteReportDecoder.TEMPLATE_ID -> {
                 onQuotes(decode(report, new MassQuoteReportDecoder()));

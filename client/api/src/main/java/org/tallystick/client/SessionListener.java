@@ -13,10 +13,14 @@ import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.entry.KeyReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedAssetDecoder;
+import org.tallystick.codecs.entry.ListedBalanceDecoder;
 import org.tallystick.codecs.entry.ListedBlockDecoder;
+import org.tallystick.codecs.entry.ListedClearingDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
+import org.tallystick.codecs.entry.ListedPositionDecoder;
 import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.entry.ListedSessionDecoder;
 import org.tallystick.codecs.entry.ListedSessionStateDecoder;
@@ -248,6 +252,34 @@ public interface SessionListener {
      * @param report the session, and whether it is in use
      */
     default void onListedSessionState(ListedSessionStateDecoder report) {}
+
+    /**
+     * An entry of the list {@code ASSETS}.
+     *
+     * @param report valid during the call
+     */
+    default void onListedAsset(ListedAssetDecoder report) {}
+
+    /**
+     * An entry of the list {@code CLEARING}.
+     *
+     * @param report valid during the call
+     */
+    default void onListedClearing(ListedClearingDecoder report) {}
+
+    /**
+     * An entry of the list {@code BALANCES}.
+     *
+     * @param report valid during the call
+     */
+    default void onListedBalance(ListedBalanceDecoder report) {}
+
+    /**
+     * An entry of the list {@code POSITIONS}.
+     *
+     * @param report valid during the call
+     */
+    default void onListedPosition(ListedPositionDecoder report) {}
 
     /**
      * A message was refused before it reached the session's sequence. After {@code UNSUPPORTED_RULES}, for a message that
