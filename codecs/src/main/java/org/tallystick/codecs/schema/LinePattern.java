@@ -25,6 +25,7 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
     private static final String TOPIC = "topic ";
     private static final String COMMANDS = "{operatorCommands}";
     private static final String LEFT_OUT = " - ";
+    private static final String BOUND = "badFieldBound";
 
     enum How {
         /** As its kind says. */
@@ -32,7 +33,11 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
         /** Not at all: it has to have the operand's value. */
         TEST,
         /** Only where another field has another value. */
-        OTHER
+        OTHER,
+        /** With as many decimals as another field says. */
+        DIGITS,
+        /** As the field for which a command was refused. */
+        BOUND
     }
 
     /** A piece of a line: text, a field, a choice of the first whole one, or the parts of a group's entry. */
@@ -232,16 +237,17 @@ record LinePattern(Scale.Source scale, List<Part> parts, List<Part> others, List
         }
 
         private Part reference(String text) {
-            String[] words = text.split("(?=[:=!])", 2);
+            String[] words = text.split("(?=[:=!*])", 2);
             WireField field = field(words[0]);
             named.add(field);
             if (words.length == 1) {
-                return part(field, "", field.kind(), How.PLAIN, 0, null);
+                return part(field, "", field.kind(), BOUND.equals(field.name()) ? How.BOUND : How.PLAIN, 0, null);
             }
             String operand = words[1].substring(1);
             return switch (words[1].charAt(0)) {
                 case '=' -> part(field, "", field.kind(), How.TEST, valueOf(field, operand), null);
                 case '!' -> part(field, "", field.kind(), How.OTHER, 0, field(operand));
+                case '*' -> part(field, "", field.kind(), How.DIGITS, 0, field(operand));
                 default -> shownAs(field, operand);
             };
         }

@@ -32,6 +32,7 @@ public final class MessageLines {
     private final Names names;
     private final Scale scale;
     private final LinePattern[] patterns;
+    private WireMessage shown;
     private LinePattern pattern;
     private DirectBuffer buffer;
     private int body;
@@ -83,6 +84,7 @@ public final class MessageLines {
     }
 
     private void look(WireMessage message, DirectBuffer source, int offset) {
+        shown = message;
         buffer = source;
         look(
                 patterns[message.templateId()],
@@ -90,7 +92,7 @@ public final class MessageLines {
                 WireMessage.blockLength(source, offset));
     }
 
-    /** Turns to a message's block, or to an entry of its group. */
+    /** Turns to a message's block. */
     private void look(LinePattern form, int begin, int length) {
         pattern = form;
         body = begin;
@@ -146,17 +148,42 @@ public final class MessageLines {
             return text(out, field);
         }
         if (field.kind().isWide()) {
-            out.put(new BigDecimal(field.wide(buffer, body), Math.max(0, scale.decimals(field.kind())))
-                    .toPlainString());
-            return true;
+            return exact(out, new BigDecimal(field.wide(buffer, body), Math.max(0, scale.decimals(field.kind()))));
         }
         long value = field.number(buffer, body);
         return switch (part.how()) {
             case TEST -> value == part.operand();
             case OTHER ->
                 !field.isAbsent(value) && value != part.other().number(buffer, body) && value(out, part, value);
+            case DIGITS ->
+                Scale.isThere(part.other(), blockLength)
+                        && exact(out, BigDecimal.valueOf(value, (int)
+                                part.other().number(buffer, body)));
+            case BOUND -> !field.isAbsent(value) && exact(out, BigDecimal.valueOf(value, boundDecimals()));
             default -> !field.isAbsent(value) && value(out, part, value);
         };
+    }
+
+    private static boolean exact(ByteText out, BigDecimal value) {
+        out.put(value.toPlainString());
+        return true;
+    }
+
+    /** The decimals of the field for which a command was refused, as the command's asset or instrument has them. */
+    private int boundDecimals() {
+        WireMessage command = WireSchema.orderEntry()
+                .message((int) shown.field("refTemplateId").number(buffer, body));
+        WireField refused =
+                command == null ? null : command.field(shown.field("badField").text(buffer, body));
+        int entity = (int) shown.field("entityId").number(buffer, body);
+        return Math.max(
+                0,
+                switch (refused == null ? FieldKind.NUMBER : refused.kind()) {
+                    case PRICE -> names.instrument(entity).priceDecimals();
+                    case AMOUNT -> names.asset(entity).qtyDecimals();
+                    case RATE -> FieldKind.RATE_DECIMALS;
+                    default -> 0;
+                });
     }
 
     private boolean value(ByteText out, LinePattern.Part part, long value) {
@@ -248,13 +275,16 @@ public final class MessageLines {
         return count > 0;
     }
 
-    /** An entry that names an instrument has the decimals of that one. */
+    /** An entry that names an instrument has the decimals of that one, and any other those of its message. */
     private void entries(ByteText out, int first, int count, int entryLength) {
         LinePattern message = pattern;
         int block = body;
         int length = blockLength;
         for (int i = 0; i < count; i++) {
-            look(message.entry(), first + i * entryLength, entryLength);
+            pattern = message.entry();
+            body = first + i * entryLength;
+            blockLength = entryLength;
+            scale.ofEntry(pattern.scale(), buffer, body, blockLength);
             appendFields(out.put(i == 0 ? "" : ", "));
         }
         look(message, block, length);

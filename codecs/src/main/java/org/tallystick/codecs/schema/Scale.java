@@ -8,7 +8,9 @@ public final class Scale {
     private final Names names;
     private int priceDecimals;
     private int qtyDecimals;
-    private int amountDecimals;
+
+    /** The asset of amounts, or an instrument that is quoted in it. */
+    private int amountsOf;
 
     public Scale(Names names) {
         this.names = names;
@@ -36,8 +38,7 @@ public final class Scale {
     /** Looks at a message, whose block begins at the body. */
     public void of(Source source, DirectBuffer buffer, int body, int blockLength) {
         int assetId = idOf(source.asset, buffer, body, blockLength);
-        amountDecimals = names.asset(assetId > 0 ? assetId : idOf(source.instrument, buffer, body, blockLength))
-                .qtyDecimals();
+        amountsOf = assetId > 0 ? assetId : idOf(source.instrument, buffer, body, blockLength);
         if (source.price != null && source.quantity != null) {
             priceDecimals = own(source.price, buffer, body, blockLength);
             qtyDecimals = own(source.quantity, buffer, body, blockLength);
@@ -48,6 +49,13 @@ public final class Scale {
         } else {
             priceDecimals = Name.NO_DECIMALS;
             qtyDecimals = Name.NO_DECIMALS;
+        }
+    }
+
+    /** Looks at an entry of the message's group. One that names no instrument has the decimals of the message. */
+    public void ofEntry(Source source, DirectBuffer buffer, int entry, int entryLength) {
+        if (source.instrument != null) {
+            of(source, buffer, entry, entryLength);
         }
     }
 
@@ -69,7 +77,7 @@ public final class Scale {
     public int decimals(FieldKind kind) {
         return switch (kind) {
             case PRICE -> priceDecimals;
-            case AMOUNT, WIDE_AMOUNT -> amountDecimals;
+            case AMOUNT, WIDE_AMOUNT -> names.asset(amountsOf).qtyDecimals();
             default -> qtyDecimals;
         };
     }

@@ -2,12 +2,14 @@ package org.tallystick.codecs.schema;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codecs.clearing.ExactNumber;
 
 final class MessageLinesTest {
     private static final long HOUR_NS = 3_600_000_000_000L;
@@ -20,6 +22,9 @@ final class MessageLinesTest {
     void define() {
         learn("InstrumentDefined", "instrumentId=1 symbol=ABC priceDecimals=2 qtyDecimals=0");
         learn("InstrumentDefined", "instrumentId=2 symbol=BTC priceDecimals=1 qtyDecimals=3");
+        learn("AssetDefined", "assetId=9 symbol=USD decimals=4");
+        learn("AssetDefined", "assetId=8 symbol=XBT decimals=8");
+        learn("ClearingSet", "instrumentId=2 quoteAssetId=9");
         learn("ParticipantDefined", "participantId=2 name=FIRM");
         learn("AccountDefined", "accountId=1 participantId=2");
         learn("AccountDefined", "accountId=2 participantId=2 name=house");
@@ -110,6 +115,62 @@ final class MessageLinesTest {
                         "refTemplateId=109 entityId=2 sessionId=1 reason=BAD_VALUE badField=limitValue"));
     }
 
+    @Test
+    void shouldShowTiersInTheQuoteAssetAndTheMultiplierAsADecimal() {
+        assertEquals(
+                "CLEARING BTC FUTURE quote=USD multiplier=0.25 maker_ppm=-100 taker_ppm=500 tiers: from=0.0000 initial_ppm=20 maintenance_ppm=10, from=5.0000 initial_ppm=40 maintenance_ppm=30",
+                event(
+                        "ClearingSet",
+                        "instrumentId=2 clearingKind=FUTURE quoteAssetId=9 multiplier=25 multiplierDecimals=2 makerFeePpm=-100 takerFeePpm=500",
+                        "initialPpm=20 maintenancePpm=10",
+                        "fromValue=50000 initialPpm=40 maintenancePpm=30"));
+        assertEquals(
+                "CLEARING BTC SPOT base=XBT quote=USD maker_ppm=0 taker_ppm=0",
+                event("ClearingSet", "instrumentId=2 clearingKind=SPOT baseAssetId=8 quoteAssetId=9 multiplier=1"));
+    }
+
+    @Test
+    void shouldShowATransferInItsOwnAssetWithItsCause() {
+        assertEquals(
+                "BOOKED HOLD 0.50000000 XBT from=CASH(#1) to=HOLD(#1) balances=0.00000001/0.50000000 BTC order=#7",
+                event(
+                        "TransferBooked",
+                        "transferKind=HOLD amount=50000000 assetId=8 fromLedger=CASH toLedger=HOLD fromAccountId=1 toAccountId=1 fromBalance=1 toBalance=50000000 instrumentId=2 causeId=7"));
+        assertEquals(
+                "BOOKED DEPOSIT 1.0000 USD from=OUTSIDE to=CASH(house) balances=-1.0000/1.0000 ref=7",
+                event(
+                        "TransferBooked",
+                        "transferKind=DEPOSIT amount=10000 assetId=9 fromLedger=OUTSIDE toLedger=CASH toAccountId=2 fromBalance=-10000 toBalance=10000 causeId=7"));
+    }
+
+    @Test
+    void shouldShowWideNumbersOfTheHouseExactly() {
+        assertEquals(
+                "POSITION BTC the house -0.001 @ 1.0 now=-100000000000000000000.001 settled=-10000000000000000000000000000000000000000.0001 cost=0.0000 CLOSE_OUT",
+                event(
+                        "PositionChanged",
+                        "instrumentId=2 accountId=0 price=10 positionCause=CLOSE_OUT change=-1 position=-100000000000000000000001 settledValue=-100000000000000000000000000000000000000000001"));
+    }
+
+    @Test
+    void shouldStateWhatARefusalLacksOrAllowsInTheUnitOfItsField() {
+        assertEquals(
+                "REJECTED BTC S 0.005 @ 1.2 LIMIT DAY cl=3 INSUFFICIENT_FUNDS shortfall=0.00000005 XBT",
+                event(
+                        "OrderRejected",
+                        "instrumentId=2 side=SELL orderQty=5 price=12 ordType=LIMIT timeInForce=DAY clOrdId=3 accountId=1 reason=INSUFFICIENT_FUNDS shortfall=5 assetId=8"));
+        assertEquals(
+                "WITHDRAW_REJECTED USD session=session:1 INSUFFICIENT_FUNDS field=amount bound=0.0015",
+                event(
+                        "CommandRejected",
+                        "refTemplateId=118 entityId=9 sessionId=1 reason=INSUFFICIENT_FUNDS badField=amount badFieldBound=15"));
+        assertEquals(
+                "MarkRequest #2 PRICE_OFF_TICK field=price bound=0.5",
+                command(
+                        "AdminReport",
+                        "refTemplateId=122 entityId=2 reason=PRICE_OFF_TICK badField=price badFieldBound=5"));
+    }
+
     private void learn(String name, String fields) {
         names.learn(write(WireSchema.events().message(name), fields), buffer, 0);
     }
@@ -155,6 +216,8 @@ final class MessageLinesTest {
                 if (field.hasAbsent()) {
                     field.put(buffer, base, field.absent());
                 }
+            } else if (field.kind().isWide()) {
+                new ExactNumber().set(new BigInteger(value)).write(buffer, base + field.offset());
             } else if (field.kind() == FieldKind.TEXT) {
                 buffer.putStringWithoutLengthAscii(base + field.offset(), value);
             } else {
