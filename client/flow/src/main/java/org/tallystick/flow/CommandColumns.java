@@ -23,7 +23,15 @@ public final class CommandColumns {
             .filter(command -> command.flow() != null)
             .toList();
 
+    private static final Set<String> OF_MONEY =
+            Set.of("rate", "reference", "source", "to_account", "maker_fee_ppm", "taker_fee_ppm");
+
     private CommandColumns() {}
+
+    /** Whether only commands of clearing have a column. A flow without assets may have one of that name for its own ends. */
+    static boolean isOfMoney(String header) {
+        return OF_MONEY.contains(header);
+    }
 
     /** The words of the commands in the column {@code action}. */
     static List<String> actions() {
@@ -48,10 +56,10 @@ public final class CommandColumns {
                 .orElse(null);
     }
 
-    /** The first price or quantity that had more decimals than its instrument, or null. */
+    /** The first price, quantity, amount or rate that had too many decimals, or null. */
     public static CommandParameter tooFine(OperatorCommand command) {
         return command.definition().parameters().stream()
-                .filter(each -> each.isAmount() && command.number(each) == DecimalText.TOO_MANY_DECIMALS)
+                .filter(each -> command.number(each) == DecimalText.TOO_MANY_DECIMALS)
                 .findFirst()
                 .orElse(null);
     }
@@ -93,14 +101,15 @@ public final class CommandColumns {
         return isOwner && !parameter.isOptional() && command.number(parameter) == 1;
     }
 
-    private static String text(
+    /** The field of a parameter that the command states. */
+    public static String text(
             OperatorCommand command, CommandParameter parameter, Instruments instruments, NameTable accounts) {
         long number = command.number(parameter);
         return switch (parameter.kind()) {
             case INSTRUMENT -> instruments.get((int) number - 1).symbol();
             case ACCOUNT -> accountText((int) number - 1, accounts);
             case PARTICIPANT, SESSION -> OWN;
-            case PRICE, QUANTITY -> DecimalText.toString(number, decimals(command, parameter, instruments));
+            case PRICE, QUANTITY, AMOUNT -> DecimalText.toString(number, decimals(command, parameter, instruments));
             case TIME -> Long.toString(number);
             default -> command.text(parameter);
         };
@@ -110,13 +119,18 @@ public final class CommandColumns {
         return account == FlowRow.ANONYMOUS ? ANONYMOUS : accounts.name(account);
     }
 
-    /** The decimals of a price or a quantity; negative where the command names no instrument. */
-    static int decimals(OperatorCommand command, CommandParameter amount, Instruments instruments) {
+    /** The decimals of a price, a quantity, an amount or a rate; negative where the command names no instrument. */
+    public static int decimals(OperatorCommand command, CommandParameter amount, Instruments instruments) {
         long id = command.number(command.definition().first(FieldKind.INSTRUMENT));
         if (id == OperatorCommand.ABSENT) {
             return -1;
         }
         InstrumentSpec instrument = instruments.get((int) id - 1);
-        return amount.kind() == FieldKind.PRICE ? instrument.priceDecimals() : instrument.qtyDecimals();
+        return switch (amount.kind()) {
+            case PRICE -> instrument.priceDecimals();
+            case AMOUNT -> instruments.amountDecimals((int) id - 1);
+            case RATE -> FieldKind.RATE_DECIMALS;
+            default -> instrument.qtyDecimals();
+        };
     }
 }

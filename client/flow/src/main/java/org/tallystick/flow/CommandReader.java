@@ -7,6 +7,7 @@ import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.RejectReason;
 
 /** Reads the rows of operator commands. Such a row fills only the time, the action and the columns of its parameters. */
 final class CommandReader {
@@ -58,21 +59,37 @@ final class CommandReader {
     private void read(OperatorCommand command, CommandParameter parameter, int column) throws FlowFormatException {
         switch (parameter.kind()) {
             case INSTRUMENT -> command.set(parameter, fields.instrument(column) + 1L);
-            case ACCOUNT -> command.set(parameter, fields.namedAccount(column) + 1L);
+            case ACCOUNT -> {
+                int account = fields.namedAccount(column);
+                command.set(parameter, account + 1L);
+                if (command.definition().first(FieldKind.AMOUNT) != null) {
+                    fields.funded(account);
+                }
+            }
             case PARTICIPANT, SESSION -> {
                 fields.namesOwn(column);
                 command.set(parameter, 1);
             }
-            case PRICE, QUANTITY -> {
+            case PRICE, QUANTITY, AMOUNT, RATE -> {
                 int decimals = CommandColumns.decimals(command, parameter, fields.instruments);
                 if (decimals < 0) {
                     throw rows.unexpected(column, "empty where the row has no symbol");
                 }
-                command.set(parameter, fields.number(column, decimals));
+                command.set(parameter, amount(parameter, column, decimals));
             }
             case TIME -> command.set(parameter, fields.stepTime(column));
             default -> readPlain(command, parameter, column);
         }
+    }
+
+    /** A missing price has its row refused, as that of an order has. */
+    private long amount(CommandParameter parameter, int column, int decimals) throws FlowFormatException {
+        long number = fields.number(column, decimals, parameter.kind());
+        if (number == FlowRow.ABSENT && parameter.kind() == FieldKind.PRICE && fields.instruments.hasAssets()) {
+            fields.refuse(new RowRefusal(RejectReason.PRICE_MISSING, "price is empty"));
+            return FlowRow.TOO_MANY_DECIMALS;
+        }
+        return number;
     }
 
     private void readPlain(OperatorCommand command, CommandParameter parameter, int column) throws FlowFormatException {
@@ -92,6 +109,9 @@ final class CommandReader {
 
     /** Numbers are read as all others of the file, with its decimal mark. */
     private long number(CommandParameter parameter, int column) throws FlowFormatException {
+        if (parameter.wire().typeName().endsWith("Ppm")) {
+            return rows.decimal(column, 0);
+        }
         long number;
         if (parameter.kind() != FieldKind.DECIMAL) {
             number = rows.wholeNumber(column);

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.FieldKind;
 
 /** Reads the fields of a flow's present row, by the numbers of their columns. */
 final class FieldReader {
@@ -24,6 +25,9 @@ final class FieldReader {
     final NameTable accounts = NameTable.ofAccounts();
     private final BitSet trading = new BitSet();
 
+    /** What is wrong with the first number of the present row that no message can carry. */
+    private RowRefusal refusal;
+
     FieldReader(CsvRows rows, Instruments instruments) {
         this.rows = rows;
         this.instruments = instruments;
@@ -34,7 +38,8 @@ final class FieldReader {
         for (int column = FlowColumn.ACTION.ordinal() + 1; column < HEADERS.size(); column++) {
             if (taken.contains(HEADERS.get(column))) {
                 rows.checkSpelling(column);
-            } else if (!rows.isMissing(column)) {
+            } else if (!rows.isMissing(column)
+                    && (instruments.hasAssets() || !CommandColumns.isOfMoney(HEADERS.get(column)))) {
                 String columns = taken.isEmpty() ? "a time" : String.join(", ", taken);
                 throw rows.unexpected(column, "empty: " + action + " takes only " + columns);
             }
@@ -104,6 +109,11 @@ final class FieldReader {
         return index;
     }
 
+    /** An account that gets money need not trade. */
+    void funded(int account) {
+        trading.set(account);
+    }
+
     int tradingAccount(int column) throws FlowFormatException {
         int account = account(column);
         trading.set(account);
@@ -163,6 +173,14 @@ final class FieldReader {
     }
 
     long number(int column, int decimals) throws FlowFormatException {
+        return rows.isEmpty(column)
+                ? FlowRow.ABSENT
+                : number(
+                        column, decimals, HEADERS.get(column).endsWith("price") ? FieldKind.PRICE : FieldKind.QUANTITY);
+    }
+
+    /** In a flow with assets, a number that is too large only has its row refused, as one with too many decimals has. */
+    long number(int column, int decimals, FieldKind kind) throws FlowFormatException {
         if (rows.isEmpty(column)) {
             return FlowRow.ABSENT;
         }
@@ -175,6 +193,11 @@ final class FieldReader {
                     decimals == 0 ? "1808" : "1808." + "08".repeat(decimals).substring(0, decimals);
             throw rows.unexpected(column, "a decimal number like " + example);
         }
+        if (!DecimalText.isNumber(number) && instruments.hasAssets()) {
+            String action = rows.text(FlowColumn.ACTION.ordinal()).toUpperCase(Locale.ROOT);
+            refuse(RowRefusal.ofNumber(action, kind, HEADERS.get(column), rows.text(column), decimals, number));
+            return FlowRow.TOO_MANY_DECIMALS;
+        }
         if (number == DecimalText.TOO_LARGE) {
             throw rows.unexpected(
                     column,
@@ -182,6 +205,23 @@ final class FieldReader {
                             + DecimalText.toString(DecimalText.MAX_VALUE, decimals));
         }
         return number;
+    }
+
+    void refuse(RowRefusal why) {
+        refusal = refusal == null ? why : refusal;
+    }
+
+    void beginRow() {
+        refusal = null;
+    }
+
+    /** The refusal of the row that was just read. The kind of its symbol comes first, since that gave the decimals. */
+    RowRefusal refusal(FlowRow row) {
+        if (refusal == null || row.symbol() < 0) {
+            return refusal;
+        }
+        RowRefusal ofKind = RowRefusal.ofKind(row.actionWord(), instruments.get(row.symbol()));
+        return ofKind == null ? refusal : ofKind;
     }
 
     int flags() throws FlowFormatException {

@@ -112,6 +112,7 @@ public final class FlowReader implements AutoCloseable {
             return false;
         }
         row.clear();
+        fields.beginRow();
         row.number = rows.row();
         row.timeNs = time();
         row.action = Words.ACTIONS.find(rows.buffer(), rows.start(ACTION), rows.end(ACTION));
@@ -119,12 +120,14 @@ public final class FlowReader implements AutoCloseable {
             row.action = FlowAction.COMMAND;
             row.command = commands.read(ACTION);
             link(row, before);
-            return true;
-        }
-        if (row.action.compareTo(FlowAction.COMMAND) > 0) {
+        } else if (row.action.compareTo(FlowAction.COMMAND) > 0) {
             readDetail(row, before);
         } else {
             readOrder(row, before);
+        }
+        row.refusal = fields.refusal(row);
+        if (unfinished != null) {
+            unfinished.refusal = row.refusal;
         }
         return true;
     }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.CommandParameter;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
@@ -67,6 +69,9 @@ public final class FlowRow implements Cloneable {
     /** Of a quote, a mass cancel by conditions or a step of a calendar, else null. */
     public RowDetail detail;
 
+    /** In a flow with assets: what is wrong with its first number that is {@link #TOO_MANY_DECIMALS}, or too large. Else null. */
+    public RowRefusal refusal;
+
     /** Whether the next row continues this mass quote or calendar. */
     public boolean isContinued;
 
@@ -115,6 +120,7 @@ public final class FlowRow implements Cloneable {
         qty = ABSENT;
         displayQty = ABSENT;
         flags = 0;
+        refusal = null;
         if (isExtended()) {
             clearExtended();
         }
@@ -163,6 +169,29 @@ public final class FlowRow implements Cloneable {
             }
         }
         return null;
+    }
+
+    /** Its word in the column {@code action}. */
+    public String actionWord() {
+        return command == null ? action.name() : command.definition().flow();
+    }
+
+    /** The index of its symbol in {@link Instruments}; -1 if it names none. */
+    public int symbol() {
+        if (command != null) {
+            return indexOf(FieldKind.INSTRUMENT);
+        }
+        boolean hasNone = action == FlowAction.WAIT
+                || action == FlowAction.CALENDAR
+                || detail instanceof RowDetail.Conditions conditions && !conditions.hasInstrument();
+        return hasNone ? -1 : instrument;
+    }
+
+    /** The index of the first instrument or account of its command; -1 if it names none. */
+    public int indexOf(FieldKind kind) {
+        CommandParameter parameter = command.definition().first(kind);
+        long id = parameter == null ? ABSENT : command.number(parameter);
+        return id == ABSENT ? -1 : (int) id - 1;
     }
 
     /** False if further rows of its message follow. */

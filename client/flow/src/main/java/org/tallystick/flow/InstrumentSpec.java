@@ -2,10 +2,11 @@ package org.tallystick.flow;
 
 import java.util.Objects;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.InstrumentKind;
 
 /**
- * An instrument as an instruments file defines it. Prices are in units of {@code 10^-priceDecimals}, quantities in units
+ * An instrument or an asset as an instruments file defines it. Prices are in units of {@code 10^-priceDecimals}, quantities in units
  * of {@code 10^-qtyDecimals}.
  *
  * @param symbol of 1 to 24 printable ASCII characters
@@ -18,6 +19,8 @@ import org.tallystick.codecs.types.InstrumentKind;
  * @param minQty least quantity of an order, 1 or more
  * @param maxQty greatest quantity of an order, not below {@code minQty}
  * @param priceBandPct in hundredths of a per cent, or {@link FlowRow#ABSENT}
+ * @param clearing null unless its trades move money. The ids of its assets are their indexes in {@link Instruments} plus 1
+ * @param isAsset whether it is an asset, of which only the symbol and {@code qtyDecimals} count
  */
 public record InstrumentSpec(
         String symbol,
@@ -29,7 +32,9 @@ public record InstrumentSpec(
         long lotSize,
         long minQty,
         long maxQty,
-        long priceBandPct) {
+        long priceBandPct,
+        ClearingTerms clearing,
+        boolean isAsset) {
 
     public static final int BAND_DECIMALS = 2;
 
@@ -44,6 +49,33 @@ public record InstrumentSpec(
         check(minQty > 0, "minQty", minQty);
         check(maxQty >= minQty, "maxQty", maxQty);
         check(priceBandPct == FlowRow.ABSENT || priceBandPct > 0, "priceBandPct", priceBandPct);
+    }
+
+    /** An instrument that knows no money. */
+    public InstrumentSpec(
+            String symbol,
+            String name,
+            InstrumentKind kind,
+            int priceDecimals,
+            long tickSize,
+            int qtyDecimals,
+            long lotSize,
+            long minQty,
+            long maxQty,
+            long priceBandPct) {
+        this(
+                symbol,
+                name,
+                kind,
+                priceDecimals,
+                tickSize,
+                qtyDecimals,
+                lotSize,
+                minQty,
+                maxQty,
+                priceBandPct,
+                null,
+                false);
     }
 
     /** An instrument with nothing beyond what a file must say. */
@@ -61,6 +93,42 @@ public record InstrumentSpec(
                 FlowRow.ABSENT);
     }
 
+    /** An asset whose smallest unit has so many decimals. */
+    public static InstrumentSpec asset(String symbol, int decimals) {
+        return new InstrumentSpec(
+                symbol, "", InstrumentKind.SPOT, 0, 1, decimals, 1, 1, Long.MAX_VALUE, FlowRow.ABSENT, null, true);
+    }
+
+    /** The same instrument with these terms of clearing, or with none for null. */
+    public InstrumentSpec cleared(ClearingTerms terms) {
+        return new InstrumentSpec(
+                symbol,
+                name,
+                kind,
+                priceDecimals,
+                tickSize,
+                qtyDecimals,
+                lotSize,
+                minQty,
+                maxQty,
+                priceBandPct,
+                terms,
+                isAsset);
+    }
+
+    /** Whether it is a future or a perpetual. */
+    public boolean isDerivative() {
+        return clearing != null && clearing.isDerivative();
+    }
+
+    /** Its word in the column {@code kind}. */
+    public String kindWord() {
+        if (isAsset) {
+            return "ASSET";
+        }
+        return clearing == null ? kind.name() : clearing.kind().name();
+    }
+
     /**
      * The same rules in the form that the exchange takes: least and greatest quantity are multiples of the lot. All orders
      * that the instruments file allows are still allowed.
@@ -76,7 +144,9 @@ public record InstrumentSpec(
                 lotSize,
                 (minQty - 1) / lotSize * lotSize + lotSize,
                 maxQty / lotSize * lotSize,
-                priceBandPct);
+                priceBandPct,
+                clearing,
+                isAsset);
     }
 
     /** The greatest quantity there is. */

@@ -4,11 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.tallystick.codecs.clearing.ClearingTerms;
 
-/** The instruments of a flow, numbered from 0 as their file lists them; each has a symbol of its own. */
+/** The instruments and assets of a flow, numbered from 0 as their file lists them; each has a symbol of its own. */
 public final class Instruments {
     private final List<InstrumentSpec> specs = new ArrayList<>();
     private final NameTable symbols = new NameTable();
+    private boolean hasAssets;
+    private List<String> ignoredColumns = List.of();
 
     public Instruments(List<InstrumentSpec> specs) {
         specs.forEach(this::add);
@@ -22,9 +25,41 @@ public final class Instruments {
         if (find(spec.symbol()) >= 0) {
             throw new IllegalArgumentException("symbol is there twice: " + spec.symbol());
         }
+        if (spec.clearing() != null && !hasAssetsOf(spec.clearing())) {
+            throw new IllegalArgumentException("the assets of " + spec.symbol() + " must stand before it");
+        }
+        hasAssets |= spec.isAsset();
         specs.add(spec);
         byte[] symbol = spec.symbol().getBytes(StandardCharsets.US_ASCII);
         return symbols.add(symbol, 0, symbol.length);
+    }
+
+    private boolean hasAssetsOf(ClearingTerms terms) {
+        return isAsset(terms.quoteAssetId() - 1) && (terms.isDerivative() || isAsset(terms.baseAssetId() - 1));
+    }
+
+    private boolean isAsset(int index) {
+        return index >= 0 && index < count() && get(index).isAsset();
+    }
+
+    /** Whether the flow knows money. */
+    public boolean hasAssets() {
+        return hasAssets;
+    }
+
+    /** The decimals of money in a row with this symbol: those of the quote asset, or else the symbol's own. */
+    public int amountDecimals(int index) {
+        ClearingTerms terms = get(index).clearing();
+        return get(terms == null ? index : terms.quoteAssetId() - 1).qtyDecimals();
+    }
+
+    /** The columns of clearing that are filled in although their file has no asset, and which therefore mean nothing. */
+    public List<String> ignoredColumns() {
+        return ignoredColumns;
+    }
+
+    void ignoredColumns(List<String> names) {
+        ignoredColumns = List.copyOf(names);
     }
 
     /** Whether a text can be a symbol: 1 to 24 printable ASCII characters without a comma. */

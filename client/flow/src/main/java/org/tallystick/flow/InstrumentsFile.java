@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,8 +25,10 @@ public final class InstrumentsFile {
             List.of("symbol", "price_decimals", "tick_size", "qty_decimals", "lot_size");
 
     private static final List<String> OPTIONAL = List.of("name", "kind", "min_qty", "max_qty", "price_band_pct");
-    private static final List<String> COLUMNS =
-            Stream.concat(REQUIRED.stream(), OPTIONAL.stream()).toList();
+    static final List<String> COLUMNS = Stream.of(REQUIRED, OPTIONAL, ClearingColumns.HEADERS)
+            .flatMap(List::stream)
+            .toList();
+    private static final List<String> KINDS = List.of("SPOT", "SPREAD", "FUTURE", "PERPETUAL", "ASSET");
 
     private static final Pattern FLOW_NAME = Pattern.compile("(.*[^/\\\\])\\.csv(\\.gz)?", Pattern.DOTALL);
     private static final Pattern ANY_NAME = Pattern.compile(
@@ -50,11 +53,19 @@ public final class InstrumentsFile {
      */
     public static Instruments read(Path file) throws IOException {
         try (CsvRows rows = CsvRows.open(file)) {
-            rows.readHeader(COLUMNS, REQUIRED);
-            Instruments instruments = new Instruments(List.of());
-            while (rows.next()) {
-                instruments.add(spec(rows, instruments));
+            rows.readHeaderWith(COLUMNS, REQUIRED);
+            for (int column = 0; column <= PRICE_BAND_PCT; column++) {
+                rows.checkSpelling(column);
             }
+            Instruments instruments = new Instruments(List.of());
+            ClearingColumns clearing = new ClearingColumns(rows, instruments);
+            while (rows.next()) {
+                String symbol = symbol(rows, instruments);
+                String kind = kind(rows);
+                instruments.add(
+                        "ASSET".equals(kind) ? asset(rows, symbol) : clearing.read(spec(rows, symbol, kind), kind));
+            }
+            clearing.finish();
             if (instruments.count() == 0) {
                 throw rows.fault("no instrument in it");
             }
@@ -65,7 +76,7 @@ public final class InstrumentsFile {
     /** Writes a file, with the optional columns that one of the instruments needs. */
     public static void write(Path file, Instruments instruments) throws IOException {
         List<List<String>> rows = new ArrayList<>();
-        instruments.all().forEach(spec -> rows.add(fields(spec)));
+        instruments.all().forEach(spec -> rows.add(fields(spec, instruments)));
         int[] used = IntStream.range(0, COLUMNS.size())
                 .filter(column -> column < REQUIRED.size()
                         || rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
@@ -108,7 +119,7 @@ public final class InstrumentsFile {
                 + " beside it; one of them holds the flow's instruments, or name them with --instruments");
     }
 
-    private static InstrumentSpec spec(CsvRows rows, Instruments before) throws FlowFormatException {
+    private static String symbol(CsvRows rows, Instruments before) throws FlowFormatException {
         String symbol = rows.userText(SYMBOL);
         if (!Instruments.isSymbol(symbol)) {
             throw rows.unexpected(SYMBOL, "a symbol of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
@@ -116,6 +127,19 @@ public final class InstrumentsFile {
         if (before.find(symbol) >= 0) {
             throw rows.unexpected(SYMBOL, "a new symbol, a row before has it");
         }
+        return symbol;
+    }
+
+    private static InstrumentSpec asset(CsvRows rows, String symbol) throws FlowFormatException {
+        for (int column = PRICE_DECIMALS; column < COLUMNS.size(); column++) {
+            if (column != QTY_DECIMALS && column != NAME && column != KIND && !rows.isMissing(column)) {
+                throw rows.unexpected(column, "empty: an asset has only symbol and qty_decimals");
+            }
+        }
+        return InstrumentSpec.asset(symbol, decimals(rows, QTY_DECIMALS));
+    }
+
+    private static InstrumentSpec spec(CsvRows rows, String symbol, String kind) throws FlowFormatException {
         int priceDecimals = decimals(rows, PRICE_DECIMALS);
         int qtyDecimals = decimals(rows, QTY_DECIMALS);
         long lotSize = positive(rows, LOT_SIZE, qtyDecimals);
@@ -132,7 +156,7 @@ public final class InstrumentsFile {
         return new InstrumentSpec(
                 symbol,
                 rows.userText(NAME),
-                kind(rows),
+                "SPREAD".equals(kind) ? InstrumentKind.SPREAD : InstrumentKind.SPOT,
                 priceDecimals,
                 positive(rows, TICK_SIZE, priceDecimals),
                 qtyDecimals,
@@ -164,18 +188,25 @@ public final class InstrumentsFile {
         return number;
     }
 
-    private static InstrumentKind kind(CsvRows rows) throws FlowFormatException {
-        if (rows.isMissing(KIND) || rows.text(KIND).equalsIgnoreCase(InstrumentKind.SPOT.name())) {
-            return InstrumentKind.SPOT;
+    private static String kind(CsvRows rows) throws FlowFormatException {
+        String kind = rows.isMissing(KIND) ? "SPOT" : rows.text(KIND).toUpperCase(Locale.ROOT);
+        if (!KINDS.contains(kind)) {
+            throw rows.unexpected(KIND, "a kind of instrument: SPOT, SPREAD, FUTURE, PERPETUAL or ASSET");
         }
-        if (rows.text(KIND).equalsIgnoreCase(InstrumentKind.SPREAD.name())) {
-            return InstrumentKind.SPREAD;
-        }
-        throw rows.unexpected(KIND, "a kind of instrument: SPOT or SPREAD");
+        return kind;
     }
 
     /** The fields of all columns; an optional one is empty where it would say what holds without it. */
-    private static List<String> fields(InstrumentSpec spec) {
+    private static List<String> fields(InstrumentSpec spec, Instruments instruments) {
+        List<String> fields = new ArrayList<>(ownFields(spec));
+        fields.addAll(ClearingColumns.fields(spec.clearing(), instruments));
+        if (spec.isAsset()) {
+            List.of(PRICE_DECIMALS, TICK_SIZE, LOT_SIZE).forEach(column -> fields.set(column, ""));
+        }
+        return fields;
+    }
+
+    private static List<String> ownFields(InstrumentSpec spec) {
         int priceDecimals = spec.priceDecimals();
         int qtyDecimals = spec.qtyDecimals();
         boolean hasMaxQty = spec.maxQty() != InstrumentSpec.greatestMultiple(spec.lotSize());
@@ -186,7 +217,7 @@ public final class InstrumentsFile {
                 Integer.toString(qtyDecimals),
                 DecimalText.toString(spec.lotSize(), qtyDecimals),
                 CsvText.field(spec.name()),
-                spec.kind() == InstrumentKind.SPOT ? "" : spec.kind().name(),
+                "SPOT".equals(spec.kindWord()) ? "" : spec.kindWord(),
                 spec.minQty() == spec.lotSize() ? "" : DecimalText.toString(spec.minQty(), qtyDecimals),
                 hasMaxQty ? DecimalText.toString(spec.maxQty(), qtyDecimals) : "",
                 spec.priceBandPct() == FlowRow.ABSENT

@@ -99,7 +99,7 @@ public final class ImpliedRows {
                         .set("instrumentId", i + 1L)
                         .set("staticBand", band * BAND_UNIT)));
             }
-            if (calendar != null) {
+            if (calendar != null && !instruments.get(i).isAsset()) {
                 rows.add(row(OperatorCommand.of("ScheduleRequest")
                         .set("instrumentId", i + 1L)
                         .set("calendar", calendarName)));

@@ -5,7 +5,6 @@ import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.order.QuoteBuilder;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.schema.CommandParameter;
-import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.CommandColumns;
@@ -115,6 +114,10 @@ final class RowCommands {
         if (tooFine == null) {
             return RejectReason.NONE;
         }
-        return tooFine.kind() == FieldKind.PRICE ? RejectReason.PRICE_OFF_TICK : RejectReason.QUANTITY_OFF_LOT;
+        return switch (tooFine.kind()) {
+            case PRICE -> RejectReason.PRICE_OFF_TICK;
+            case QUANTITY -> RejectReason.QUANTITY_OFF_LOT;
+            default -> RejectReason.BAD_VALUE;
+        };
     }
 }

@@ -1,10 +1,12 @@
 package org.tallystick.flow.run;
 
+import java.util.function.IntUnaryOperator;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
@@ -48,6 +50,11 @@ public class RowSender {
 
     /** Why a row cannot be a message: a field that its action uses has more decimals than the instrument. */
     public static RejectReason whyNotSent(FlowRow row) {
+        RejectReason reason = ofDecimals(row);
+        return reason == RejectReason.NONE || row.refusal == null ? reason : row.refusal.reason();
+    }
+
+    private static RejectReason ofDecimals(FlowRow row) {
         return switch (row.action) {
             case NEW -> {
                 RejectReason reason = whyNotSent(row.price, row.qty);
@@ -87,9 +94,25 @@ public class RowSender {
         return quantity == FlowRow.TOO_MANY_DECIMALS ? RejectReason.QUANTITY_OFF_LOT : RejectReason.NONE;
     }
 
-    /** Defines an instrument of the flow. */
+    /** Defines an instrument or an asset of the flow. */
     public final long define(Instruments instruments, int index) {
         InstrumentSpec spec = instruments.get(index).inWholeLots();
+        if (spec.isAsset()) {
+            return session.defineAsset(numbers.instrumentId(index), spec.symbol(), spec.qtyDecimals());
+        }
+        if (spec.clearing() != null) {
+            return session.defineClearedInstrument(
+                    numbers.instrumentId(index),
+                    spec.symbol(),
+                    description(spec.name()),
+                    spec.priceDecimals(),
+                    spec.tickSize(),
+                    spec.qtyDecimals(),
+                    spec.lotSize(),
+                    spec.minQty(),
+                    spec.maxQty(),
+                    withAssets(spec.clearing(), id -> numbers.instrumentId(id - 1)));
+        }
         return session.defineInstrument(
                 numbers.instrumentId(index),
                 spec.symbol(),
@@ -101,6 +124,21 @@ public class RowSender {
                 spec.lotSize(),
                 spec.minQty(),
                 spec.maxQty());
+    }
+
+    /** The same terms with other numbers for their assets. */
+    static ClearingTerms withAssets(ClearingTerms terms, IntUnaryOperator ids) {
+        return new ClearingTerms(
+                terms.kind(),
+                ids.applyAsInt(terms.quoteAssetId()),
+                terms.isDerivative() ? ClearingTerms.ABSENT : ids.applyAsInt(terms.baseAssetId()),
+                terms.multiplier(),
+                terms.makerFeePpm(),
+                terms.takerFeePpm(),
+                terms.tiers(),
+                terms.markIntervalMs(),
+                terms.houseRangePpm(),
+                terms.maxPositions());
     }
 
     /** As much of a name as the wire can carry. */

@@ -1,0 +1,57 @@
+package org.tallystick.flow;
+
+import java.util.List;
+import java.util.Set;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.types.RejectReason;
+
+/**
+ * Why a row of a flow with assets is refused before it is sent: no message can carry one of its numbers.
+ *
+ * @param reason what the exchange answers to such a number
+ * @param detail the column and the figures, for people
+ */
+public record RowRefusal(RejectReason reason, String detail) {
+    private static final Set<String> PAYMENTS = Set.of("WITHDRAW", "TRANSFER", "PAYOUT");
+
+    /** What is wrong with the kind of a symbol in a row with this action; null if nothing is. */
+    public static RowRefusal ofKind(String action, InstrumentSpec symbol) {
+        List<String> kinds = switch (action) {
+            case "DEPOSIT", "WITHDRAW", "TRANSFER" -> List.of("ASSET");
+            case "INSURE", "PAYOUT" -> List.of("ASSET", "FUTURE", "PERPETUAL");
+            case "MARK", "FINAL" -> List.of("FUTURE", "PERPETUAL");
+            case "INDEX", "FUNDING" -> List.of("PERPETUAL");
+            default -> List.of("SPOT", "SPREAD", "FUTURE", "PERPETUAL");
+        };
+        return kinds.contains(symbol.kindWord())
+                ? null
+                : new RowRefusal(
+                        RejectReason.UNSUPPORTED,
+                        symbol.symbol() + " is of the kind " + symbol.kindWord() + "; " + action + " needs "
+                                + String.join(" or ", kinds));
+    }
+
+    /** Of a field for which {@link DecimalText#parse} has answered that it is too large or has too many decimals. */
+    static RowRefusal ofNumber(String action, FieldKind kind, String column, String text, int decimals, long answer) {
+        String field = column + " " + FlowFormatException.shown(text).replace("\"", "");
+        if (answer == DecimalText.TOO_MANY_DECIMALS) {
+            RejectReason reason = switch (kind) {
+                case PRICE -> RejectReason.PRICE_OFF_TICK;
+                case QUANTITY -> RejectReason.QUANTITY_OFF_LOT;
+                default -> RejectReason.BAD_VALUE;
+            };
+            return new RowRefusal(reason, field + " has more than " + decimals + " decimals");
+        }
+        String most = DecimalText.toString(Long.MAX_VALUE, decimals);
+        if (text.strip().startsWith("-")) {
+            return new RowRefusal(RejectReason.BAD_VALUE, field + " is negative and too large");
+        }
+        RejectReason reason = switch (kind) {
+            case AMOUNT -> PAYMENTS.contains(action) ? RejectReason.INSUFFICIENT_FUNDS : RejectReason.BOUND_REACHED;
+            case QUANTITY -> RejectReason.QUANTITY_ABOVE_MAXIMUM;
+            default -> RejectReason.BAD_VALUE;
+        };
+        return new RowRefusal(reason, field + " is above the greatest number " + most);
+    }
+}
