@@ -190,6 +190,15 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
         }
     }
 
+    /**
+     * {@return what this client throws, for a failure that its caller has found}
+     *
+     * @param text says what went wrong
+     */
+    public final E failure(String text) {
+        return failure.apply(text);
+    }
+
     /** {@return how much was read or sent} It idles if that is nothing. */
     public final int poll() {
         int work = connection.poll();

@@ -93,6 +93,16 @@ public final class Contract {
         maintenance = new Tiers(terms.tiers(), ClearingTerms.Tier::maintenancePpm);
     }
 
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Contract that && terms.equals(that.terms) && units.equals(that.units);
+    }
+
+    @Override
+    public int hashCode() {
+        return terms.hashCode() ^ units.hashCode();
+    }
+
     /** What the operator has stated. */
     public ClearingTerms terms() {
         return terms;

@@ -249,10 +249,10 @@ public final class DropCopy {
 
     /**
      * Numbers a report, and returns whether anybody wants it. The session decides whose it is, because a refused request
-     * may name the account of another participant.
+     * may name the account of another participant. The house has no session, and gets no reports.
      */
     private boolean begin(int session) {
-        return begin(session, names.session(session).participantId());
+        return session != 0 && begin(session, names.session(session).participantId());
     }
 
     private boolean begin(int session, int participant) {

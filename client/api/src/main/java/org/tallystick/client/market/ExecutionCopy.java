@@ -28,6 +28,7 @@ import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.RefusalDecoder;
+import org.tallystick.codecs.types.RefusalEncoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Scope;
@@ -52,6 +53,7 @@ final class ExecutionCopy {
 
     private final byte[] bytes = new byte[BLOCK + ExecutionReportEncoder.BLOCK_LENGTH + TaggedTerms.MAX_LENGTH];
     private final TaggedTerms tagged = new TaggedTerms();
+    private final TaggedTerms noTerms = new TaggedTerms();
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -83,6 +85,7 @@ final class ExecutionCopy {
         terms.selfTradePrevention(SelfTradePrevention.NULL_VAL).standing(Standing.NULL_VAL);
         report.refusal().limitValue(ABSENT).limitAsked(ABSENT).collarPrice(ABSENT);
         report.refusal().limitKind(LimitKind.NULL_VAL).limitScope(Scope.NULL_VAL);
+        report.fee(ABSENT).refusal().shortfall(ABSENT).assetId(RefusalEncoder.assetIdNullValue());
         blank = Arrays.copyOf(bytes, BLOCK + ExecutionReportEncoder.BLOCK_LENGTH);
     }
 
@@ -153,8 +156,13 @@ final class ExecutionCopy {
             extend();
             report.selfTrade((short) 1);
         }
-        if (order.taggedTerms() != null) {
-            append(order.taggedTerms());
+        long fee = order.isBuy() ? trade.buyFee() : trade.sellFee();
+        boolean hasFee = fee != ABSENT && fee != 0;
+        if (hasFee) {
+            report.fee(fee);
+        }
+        if (hasFee || order.taggedTerms() != null) {
+            append(order.taggedTerms() == null ? noTerms : order.taggedTerms());
         }
     }
 

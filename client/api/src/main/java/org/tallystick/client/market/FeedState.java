@@ -138,8 +138,9 @@ final class FeedState implements EventHandler {
                 taps.get(i).onEvent(seq, waiting.getInt(at + Integer.BYTES), templateId, waiting, at + PREFIX, length);
             }
         }
-        market.onCommit();
+        market.settle();
         changes.publish(subscribers);
+        market.ledger().onCommit();
         isApplying = false;
         for (int i = 0; i < taps.size(); i++) {
             taps.get(i).onCommit(frame);

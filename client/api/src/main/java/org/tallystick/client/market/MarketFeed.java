@@ -21,6 +21,7 @@ import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.FrameReader;
+import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.codecs.schema.Names;
 
 /**
@@ -276,6 +277,11 @@ public final class MarketFeed implements AutoCloseable {
     /** {@return the accounts' positions; a fill is in them when its drop copy is told} */
     public Positions positions() {
         return state.positions;
+    }
+
+    /** {@return balances, margins, marks and the positions in derivatives; only the feed may give it events} */
+    public LedgerReplica ledger() {
+        return state.market.ledger();
     }
 
     /** {@return the number of the last event applied, 0 before the first} */

@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.EventStreamException;
+import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.TaggedTerms;
@@ -67,6 +68,7 @@ public final class MarketReplica {
     private final Int2ObjectHashMap<String> accountNames = new Int2ObjectHashMap<>();
     private final List<ReplicaBook> bySymbol = new ArrayList<>();
     private final List<ReplicaBook> bySymbolView = Collections.unmodifiableList(bySymbol);
+    private final LedgerReplica ledger = new LedgerReplica();
     private ReplicaOrder onItsWay;
 
     /**
@@ -92,6 +94,7 @@ public final class MarketReplica {
      * @throws EventStreamException where it does not go with the events before it
      */
     public void onEvent(int templateId, DirectBuffer buffer, int offset) {
+        ledger.onEvent(templateId, buffer, offset);
         switch (templateId) {
             case OrderAcceptedDecoder.TEMPLATE_ID ->
                 onAccepted(
@@ -145,12 +148,18 @@ public final class MarketReplica {
         }
     }
 
-    /** A transaction has ended: what was on its way rests. */
+    /** A transaction has ended: what was on its way rests, and the ledger's listeners hear of it. */
     public void onCommit() {
         settle();
+        ledger.onCommit();
     }
 
-    private void settle() {
+    /** {@return the balances, margins and positions, which follow this replica; only the replica may give it events} */
+    public LedgerReplica ledger() {
+        return ledger;
+    }
+
+    void settle() {
         ReplicaOrder order = onItsWay;
         if (order != null) {
             onItsWay = null;

@@ -23,10 +23,13 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** The bytes of a feed's state: a mark with the format, its place, definitions, books, positions, counts, protections and a CRC-32. */
+/** The bytes of a feed's state: a mark with the format, its place, definitions, books, positions, counts, protections, ledger and a CRC-32. */
 final class SavedFeed {
     /** {@code TSFEED01} in ASCII. */
     private static final long MARK = 0x5453_4645_4544_3031L;
+
+    /** Stands for the instrument of a protection, and says that the ledger follows. */
+    private static final int LEDGER = 0;
 
     // What follows the fixed fields of an order.
     private static final int WITH_TERMS = 1;
@@ -62,6 +65,10 @@ final class SavedFeed {
                 if (book.isProtected() || book.nextPhase != null) {
                     writeProtection(out, book);
                 }
+            }
+            if (!state.market.ledger().isEmpty()) {
+                out.writeLong(LEDGER);
+                state.market.ledger().save(out);
             }
             out.writeInt((int) crc.getValue());
         } catch (IOException e) {
@@ -102,7 +109,12 @@ final class SavedFeed {
         }
         // They have no count before them, so a state without any is as older releases wrote it.
         while (in.remaining() > Integer.BYTES) {
-            readProtection(in, state.market.book((int) in.getLong()));
+            int instrumentId = (int) in.getLong();
+            if (instrumentId == LEDGER) {
+                state.market.ledger().restore(in);
+            } else {
+                readProtection(in, state.market.book(instrumentId));
+            }
         }
         return state;
     }

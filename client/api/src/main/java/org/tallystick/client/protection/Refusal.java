@@ -1,6 +1,7 @@
 package org.tallystick.client.protection;
 
 import java.util.Locale;
+import org.tallystick.client.clearing.Asset;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.LimitKind;
@@ -9,17 +10,33 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
 
 /**
- * What a limit, a block or a collar says of an order that it refuses.
+ * What a limit, a block, a collar or the check of money says of an order that it refuses.
  *
- * @param limitKind   the limit; null for a block or a collar
- * @param scope       whose limit or block it is; null for a collar
+ * @param limitKind   the limit; else null
+ * @param scope       whose limit or block it is; else null
  * @param limitValue  what the limit allows, with four decimals; else {@link #ABSENT}
  * @param asked       what the order would have made of it, with four decimals; else {@link #ABSENT}
  * @param collarPrice the furthest price that the collar allows; else {@link #ABSENT}
+ * @param shortfall   the money that is missing, in the smallest unit of its asset and at most 2^63 - 1; else {@link #ABSENT}
+ * @param assetId     the asset that is missing; else 0
  */
-public record Refusal(LimitKind limitKind, Scope scope, long limitValue, long asked, long collarPrice) {
+public record Refusal(
+        LimitKind limitKind, Scope scope, long limitValue, long asked, long collarPrice, long shortfall, int assetId) {
     /** Value of a number that is not there. */
     public static final long ABSENT = Long.MIN_VALUE;
+
+    /**
+     * A refusal that is not about money.
+     *
+     * @param limitKind   the limit, or null
+     * @param scope       whose limit or block it is, or null
+     * @param limitValue  what the limit allows
+     * @param asked       what the order would have made of it
+     * @param collarPrice the furthest price that the collar allows
+     */
+    public Refusal(LimitKind limitKind, Scope scope, long limitValue, long asked, long collarPrice) {
+        this(limitKind, scope, limitValue, asked, collarPrice, ABSENT, 0);
+    }
 
     /**
      * {@return the refusal that a report or an event states, or null where it states none}
@@ -27,7 +44,8 @@ public record Refusal(LimitKind limitKind, Scope scope, long limitValue, long as
      * @param wire the message's {@code refusal()}, which is null in a message of an older version
      */
     public static Refusal of(RefusalDecoder wire) {
-        if (wire == null || wire.limitScope() == Scope.NULL_VAL && wire.collarPrice() == ABSENT) {
+        if (wire == null
+                || wire.limitScope() == Scope.NULL_VAL && wire.collarPrice() == ABSENT && wire.shortfall() == ABSENT) {
             return null;
         }
         return new Refusal(
@@ -35,7 +53,9 @@ public record Refusal(LimitKind limitKind, Scope scope, long limitValue, long as
                 wire.limitScope() == Scope.NULL_VAL ? null : wire.limitScope(),
                 wire.limitValue(),
                 wire.limitAsked(),
-                wire.collarPrice());
+                wire.collarPrice(),
+                wire.shortfall(),
+                Math.max(0, wire.assetId()));
     }
 
     /**
@@ -46,11 +66,15 @@ public record Refusal(LimitKind limitKind, Scope scope, long limitValue, long as
     public static boolean comesWith(RejectReason reason) {
         return reason == RejectReason.LIMIT_EXCEEDED
                 || reason == RejectReason.BLOCKED
-                || reason == RejectReason.PRICE_COLLAR;
+                || reason == RejectReason.PRICE_COLLAR
+                || reason == RejectReason.INSUFFICIENT_FUNDS;
     }
 
-    /** {@return {@code LIMIT_EXCEEDED}, {@code BLOCKED} or {@code PRICE_COLLAR}} */
+    /** {@return {@code LIMIT_EXCEEDED}, {@code BLOCKED}, {@code PRICE_COLLAR} or {@code INSUFFICIENT_FUNDS}} */
     public RejectReason reason() {
+        if (shortfall != ABSENT) {
+            return RejectReason.INSUFFICIENT_FUNDS;
+        }
         if (limitKind != null) {
             return RejectReason.LIMIT_EXCEEDED;
         }
@@ -64,6 +88,23 @@ public record Refusal(LimitKind limitKind, Scope scope, long limitValue, long as
      * @param priceDecimals of the order's instrument, for the edge of the collar
      */
     public String text(int priceDecimals) {
+        return text(priceDecimals, null);
+    }
+
+    /**
+     * {@return the same sentence, with a shortfall in its asset} For example: "the account lacks 0.40 USD".
+     *
+     * @param priceDecimals of the order's instrument, for the edge of the collar
+     * @param asset         that {@link #assetId} names; null where it is not known
+     */
+    public String text(int priceDecimals, Asset asset) {
+        if (shortfall != ABSENT) {
+            return "the account lacks " + (shortfall == Long.MAX_VALUE ? "at least " : "")
+                    + (asset == null
+                            ? shortfall + " of the smallest unit of asset " + assetId
+                            : asset.text(asset.amount(shortfall)));
+        }
+
         if (scope == null) {
             return "the price is beyond the collar, which ends at " + DecimalText.toString(collarPrice, priceDecimals);
         }

@@ -1,0 +1,72 @@
+package org.tallystick.client.clearing;
+
+import java.math.BigDecimal;
+import java.util.Comparator;
+import org.tallystick.codecs.entry.ListedBalanceDecoder;
+import org.tallystick.codecs.types.LedgerAccount;
+
+/**
+ * The money of an account, or of the exchange, in one asset. The exchange's own money has no hold and no margin.
+ *
+ * @param kind         {@code CASH} for an account; else {@code FEES}, {@code COMMON_POOL} or {@code POOL}
+ * @param accountId    with {@code CASH}; else 0
+ * @param instrumentId with {@code POOL}; else 0
+ * @param asset        of all figures
+ * @param balance      cash and hold together
+ * @param hold         what spot orders keep
+ * @param margin       initial margins, order losses and unsettled losses of derivatives
+ * @param available    cash less margin; it may be negative
+ */
+public record Balance(
+        LedgerAccount kind,
+        int accountId,
+        int instrumentId,
+        Asset asset,
+        BigDecimal balance,
+        BigDecimal hold,
+        BigDecimal margin,
+        BigDecimal available) {
+    /** Accounts by id, then fees, common pools and pools; within these by asset. */
+    static final Comparator<Balance> ORDER = Comparator.comparing(Balance::kind)
+            .thenComparingInt(Balance::accountId)
+            .thenComparing(each -> each.asset.symbol())
+            .thenComparingInt(Balance::instrumentId);
+
+    static Balance unheld(LedgerAccount kind, int accountId, int instrumentId, Asset asset, long units) {
+        BigDecimal amount = asset.amount(units);
+        return new Balance(kind, accountId, instrumentId, asset, amount, asset.amount(0), asset.amount(0), amount);
+    }
+
+    /**
+     * {@return a copy of an entry of the list {@code BALANCES}, whose asset the caller has looked up}
+     *
+     * @param listed the report
+     * @param asset  that it names
+     */
+    public static Balance of(ListedBalanceDecoder listed, Asset asset) {
+        return new Balance(
+                listed.ledgerAccount(),
+                Math.max(0, listed.accountId()),
+                Math.max(0, listed.instrumentId()),
+                asset,
+                asset.amount(listed.balance()),
+                asset.amount(listed.hold()),
+                asset.amount(Position.wide(listed, ListedBalanceDecoder.marginEncodingOffset())),
+                asset.amount(Position.wide(listed, ListedBalanceDecoder.availableEncodingOffset())));
+    }
+
+    /** {@return whether it belongs to an account, and not to the exchange} */
+    public boolean isOfAccount() {
+        return kind == LedgerAccount.CASH;
+    }
+
+    /** {@return the balance less the hold} */
+    public BigDecimal cash() {
+        return balance.subtract(hold);
+    }
+
+    /** {@return whether all its figures are 0} */
+    public boolean isEmpty() {
+        return balance.signum() == 0 && margin.signum() == 0;
+    }
+}

@@ -1,0 +1,96 @@
+package org.tallystick.client.clearing;
+
+import java.math.BigDecimal;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+
+/**
+ * An instrument whose trades move money, as it stands at one moment.
+ *
+ * @param id          of the instrument
+ * @param symbol      of the instrument
+ * @param contract    its terms, units and arithmetic
+ * @param quote       the asset of values, fees and margin
+ * @param base        the asset that a spot trade delivers; null for a derivative
+ * @param mark        null for spot, and before the first
+ * @param index       of a perpetual; null before the first
+ * @param pool        the insurance of a derivative, in the quote asset
+ * @param makerFeePpm what the participant pays for which it was asked; else the rate of the terms
+ * @param takerFeePpm likewise
+ * @param isExpired   whether it has had its final price
+ */
+public record ClearedInstrument(
+        int id,
+        String symbol,
+        Contract contract,
+        Asset quote,
+        Asset base,
+        BigDecimal mark,
+        BigDecimal index,
+        BigDecimal pool,
+        int makerFeePpm,
+        int takerFeePpm,
+        boolean isExpired) {
+    /** {@return what the operator has stated} */
+    public ClearingTerms terms() {
+        return contract.terms();
+    }
+
+    /** {@return whether it is a future or a perpetual} */
+    public boolean isDerivative() {
+        return terms().isDerivative();
+    }
+
+    /**
+     * {@return a price as messages have it, with its decimals; null for an absent one}
+     *
+     * @param units without the decimal point
+     */
+    public BigDecimal price(long units) {
+        return price(contract, units);
+    }
+
+    static BigDecimal price(Contract contract, long units) {
+        return units == Long.MIN_VALUE
+                ? null
+                : BigDecimal.valueOf(units, contract.units().priceDecimals());
+    }
+
+    /**
+     * {@return a quantity as messages have it, with its decimals}
+     *
+     * @param units without the decimal point
+     */
+    public BigDecimal quantity(ExactNumber units) {
+        return new BigDecimal(units.toBigInteger(), contract.units().qtyDecimals());
+    }
+
+    /**
+     * {@return a price in ticks}
+     *
+     * @param price of the instrument
+     * @throws IllegalArgumentException where it is off the tick
+     */
+    public long ticks(BigDecimal price) {
+        return Steps.of(
+                "a price of " + symbol,
+                price,
+                contract.units().priceDecimals(),
+                contract.units().tickSize());
+    }
+
+    /**
+     * {@return the quantity of an order in lots}
+     *
+     * @param quantity of the instrument
+     * @throws IllegalArgumentException where it is off the lot
+     */
+    public long lots(BigDecimal quantity) {
+        return Steps.of(
+                "a quantity of " + symbol,
+                quantity,
+                contract.units().qtyDecimals(),
+                contract.units().lotSize());
+    }
+}

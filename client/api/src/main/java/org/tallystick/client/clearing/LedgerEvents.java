@@ -1,0 +1,230 @@
+package org.tallystick.client.clearing;
+
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.events.AccountDefinedDecoder;
+import org.tallystick.codecs.events.AssetDefinedDecoder;
+import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.FeeRatesSetDecoder;
+import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.MarkSetDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.events.OrderCancelledDecoder;
+import org.tallystick.codecs.events.OrderExpiredDecoder;
+import org.tallystick.codecs.events.OrderReducedDecoder;
+import org.tallystick.codecs.events.OrderReplacedDecoder;
+import org.tallystick.codecs.events.OrderRestatedDecoder;
+import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
+
+/** How each event changes a {@link LedgerState}. */
+final class LedgerEvents {
+    private final LedgerState state;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final OrderView orders = new OrderView();
+    private final TradeDecoder trade = new TradeDecoder();
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+    private final PositionChangedDecoder change = new PositionChangedDecoder();
+    private final MarkSetDecoder mark = new MarkSetDecoder();
+    private final IndexSetDecoder index = new IndexSetDecoder();
+
+    /** The instruments that have had no terms of clearing. */
+    private final Int2ObjectHashMap<Definition> definitions = new Int2ObjectHashMap<>();
+
+    private record Definition(String symbol, long tickSize, long lotSize, int priceDecimals, int qtyDecimals) {}
+
+    LedgerEvents(LedgerState state) {
+        this.state = state;
+    }
+
+    void apply(int templateId, DirectBuffer buffer, int offset) {
+        switch (templateId) {
+            case OrderAcceptedDecoder.TEMPLATE_ID,
+                    OrderReplacedDecoder.TEMPLATE_ID,
+                    OrderReducedDecoder.TEMPLATE_ID,
+                    OrderRestatedDecoder.TEMPLATE_ID,
+                    OrderCancelledDecoder.TEMPLATE_ID,
+                    OrderExpiredDecoder.TEMPLATE_ID -> {
+                if (!state.instruments.isEmpty()) {
+                    onOrder(orders.of(templateId, buffer, offset), orders.terms(templateId, buffer, offset));
+                }
+            }
+            case TradeDecoder.TEMPLATE_ID -> {
+                if (!state.instruments.isEmpty()) {
+                    trade.wrapAndApplyHeader(buffer, offset, header);
+                    state.lower(trade.buy().orderId(), trade.buy().leavesQty());
+                    state.lower(trade.sell().orderId(), trade.sell().leavesQty());
+                }
+            }
+            case TransferBookedDecoder.TEMPLATE_ID -> {
+                transfer.wrapAndApplyHeader(buffer, offset, header);
+                onBalance(transfer.fromLedger(), transfer.fromAccountId(), transfer.fromBalance());
+                onBalance(transfer.toLedger(), transfer.toAccountId(), transfer.toBalance());
+            }
+            case PositionChangedDecoder.TEMPLATE_ID -> onPosition(change.wrapAndApplyHeader(buffer, offset, header));
+            case MarkSetDecoder.TEMPLATE_ID -> onMark(mark.wrapAndApplyHeader(buffer, offset, header));
+            case IndexSetDecoder.TEMPLATE_ID -> {
+                ReplicaInstrument instrument =
+                        changed(index.wrapAndApplyHeader(buffer, offset, header).instrumentId());
+                if (instrument != null) {
+                    instrument.index = index.price();
+                }
+            }
+            default -> define(templateId, buffer, offset);
+        }
+    }
+
+    private void define(int templateId, DirectBuffer buffer, int offset) {
+        switch (templateId) {
+            case AssetDefinedDecoder.TEMPLATE_ID -> {
+                AssetDefinedDecoder event = new AssetDefinedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                state.assets.put(event.assetId(), new Asset(event.assetId(), event.symbol(), event.decimals()));
+                state.changedAssets.add(event.assetId());
+            }
+            case InstrumentDefinedDecoder.TEMPLATE_ID -> {
+                InstrumentDefinedDecoder event =
+                        new InstrumentDefinedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                definitions.put(
+                        event.instrumentId(),
+                        new Definition(
+                                event.symbol(),
+                                event.tickSize(),
+                                event.lotSize(),
+                                event.priceDecimals(),
+                                event.qtyDecimals()));
+            }
+            case ClearingSetDecoder.TEMPLATE_ID ->
+                onClearing(new ClearingSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case AccountDefinedDecoder.TEMPLATE_ID -> {
+                AccountDefinedDecoder event = new AccountDefinedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                state.owners.put(event.accountId(), event.participantId());
+            }
+            case FeeRatesSetDecoder.TEMPLATE_ID -> {
+                FeeRatesSetDecoder event = new FeeRatesSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                state.makerFeesPpm.put(event.participantId(), event.makerFeePpm());
+                state.takerFeesPpm.put(event.participantId(), event.takerFeePpm());
+            }
+            default -> {
+                // Not about money.
+            }
+        }
+    }
+
+    private void onClearing(ClearingSetDecoder event) {
+        ClearingTerms terms = ClearingTerms.read(event.clearing(), event.limit());
+        int id = event.instrumentId();
+        Definition definition = definitions.remove(id);
+        Asset quote = state.assets.get(terms.quoteAssetId());
+        Asset base = state.assets.get(terms.baseAssetId());
+        if (definition == null || quote == null || base == null && !terms.isDerivative()) {
+            state.isComplete = false;
+            return;
+        }
+        Contract.Units units = new Contract.Units(
+                definition.tickSize,
+                definition.lotSize,
+                definition.priceDecimals,
+                definition.qtyDecimals,
+                quote.decimals(),
+                base == null ? 0 : base.decimals());
+        state.instruments.put(
+                id, new ReplicaInstrument(id, definition.symbol, new Contract(terms, units), quote, base));
+        state.changedInstruments.add(id);
+    }
+
+    /** What spot orders hold comes as transfers. */
+    private void onOrder(OrderStateDecoder order, OrderTermsDecoder terms) {
+        ReplicaInstrument instrument = state.instruments.get(order.instrumentId());
+        if (instrument == null || !instrument.contract.terms().isDerivative() || order.accountId() == Contract.HOUSE) {
+            return;
+        }
+        state.lower(order.orderId(), 0);
+        long limit = terms == null || terms.pegLimit() == ReplicaInstrument.ABSENT ? order.price() : terms.pegLimit();
+        if (order.leavesQty() > 0 && limit != ReplicaInstrument.ABSENT && (terms == null || counts(terms.standing()))) {
+            state.count(
+                    state.position(order.accountId(), instrument),
+                    order.orderId(),
+                    order.side() == Side.BUY,
+                    limit / instrument.tickSize(),
+                    order.leavesQty() / instrument.lotSize());
+        }
+    }
+
+    private static boolean counts(Standing standing) {
+        return standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
+    }
+
+    private void onBalance(LedgerAccount ledger, int accountId, long balance) {
+        int assetId = transfer.assetId();
+        if (!state.assets.containsKey(assetId)) {
+            state.isComplete = false;
+            return;
+        }
+        switch (ledger) {
+            case CASH -> ReplicaAccount.put(state.account(accountId).cash, assetId, balance);
+            case HOLD -> ReplicaAccount.put(state.account(accountId).holds, assetId, balance);
+            case FEES, COMMON_POOL -> {
+                ReplicaAccount.put(ledger == LedgerAccount.FEES ? state.fees : state.commonPools, assetId, balance);
+                state.changedAssets.add(assetId);
+            }
+            case POOL -> {
+                ReplicaInstrument instrument = changed(transfer.instrumentId());
+                if (instrument != null) {
+                    instrument.pool = balance;
+                }
+            }
+            default -> {
+                // Settlement is empty between transactions, and outside is the sum of all others.
+            }
+        }
+    }
+
+    private void onPosition(PositionChangedDecoder event) {
+        ReplicaInstrument instrument = known(event.instrumentId());
+        if (instrument != null) {
+            ReplicaPosition position = state.position(event.accountId(), instrument);
+            position.lots
+                    .read(event.buffer(), event.offset() + PositionChangedDecoder.positionEncodingOffset())
+                    .divide(instrument.lotSize());
+            position.settledValue.read(
+                    event.buffer(), event.offset() + PositionChangedDecoder.settledValueEncodingOffset());
+            position.cost.read(event.buffer(), event.offset() + PositionChangedDecoder.costEncodingOffset());
+            state.dropIfEmpty(position);
+        }
+    }
+
+    private void onMark(MarkSetDecoder event) {
+        ReplicaInstrument instrument = changed(event.instrumentId());
+        if (instrument != null) {
+            instrument.mark = event.price();
+            instrument.isExpired = event.markKind() == MarkKind.FINAL;
+            state.run(instrument);
+        }
+    }
+
+    private ReplicaInstrument changed(int instrumentId) {
+        ReplicaInstrument instrument = known(instrumentId);
+        if (instrument != null) {
+            state.changedInstruments.add(instrumentId);
+        }
+        return instrument;
+    }
+
+    private ReplicaInstrument known(int instrumentId) {
+        ReplicaInstrument instrument = state.instruments.get(instrumentId);
+        state.isComplete &= instrument != null;
+        return instrument;
+    }
+}

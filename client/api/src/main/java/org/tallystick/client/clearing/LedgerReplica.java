@@ -1,0 +1,207 @@
+package org.tallystick.client.clearing;
+
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.LedgerAccount;
+
+/**
+ * Balances, margins and positions from the event stream alone, equal to the exchange's lists between transactions. A
+ * {@code MarketReplica} has one, and so has a {@code MarketFeed}. By itself, it takes all events from the first one on.
+ *
+ * <p>An event costs constant time, and a mark one step for each position. Figures are computed when they are read, in
+ * time that grows with the account's positions. One thread at a time.
+ */
+public final class LedgerReplica implements LedgerView, EventHandler {
+    private final LedgerState state = new LedgerState();
+    private final LedgerEvents events = new LedgerEvents(state);
+    private LedgerListener[] listeners = {};
+
+    /** An empty ledger. */
+    public LedgerReplica() {
+        // Events fill it.
+    }
+
+    /**
+     * Takes one event. Those that change no money are passed over.
+     *
+     * @param templateId of its message in the schema of events
+     * @param buffer     holding the event
+     * @param offset     of its SBE message header
+     */
+    public void onEvent(int templateId, DirectBuffer buffer, int offset) {
+        events.apply(templateId, buffer, offset);
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        events.apply(templateId, buffer, offset);
+    }
+
+    /** A transaction has ended: the listeners hear what it has changed. */
+    public void onCommit() {
+        state.publish(listeners);
+    }
+
+    @Override
+    public void onCommit(FrameHeaderDecoder header) {
+        onCommit();
+    }
+
+    /**
+     * Lets a listener hear the changes from now on.
+     *
+     * @param listener takes the changes
+     */
+    public void subscribe(LedgerListener listener) {
+        unsubscribe(listener);
+        listeners = Arrays.copyOf(listeners, listeners.length + 1);
+        listeners[listeners.length - 1] = listener;
+    }
+
+    /**
+     * Ends a subscription.
+     *
+     * @param listener takes the changes
+     */
+    public void unsubscribe(LedgerListener listener) {
+        listeners =
+                Arrays.stream(listeners).filter(each -> !listener.equals(each)).toArray(LedgerListener[]::new);
+    }
+
+    /**
+     * {@return false where an event spoke of an asset or an instrument whose definition it has missed} That happens after a
+     * state that a release without clearing has saved from an exchange with assets. Then read all events again.
+     */
+    public boolean isComplete() {
+        return state.isComplete;
+    }
+
+    /** {@return whether no event has been about money} */
+    public boolean isEmpty() {
+        return state.isComplete && state.assets.isEmpty() && state.makerFeesPpm.isEmpty();
+    }
+
+    /**
+     * Saves everything but the definitions, between transactions.
+     *
+     * @param out takes the bytes for {@link #restore}
+     * @throws IOException where that fails
+     */
+    public void save(DataOutput out) throws IOException {
+        SavedLedger.write(state, out);
+    }
+
+    /**
+     * Goes on where another one was saved. This one must have had that one's {@linkplain Names#isDefinition definitions}.
+     *
+     * @param saved at the first byte that {@link #save} wrote; it is left behind the last
+     */
+    public void restore(ByteBuffer saved) {
+        SavedLedger.read(state, saved);
+    }
+
+    @Override
+    public List<Asset> assets() {
+        return new ArrayList<>(state.assets.values())
+                .stream().sorted(Comparator.comparing(Asset::symbol)).toList();
+    }
+
+    @Override
+    public Asset asset(int assetId) {
+        return state.assets.get(assetId);
+    }
+
+    @Override
+    public List<ClearedInstrument> instruments() {
+        return state.instruments.keySet().stream()
+                .map(this::instrument)
+                .sorted(Comparator.comparing(ClearedInstrument::symbol))
+                .toList();
+    }
+
+    @Override
+    public ClearedInstrument instrument(int instrumentId) {
+        return instrumentOf(0, instrumentId);
+    }
+
+    @Override
+    public ClearedInstrument instrumentFor(int accountId, int instrumentId) {
+        return instrumentOf(state.owners.get(accountId), instrumentId);
+    }
+
+    /**
+     * {@return a cleared instrument with the fee rates of a participant, or null}
+     *
+     * @param participantId number of the participant
+     * @param instrumentId  number of the instrument
+     */
+    public ClearedInstrument instrumentOf(int participantId, int instrumentId) {
+        ReplicaInstrument instrument = state.instruments.get(instrumentId);
+        return instrument == null
+                ? null
+                : instrument.figures((int) Math.max(ClearingTerms.ABSENT, state.makerFeesPpm.get(participantId)), (int)
+                        Math.max(ClearingTerms.ABSENT, state.takerFeesPpm.get(participantId)));
+    }
+
+    @Override
+    public List<Balance> balances() {
+        return Stream.concat(accountIds().flatMap(id -> balances(id).stream()), exchangeBalances().stream())
+                .toList();
+    }
+
+    /** {@return the fees, common pools and pools that are not 0} */
+    public List<Balance> exchangeBalances() {
+        List<Balance> own = new ArrayList<>();
+        state.fees.forEachLong(
+                (id, units) -> own.add(Balance.unheld(LedgerAccount.FEES, 0, 0, asset((int) id), units)));
+        state.commonPools.forEachLong(
+                (id, units) -> own.add(Balance.unheld(LedgerAccount.COMMON_POOL, 0, 0, asset((int) id), units)));
+        for (ReplicaInstrument each : state.instruments.values()) {
+            own.add(Balance.unheld(LedgerAccount.POOL, 0, each.id, each.quote, each.pool));
+        }
+        return own.stream()
+                .filter(each -> !each.isEmpty())
+                .sorted(Balance.ORDER)
+                .toList();
+    }
+
+    @Override
+    public List<Balance> balances(int accountId) {
+        ReplicaAccount account = state.accounts.get(accountId);
+        return account == null ? List.of() : account.balances(state.assets::get);
+    }
+
+    @Override
+    public List<Position> positions() {
+        return accountIds().flatMap(id -> positions(id).stream()).toList();
+    }
+
+    @Override
+    public List<Position> positions(int accountId) {
+        ReplicaAccount account = state.accounts.get(accountId);
+        return account == null ? List.of() : account.positions(each -> true);
+    }
+
+    @Override
+    public Position position(int accountId, int instrumentId) {
+        ReplicaAccount account = state.accounts.get(accountId);
+        List<Position> found =
+                account == null ? List.of() : account.positions(each -> each.instrument.id == instrumentId);
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    private Stream<Integer> accountIds() {
+        return state.accounts.keySet().stream().sorted();
+    }
+}

@@ -1,0 +1,142 @@
+package org.tallystick.client.clearing;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.clearing.ExactNumber;
+
+/** What a {@link LedgerReplica} knows, and what the transaction under way has changed of it. */
+final class LedgerState {
+    final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
+    final Int2ObjectHashMap<ReplicaInstrument> instruments = new Int2ObjectHashMap<>();
+    final Int2ObjectHashMap<ReplicaAccount> accounts = new Int2ObjectHashMap<>();
+    final Int2IntHashMap owners = new Int2IntHashMap(0);
+
+    // By asset.
+    final Long2LongHashMap fees = new Long2LongHashMap(0);
+    final Long2LongHashMap commonPools = new Long2LongHashMap(0);
+
+    // By participant.
+    final Long2LongHashMap makerFeesPpm = new Long2LongHashMap(Long.MIN_VALUE);
+    final Long2LongHashMap takerFeesPpm = new Long2LongHashMap(Long.MIN_VALUE);
+
+    final IntHashSet changedAssets = new IntHashSet();
+    final IntHashSet changedInstruments = new IntHashSet();
+
+    boolean isComplete = true;
+
+    private final Long2ObjectHashMap<ReplicaPosition.CountedOrder> orders = new Long2ObjectHashMap<>();
+    private final Deque<ReplicaPosition.CountedOrder> unusedOrders = new ArrayDeque<>();
+    private final Deque<ReplicaPosition> unusedPositions = new ArrayDeque<>();
+    private final List<ReplicaAccount> changedAccounts = new ArrayList<>();
+    private final List<ReplicaPosition> settledToZero = new ArrayList<>();
+    private final ExactNumber scratch = new ExactNumber();
+
+    /** The account, which is about to change. */
+    ReplicaAccount account(int accountId) {
+        ReplicaAccount account = accounts.computeIfAbsent(accountId, ReplicaAccount::new);
+        onChanged(account);
+        return account;
+    }
+
+    private void onChanged(ReplicaAccount account) {
+        if (!account.isChanged) {
+            account.isChanged = true;
+            changedAccounts.add(account);
+        }
+    }
+
+    /** The position, which is about to change. */
+    ReplicaPosition position(int accountId, ReplicaInstrument instrument) {
+        ReplicaAccount account = account(accountId);
+        ReplicaPosition position = instrument.positions.get(accountId);
+        if (position == null) {
+            position = unusedPositions.isEmpty() ? new ReplicaPosition() : unusedPositions.pop();
+            position.account = account;
+            position.instrument = instrument;
+            position.cost.set(0);
+            instrument.positions.put(accountId, position);
+            account.positions.put(instrument.id, position);
+        }
+        return position;
+    }
+
+    void dropIfEmpty(ReplicaPosition position) {
+        if (position.isEmpty()) {
+            position.instrument.positions.remove(position.account.id);
+            position.account.positions.remove(position.instrument.id);
+            unusedPositions.push(position);
+        }
+    }
+
+    void count(ReplicaPosition position, long orderId, boolean isBuy, long limitTicks, long lots) {
+        ReplicaPosition.CountedOrder order =
+                unusedOrders.isEmpty() ? new ReplicaPosition.CountedOrder() : unusedOrders.pop();
+        order.orderId = orderId;
+        order.isBuy = isBuy;
+        order.limitTicks = limitTicks;
+        order.lots = lots;
+        orders.put(orderId, order);
+        position.add(order, scratch);
+    }
+
+    /** An order has a lower open quantity, or counts no longer if that is 0. Orders that do not count are passed over. */
+    void lower(long orderId, long leavesQty) {
+        ReplicaPosition.CountedOrder order = orders.get(orderId);
+        if (order == null) {
+            return;
+        }
+        ReplicaPosition position = order.position;
+        onChanged(position.account);
+        if (leavesQty == 0) {
+            position.remove(order, scratch);
+            unusedOrders.push(orders.remove(orderId));
+            dropIfEmpty(position);
+        } else {
+            long lots = leavesQty / position.instrument.lotSize();
+            position.count(order, lots - order.lots, scratch);
+            order.lots = lots;
+        }
+    }
+
+    void run(ReplicaInstrument instrument) {
+        for (ReplicaPosition position : instrument.positions.values()) {
+            position.settle();
+            onChanged(position.account);
+            if (position.isEmpty()) {
+                settledToZero.add(position);
+            }
+        }
+        while (!settledToZero.isEmpty()) {
+            dropIfEmpty(settledToZero.remove(settledToZero.size() - 1));
+        }
+    }
+
+    /** Tells what has changed, and forgets it. */
+    void publish(LedgerListener... listeners) {
+        if (changedAccounts.isEmpty() && changedAssets.isEmpty() && changedInstruments.isEmpty()) {
+            return;
+        }
+        for (LedgerListener listener : listeners) {
+            for (IntHashSet.IntIterator ids = changedAssets.iterator(); ids.hasNext(); ) {
+                listener.onAsset(ids.nextValue());
+            }
+            for (IntHashSet.IntIterator ids = changedInstruments.iterator(); ids.hasNext(); ) {
+                listener.onInstrument(ids.nextValue());
+            }
+            for (int i = 0; i < changedAccounts.size(); i++) {
+                listener.onAccount(changedAccounts.get(i).id);
+            }
+        }
+        changedAccounts.forEach(account -> account.isChanged = false);
+        changedAccounts.clear();
+        changedAssets.clear();
+        changedInstruments.clear();
+    }
+}

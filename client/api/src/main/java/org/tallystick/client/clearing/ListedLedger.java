@@ -1,0 +1,139 @@
+package org.tallystick.client.clearing;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.entry.ListedAssetDecoder;
+import org.tallystick.codecs.entry.ListedBalanceDecoder;
+import org.tallystick.codecs.entry.ListedClearingDecoder;
+import org.tallystick.codecs.entry.ListedInstrumentDecoder;
+import org.tallystick.codecs.entry.ListedPositionDecoder;
+
+/**
+ * What the exchange's lists have said of money: {@code ListedLedger.read(client).balances()}. Any key may read it, and
+ * sees the accounts that its participant may see. It never changes. A long list takes several transactions, so its rows
+ * need not be of one moment. An exchange whose rules are too old for clearing gives an empty one.
+ */
+public final class ListedLedger implements LedgerView {
+    private final boolean isSupported;
+    private final Map<Integer, Asset> assets = new HashMap<>();
+    private final Map<Integer, ClearedInstrument> instruments = new HashMap<>();
+    private final List<Balance> balances;
+    private final List<Position> positions;
+    private final Map<Integer, List<Balance>> balancesByAccount;
+    private final Map<Integer, List<Position>> positionsByAccount;
+
+    ListedLedger(LedgerListing listing) {
+        isSupported = listing.isSupported();
+        listing.entries(ListedAssetDecoder::new)
+                .forEach(each -> assets.put(each.assetId(), new Asset(each.assetId(), each.symbol(), each.decimals())));
+        Map<Integer, ListedInstrumentDecoder> definitions = new HashMap<>();
+        listing.entries(ListedInstrumentDecoder::new).forEach(each -> definitions.put(each.instrumentId(), each));
+        listing.entries(ListedClearingDecoder::new)
+                .forEach(each ->
+                        instruments.put(each.instrumentId(), cleared(each, definitions.get(each.instrumentId()))));
+        balances = listing.entries(ListedBalanceDecoder::new)
+                .map(each -> Balance.of(each, assets.get(each.assetId())))
+                .sorted(Balance.ORDER)
+                .toList();
+        positions = listing.entries(ListedPositionDecoder::new)
+                .map(each -> Position.of(each, instruments.get(each.instrumentId())))
+                .sorted(Position.ORDER)
+                .toList();
+        balancesByAccount =
+                balances.stream().filter(Balance::isOfAccount).collect(Collectors.groupingBy(Balance::accountId));
+        positionsByAccount = positions.stream().collect(Collectors.groupingBy(Position::accountId));
+    }
+
+    private ClearedInstrument cleared(ListedClearingDecoder listed, ListedInstrumentDecoder definition) {
+        ClearingTerms terms = ClearingTerms.read(listed.clearing(), listed.limit());
+        Asset quote = assets.get(terms.quoteAssetId());
+        Asset base = assets.get(terms.baseAssetId());
+        Contract contract = new Contract(
+                terms,
+                new Contract.Units(
+                        definition.tickSize(),
+                        definition.lotSize(),
+                        definition.priceDecimals(),
+                        definition.qtyDecimals(),
+                        quote.decimals(),
+                        base == null ? 0 : base.decimals()));
+        return new ClearedInstrument(
+                listed.instrumentId(),
+                definition.symbol(),
+                contract,
+                quote,
+                base,
+                ClearedInstrument.price(contract, listed.markPrice()),
+                ClearedInstrument.price(contract, listed.indexPrice()),
+                quote.amount(listed.pool()),
+                listed.ownMakerFeePpm(),
+                listed.ownTakerFeePpm(),
+                listed.expired() != 0);
+    }
+
+    /**
+     * {@return everything that the newest session of a client may see}
+     *
+     * @param client that has attached a session
+     * @param <E>    what the client throws
+     * @throws E where the exchange refuses a list, or a page does not come in time
+     */
+    public static <E extends Exception> ListedLedger read(BlockingClient<E> client) throws E {
+        return LedgerListing.ofAll(client.session()).read(client);
+    }
+
+    /** {@return whether the exchange knows clearing; if not, it needs {@code tally cluster upgrade}} */
+    public boolean isSupported() {
+        return isSupported;
+    }
+
+    @Override
+    public List<Asset> assets() {
+        return assets.values().stream()
+                .sorted(Comparator.comparing(Asset::symbol))
+                .toList();
+    }
+
+    @Override
+    public Asset asset(int assetId) {
+        return assets.get(assetId);
+    }
+
+    @Override
+    public List<ClearedInstrument> instruments() {
+        return instruments.values().stream()
+                .sorted(Comparator.comparing(ClearedInstrument::symbol))
+                .toList();
+    }
+
+    @Override
+    public ClearedInstrument instrument(int instrumentId) {
+        return instruments.get(instrumentId);
+    }
+
+    @Override
+    public List<Balance> balances() {
+        return balances;
+    }
+
+    @Override
+    public List<Balance> balances(int accountId) {
+        return List.copyOf(balancesByAccount.getOrDefault(accountId, List.of()));
+    }
+
+    @Override
+    public List<Position> positions() {
+        return positions;
+    }
+
+    @Override
+    public List<Position> positions(int accountId) {
+        return List.copyOf(positionsByAccount.getOrDefault(accountId, List.of()));
+    }
+}

@@ -1,0 +1,122 @@
+package org.tallystick.client.clearing;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.function.Function;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.types.RejectReason;
+
+/** The check of one new order, as section 5 of {@code docs/clearing.md} has it, on the figures that a trader sees. */
+final class MoneyCheck {
+    private final ClearedInstrument instrument;
+    private final Contract contract;
+    private final boolean isBuy;
+    private final long limitTicks;
+    private final Asset asset;
+    private final Balance balance;
+    private final List<Position> positions;
+
+    /** Null where the account has none in the instrument. */
+    private final Position own;
+
+    MoneyCheck(LedgerView ledger, int accountId, ClearedInstrument instrument, boolean isBuy, long limitTicks) {
+        this.instrument = instrument;
+        this.contract = instrument.contract();
+        this.isBuy = isBuy;
+        this.limitTicks = limitTicks;
+        asset = isBuy || instrument.isDerivative() ? instrument.quote() : instrument.base();
+        balance = ledger.balance(accountId, asset.id());
+        positions = ledger.positions(accountId);
+        own = positions.stream()
+                .filter(each -> each.instrumentId() == instrument.id())
+                .findFirst()
+                .orElse(null);
+    }
+
+    OrderCost of(long lots, boolean isReduceOnly) {
+        if (!instrument.isDerivative()) {
+            return isReduceOnly
+                    ? refused(lots, RejectReason.UNSUPPORTED)
+                    : judged(lots, asset.amount(contract.hold(number(lots), isBuy, limitTicks)), false);
+        }
+        if (instrument.isExpired() || instrument.mark() == null) {
+            return refused(lots, instrument.isExpired() ? RejectReason.EXPIRED : RejectReason.NO_REFERENCE_PRICE);
+        }
+        ExactNumber opposite = lotsOf(Position::quantity).multiply(isBuy ? -1 : 1);
+        if (isReduceOnly && opposite.signum() <= 0) {
+            return refused(lots, RejectReason.NOT_REDUCING);
+        }
+        return derivative(isReduceOnly ? Math.min(lots, opposite.saturated()) : lots, opposite);
+    }
+
+    private OrderCost derivative(long lots, ExactNumber opposite) {
+        long markTicks = instrument.ticks(instrument.mark());
+        ExactNumber buys = lotsOf(Position::openBuys).add(isBuy ? lots : 0);
+        ExactNumber sells = lotsOf(Position::openSells).add(isBuy ? 0 : lots);
+        ExactNumber loss = contract.orderLoss(number(lots), isBuy, limitTicks, markTicks);
+        BigDecimal margin =
+                asset.amount(ReplicaPosition.initial(contract, markTicks, lotsOf(Position::quantity), buys, sells)
+                        .add(loss));
+        boolean reduces =
+                !opposite.isBelow(isBuy ? buys : sells) && (loss.signum() == 0 || bearsClosing(opposite, markTicks));
+        return judged(lots, own == null ? margin : margin.subtract(own.initial()), reduces);
+    }
+
+    private boolean bearsClosing(ExactNumber whole, long markTicks) {
+        ExactNumber cost = Contract.fee(
+                        contract.value(new ExactNumber().set(whole), limitTicks),
+                        contract.terms().takerFeePpm())
+                .add(contract.orderLoss(new ExactNumber().set(whole), isBuy, limitTicks, markTicks));
+        BigDecimal left = balance.cash().add(own.maintenance());
+        for (Position each : positions) {
+            if (each.asset().equals(asset)) {
+                left = left.add(each.unsettled().min(BigDecimal.ZERO))
+                        .subtract(each.maintenance())
+                        .subtract(each.orderLoss());
+            }
+        }
+        return asset.amount(cost).compareTo(left) <= 0;
+    }
+
+    private OrderCost judged(long lots, BigDecimal needed, boolean reduces) {
+        boolean passes = reduces || balance.available().compareTo(needed) >= 0;
+        return cost(lots, needed, passes ? RejectReason.NONE : RejectReason.INSUFFICIENT_FUNDS);
+    }
+
+    private OrderCost refused(long lots, RejectReason reason) {
+        return cost(lots, asset.amount(0), reason);
+    }
+
+    private OrderCost cost(long lots, BigDecimal needed, RejectReason reason) {
+        Asset quote = instrument.quote();
+        return new OrderCost(
+                instrument.quantity(number(lots).multiply(contract.units().lotSize())),
+                quote,
+                quote.amount(contract.value(number(lots), limitTicks)),
+                quote.amount(fee(lots, instrument.takerFeePpm())),
+                quote.amount(fee(lots, instrument.makerFeePpm())),
+                asset,
+                needed,
+                balance.available().subtract(needed),
+                reason);
+    }
+
+    private ExactNumber fee(long lots, int ratePpm) {
+        ExactNumber value = contract.value(number(lots), limitTicks);
+        return ratePpm < 0 ? value.multiply(ratePpm).divide(Contract.MILLION) : Contract.fee(value, ratePpm);
+    }
+
+    private ExactNumber lotsOf(Function<Position, BigDecimal> figure) {
+        return own == null
+                ? new ExactNumber()
+                : Steps.wide(
+                        figure.apply(own),
+                        contract.units().qtyDecimals(),
+                        contract.units().lotSize());
+    }
+
+    private static ExactNumber number(long value) {
+        return new ExactNumber().set(value);
+    }
+}

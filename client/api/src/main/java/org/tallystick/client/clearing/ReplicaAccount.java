@@ -1,0 +1,91 @@
+package org.tallystick.client.clearing;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2LongHashMap;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.types.LedgerAccount;
+
+/** The cash, holds and positions of an account, or the positions of the house. */
+final class ReplicaAccount {
+    final int id;
+
+    // By asset. They have no zeros.
+    final Long2LongHashMap cash = new Long2LongHashMap(0);
+    final Long2LongHashMap holds = new Long2LongHashMap(0);
+
+    final Int2ObjectHashMap<ReplicaPosition> positions = new Int2ObjectHashMap<>();
+
+    /** Whether the transaction under way has changed it. */
+    boolean isChanged;
+
+    ReplicaAccount(int id) {
+        this.id = id;
+    }
+
+    static void put(Long2LongHashMap amounts, int assetId, long amount) {
+        if (amount == 0) {
+            amounts.remove(assetId);
+        } else {
+            amounts.put(assetId, amount);
+        }
+    }
+
+    List<Balance> balances(IntFunction<Asset> assets) {
+        if (id == Contract.HOUSE) {
+            return List.of();
+        }
+        Map<Integer, ExactNumber> margins = new HashMap<>();
+        cash.forEachLong((assetId, amount) -> margins.put((int) assetId, new ExactNumber()));
+        holds.forEachLong((assetId, amount) -> margins.put((int) assetId, new ExactNumber()));
+        for (ReplicaPosition each : positions.values()) {
+            margins.computeIfAbsent(each.instrument.quote.id(), assetId -> new ExactNumber())
+                    .add(each.initial())
+                    .add(each.orderLoss())
+                    .add(each.unsettledLoss());
+        }
+        return margins.entrySet().stream()
+                .map(each -> balance(assets.apply(each.getKey()), each.getValue()))
+                .filter(each -> !each.isEmpty())
+                .sorted(Balance.ORDER)
+                .toList();
+    }
+
+    private Balance balance(Asset asset, ExactNumber margin) {
+        long free = cash.get(asset.id());
+        long hold = holds.get(asset.id());
+        return new Balance(
+                LedgerAccount.CASH,
+                id,
+                0,
+                asset,
+                asset.amount(free + hold),
+                asset.amount(hold),
+                asset.amount(margin),
+                asset.amount(new ExactNumber().set(free).subtract(margin)));
+    }
+
+    List<Position> positions(Predicate<ReplicaPosition> isWanted) {
+        Map<Integer, ExactNumber> spare = new HashMap<>();
+        for (ReplicaPosition each : positions.values()) {
+            spare.computeIfAbsent(
+                            each.instrument.quote.id(), assetId -> new ExactNumber().set(cash.get(assetId.longValue())))
+                    .subtract(each.unsettledLoss())
+                    .subtract(each.maintenance());
+        }
+        List<Position> figures = new ArrayList<>();
+        for (ReplicaPosition each : positions.values()) {
+            if (!each.isEmpty() && isWanted.test(each)) {
+                figures.add(each.figures(spare.get(each.instrument.quote.id())));
+            }
+        }
+        figures.sort(Position.ORDER);
+        return figures;
+    }
+}

@@ -1,0 +1,146 @@
+package org.tallystick.client.clearing;
+
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+
+/** A position with its counted orders, in lots and ticks. Events change it without allocating; figures are made on demand. */
+final class ReplicaPosition {
+    final ExactNumber lots = new ExactNumber();
+    final ExactNumber settledValue = new ExactNumber();
+    final ExactNumber cost = new ExactNumber();
+
+    ReplicaAccount account;
+    ReplicaInstrument instrument;
+    CountedOrder firstOrder;
+
+    private final ExactNumber buys = new ExactNumber();
+    private final ExactNumber sells = new ExactNumber();
+
+    /** Of all orders at {@link #lossTicks}. An account with many orders is read more often than the mark changes. */
+    private final ExactNumber orderLoss = new ExactNumber();
+
+    private long lossTicks;
+
+    /** An order that counts. */
+    static final class CountedOrder {
+        long orderId;
+        long lots;
+        long limitTicks;
+        boolean isBuy;
+        ReplicaPosition position;
+        CountedOrder previous;
+        CountedOrder next;
+    }
+
+    void add(CountedOrder order, ExactNumber scratch) {
+        order.position = this;
+        order.previous = null;
+        order.next = firstOrder;
+        if (firstOrder != null) {
+            firstOrder.previous = order;
+        }
+        firstOrder = order;
+        count(order, order.lots, scratch);
+    }
+
+    void remove(CountedOrder order, ExactNumber scratch) {
+        if (order.previous == null) {
+            firstOrder = order.next;
+        } else {
+            order.previous.next = order.next;
+        }
+        if (order.next != null) {
+            order.next.previous = order.previous;
+        }
+        count(order, -order.lots, scratch);
+    }
+
+    void count(CountedOrder order, long change, ExactNumber scratch) {
+        (order.isBuy ? buys : sells).add(change);
+        orderLoss.add(instrument.contract.orderLoss(scratch.set(change), order.isBuy, order.limitTicks, lossTicks));
+    }
+
+    /** What a run does to it. */
+    void settle() {
+        instrument.contract.value(settledValue.set(lots), instrument.markTicks());
+    }
+
+    boolean isEmpty() {
+        return firstOrder == null && lots.signum() == 0 && settledValue.signum() == 0;
+    }
+
+    ExactNumber unsettled() {
+        return value(lots).subtract(settledValue);
+    }
+
+    ExactNumber unsettledLoss() {
+        return unsettled().negate().atLeastZero();
+    }
+
+    ExactNumber maintenance() {
+        return isHouse()
+                ? new ExactNumber()
+                : instrument.contract.maintenanceMargin(value(lots).abs());
+    }
+
+    ExactNumber initial() {
+        return isHouse() ? new ExactNumber() : initial(instrument.contract, instrument.markTicks(), lots, buys, sells);
+    }
+
+    /** The initial margin of a position with its counted orders; it changes none of its arguments. */
+    static ExactNumber initial(
+            Contract contract, long markTicks, ExactNumber lots, ExactNumber buys, ExactNumber sells) {
+        ExactNumber longest = new ExactNumber().set(buys).add(lots);
+        ExactNumber shortest = new ExactNumber().set(sells).subtract(lots);
+        return contract.initialMargin(contract.value(longest.isBelow(shortest) ? shortest : longest, markTicks));
+    }
+
+    /** For reading only. */
+    ExactNumber orderLoss() {
+        if (lossTicks != instrument.markTicks()) {
+            lossTicks = instrument.markTicks();
+            orderLoss.set(0);
+            ExactNumber each = new ExactNumber();
+            for (CountedOrder order = firstOrder; order != null; order = order.next) {
+                orderLoss.add(
+                        instrument.contract.orderLoss(each.set(order.lots), order.isBuy, order.limitTicks, lossTicks));
+            }
+        }
+        return orderLoss;
+    }
+
+    /** @param spare the account's cash, less the unsettled losses and maintenance margins of all its positions in the asset */
+    Position figures(ExactNumber spare) {
+        ExactNumber backing = new ExactNumber()
+                .set(spare)
+                .add(unsettledLoss())
+                .add(maintenance())
+                .subtract(settledValue);
+        long ticks = isHouse() ? 0 : instrument.contract.liquidationTicks(lots, backing);
+        Asset asset = instrument.quote;
+        return new Position(
+                account.id,
+                instrument.id,
+                instrument.symbol,
+                asset,
+                instrument.quantity(lots),
+                ClearedInstrument.price(instrument.contract, instrument.mark),
+                asset.amount(cost),
+                asset.amount(value(lots).subtract(cost)),
+                asset.amount(unsettled()),
+                asset.amount(initial()),
+                asset.amount(maintenance()),
+                asset.amount(orderLoss()),
+                instrument.quantity(buys),
+                instrument.quantity(sells),
+                ticks == 0 ? null : ClearedInstrument.price(instrument.contract, ticks * instrument.tickSize()));
+    }
+
+    private ExactNumber value(ExactNumber of) {
+        return instrument.contract.value(new ExactNumber().set(of), instrument.markTicks());
+    }
+
+    private boolean isHouse() {
+        return account.id == Contract.HOUSE;
+    }
+}

@@ -1,0 +1,113 @@
+package org.tallystick.client.clearing;
+
+import java.io.DataOutput;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import org.agrona.collections.Long2LongHashMap;
+import org.tallystick.codecs.clearing.ExactNumber;
+
+/** The bytes of a {@link LedgerState}, without what the definitions say. Equal states give equal bytes. */
+final class SavedLedger {
+    private SavedLedger() {}
+
+    static void write(LedgerState state, DataOutput out) throws IOException {
+        out.writeBoolean(state.isComplete);
+        writeMaps(out, state.fees, state.commonPools, state.makerFeesPpm, state.takerFeesPpm);
+        out.writeInt(state.accounts.size());
+        for (int accountId : new TreeSet<>(state.accounts.keySet())) {
+            out.writeInt(accountId);
+            writeMaps(out, state.accounts.get(accountId).cash, state.accounts.get(accountId).holds);
+        }
+        out.writeInt(state.instruments.size());
+        for (int instrumentId : new TreeSet<>(state.instruments.keySet())) {
+            ReplicaInstrument instrument = state.instruments.get(instrumentId);
+            out.writeInt(instrumentId);
+            out.writeLong(instrument.mark);
+            out.writeLong(instrument.index);
+            out.writeLong(instrument.pool);
+            out.writeBoolean(instrument.isExpired);
+            out.writeInt(instrument.positions.size());
+            for (int accountId : new TreeSet<>(instrument.positions.keySet())) {
+                out.writeInt(accountId);
+                writePosition(out, instrument.positions.get(accountId));
+            }
+        }
+    }
+
+    static void read(LedgerState state, ByteBuffer in) {
+        state.isComplete = in.get() != 0;
+        readMaps(in, state.fees, state.commonPools, state.makerFeesPpm, state.takerFeesPpm);
+        for (int left = in.getInt(); left > 0; left--) {
+            ReplicaAccount account = state.account(in.getInt());
+            readMaps(in, account.cash, account.holds);
+        }
+        for (int left = in.getInt(); left > 0; left--) {
+            ReplicaInstrument instrument = state.instruments.get(in.getInt());
+            if (instrument == null) {
+                throw new IllegalArgumentException("the saved ledger has an instrument that is not defined");
+            }
+            instrument.mark = in.getLong();
+            instrument.index = in.getLong();
+            instrument.pool = in.getLong();
+            instrument.isExpired = in.get() != 0;
+            for (int positions = in.getInt(); positions > 0; positions--) {
+                readPosition(in, state, state.position(in.getInt(), instrument));
+            }
+        }
+        state.publish();
+    }
+
+    private static void writePosition(DataOutput out, ReplicaPosition position) throws IOException {
+        for (ExactNumber number : List.of(position.lots, position.settledValue, position.cost)) {
+            byte[] bytes = number.toBigInteger().toByteArray();
+            out.writeByte(bytes.length);
+            out.write(bytes);
+        }
+        List<ReplicaPosition.CountedOrder> orders = new ArrayList<>();
+        for (ReplicaPosition.CountedOrder order = position.firstOrder; order != null; order = order.next) {
+            orders.add(order);
+        }
+        orders.sort(Comparator.comparingLong(order -> order.orderId));
+        out.writeInt(orders.size());
+        for (ReplicaPosition.CountedOrder order : orders) {
+            out.writeLong(order.orderId);
+            out.writeBoolean(order.isBuy);
+            out.writeLong(order.limitTicks);
+            out.writeLong(order.lots);
+        }
+    }
+
+    private static void readPosition(ByteBuffer in, LedgerState state, ReplicaPosition position) {
+        for (ExactNumber number : List.of(position.lots, position.settledValue, position.cost)) {
+            byte[] bytes = new byte[in.get()];
+            in.get(bytes);
+            number.set(new BigInteger(bytes));
+        }
+        for (int left = in.getInt(); left > 0; left--) {
+            state.count(position, in.getLong(), in.get() != 0, in.getLong(), in.getLong());
+        }
+    }
+
+    private static void writeMaps(DataOutput out, Long2LongHashMap... maps) throws IOException {
+        for (Long2LongHashMap map : maps) {
+            out.writeInt(map.size());
+            for (long key : new TreeSet<>(map.keySet())) {
+                out.writeInt((int) key);
+                out.writeLong(map.get(key));
+            }
+        }
+    }
+
+    private static void readMaps(ByteBuffer in, Long2LongHashMap... maps) {
+        for (Long2LongHashMap map : maps) {
+            for (int left = in.getInt(); left > 0; left--) {
+                map.put(in.getInt(), in.getLong());
+            }
+        }
+    }
+}
