@@ -132,9 +132,7 @@ public final class FileExport {
     /** Returns what the rows are made of; null if it was stopped. */
     private FileOrigin fill(RowStore store, NodeSource node, BooleanSupplier isStopped) {
         Set<ExportTable> needed = EnumSet.copyOf(tables);
-        if (!views.isEmpty()) {
-            needed.addAll(FileView.NEEDED);
-        }
+        views.forEach(view -> needed.addAll(view.needed()));
         ExportOptions options = new ExportOptions(needed, request.bookIntervalNs(), request.bookDepth());
         progress.onProgress("making the tables", "", 0, 0);
         try (ExportFeed feed = new ExportFeed(options, new Names(), store.open(options), store)
@@ -180,12 +178,15 @@ public final class FileExport {
         ORDER_STATUS("order_id"),
         MARKET_STATS("day, symbol"),
         CANDLES("start, symbol"),
-        PARTICIPANT_ACTIVITY("start, participant, account, session, symbol");
+        PARTICIPANT_ACTIVITY("start, participant, account, session, symbol"),
+        STATEMENTS("account_id, seq"),
+        CURRENT_BALANCES("account_id, asset"),
+        CURRENT_POSITIONS("symbol, account_id"),
+        TRIAL_BALANCE("asset, ledger"),
+        CLOSE_OUT_REPORT("seq"),
+        LOSS_SHARES("seq");
 
         static final Set<FileView> DEFAULT = Set.of(CANDLES, PARTICIPANT_ACTIVITY);
-
-        static final Set<ExportTable> NEEDED =
-                Set.of(ExportTable.ORDERS, ExportTable.ORDER_EVENTS, ExportTable.TRADES, ExportTable.REJECTIONS);
 
         private static final long MINUTE = 60;
         private static final long HOUR = 60 * MINUTE;
@@ -194,6 +195,13 @@ public final class FileExport {
 
         FileView(String order) {
             this.order = order;
+        }
+
+        /** The tables that it reads. */
+        Set<ExportTable> needed() {
+            return compareTo(STATEMENTS) < 0
+                    ? EnumSet.range(ExportTable.ORDERS, ExportTable.TRADES)
+                    : EnumSet.range(ExportTable.ASSETS, ExportTable.MARGIN_CALLS);
         }
 
         String viewName() {

@@ -31,6 +31,10 @@ record CountedTable(ExportTable inStore, boolean isByInstrument, String column, 
             case MASS_CANCEL_JOBS -> new CountedTable(table, false, "cancelled", "cancelled");
             case MASS_CANCELS -> new CountedTable(table, false, "affected_orders", "affectedOrders");
             case AUCTIONS -> new CountedTable(table, true, "volume_units", "volume");
+            case TRANSFERS -> new CountedTable(table, false, "amount_units", "amount");
+            case RUNS, HAIRCUTS, UNPAID_LOSSES -> new CountedTable(table, true, "paid_units", "paid");
+            case MARKS, INDEX_PRICES, POSITION_CHANGES, CLOSE_OUTS ->
+                new CountedTable(table, true, "price_units", "price");
             case BLOCKS -> new CountedTable(table, false, "block", "block");
             default -> new CountedTable(table, false, "seq", null);
         };

@@ -63,7 +63,10 @@ final class RowComparison implements RowSink, AutoCloseable {
     private PreparedStatement prepare(ExportTable table) throws SQLException {
         List<String> columns = new ArrayList<>();
         List<Column> later = store.laterColumns(table);
-        table.columns().forEach(column -> columns.add(later.contains(column) ? "NULL" : column.storeName()));
+        for (Column column : table.columns()) {
+            String value = column.kind().isWide() ? "CAST(" + column.storeName() + " AS TEXT)" : column.storeName();
+            columns.add(later.contains(column) ? "NULL" : value);
+        }
         for (Column column : table.columns()) {
             if (column.kind() == ColumnKind.TIME) {
                 columns.add(store.dialect().micros(column.timestampName()));
@@ -135,7 +138,7 @@ final class RowComparison implements RowSink, AutoCloseable {
         int timestamp = columns.size();
         for (int i = 0; i < columns.size(); i++) {
             Column column = columns.get(i);
-            boolean isSame = column.kind() == ColumnKind.TEXT || column.kind() == ColumnKind.WORD
+            boolean isSame = column.kind().isText() || column.kind() == ColumnKind.WORD
                     ? Objects.equals(found.getString(i + 1), expected.shown(row, i))
                     : number(column, found, i + 1) == expected.number(row, i);
             if (!isSame) {

@@ -1,5 +1,10 @@
 package org.tallystick.archive.store;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import org.tallystick.archive.table.Column;
 import org.tallystick.codecs.schema.FieldKind;
@@ -37,16 +42,32 @@ public enum Dialect {
 
     String type(Column column) {
         String type = switch (column.kind()) {
-            case NUMBER, TIME, PRICE, QUANTITY -> "BIGINT";
+            case NUMBER, TIME, PRICE, QUANTITY, AMOUNT -> "BIGINT";
             case ID -> "INTEGER";
             case DECIMAL -> "NUMERIC(19, " + FieldKind.DECIMALS + ")";
+            case WIDE_AMOUNT, WIDE_QUANTITY -> this == POSTGRES ? "NUMERIC(78, 0)" : "TEXT";
             case FLAG -> "BOOLEAN";
             case WORD, TEXT -> "TEXT";
         };
         return column.isOptional() ? type : type + " NOT NULL";
     }
 
-    String views() {
-        return "views-" + name().toLowerCase(Locale.ROOT) + ".sql";
+    /** The statements that create or replace the views and functions: its own, then those about money, which both share. */
+    List<String> views() {
+        boolean isPostgres = this == POSTGRES;
+        String shared = resource("views-money.sql")
+                .replace("${try}", isPostgres ? "" : "TRY")
+                .replace("${whole}", isPostgres ? "NUMERIC" : "HUGEINT")
+                .replace("${div}", isPostgres ? "div" : "divide");
+        String own = resource("views-" + name().toLowerCase(Locale.ROOT) + ".sql");
+        return List.of((own + "\n\n" + shared).split("\n\n"));
+    }
+
+    private static String resource(String name) {
+        try (InputStream in = Dialect.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

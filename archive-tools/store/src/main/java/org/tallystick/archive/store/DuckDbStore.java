@@ -18,7 +18,6 @@ import org.agrona.IoUtil;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 import org.tallystick.archive.table.Column;
-import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
@@ -190,7 +189,7 @@ final class DuckDbStore extends RowStore {
         Scales needed = Scales.read(connection);
         if (!needed.equals(scales)) {
             begin();
-            for (String definition : viewDefinitions()) {
+            for (String definition : dialect().views()) {
                 run(needed.fill(definition));
             }
             run("COMMIT");
@@ -285,7 +284,7 @@ final class DuckDbStore extends RowStore {
     @Override
     void append(TableRows rows) throws SQLException {
         rowCount += rows.count();
-        hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS;
+        hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS || rows.table() == ExportTable.ASSETS;
         List<Column> columns = rows.table().columns();
         try (DuckDBAppender appender =
                 connection.createAppender(CATALOG, "main", rows.table().tableName())) {
@@ -301,7 +300,7 @@ final class DuckDbStore extends RowStore {
 
     private static void append(DuckDBAppender appender, Column of, TableRows rows, int row, int column)
             throws SQLException {
-        if (of.kind() == ColumnKind.TEXT) {
+        if (of.kind().isText()) {
             appender.append(rows.text(row, column));
             return;
         }
@@ -337,7 +336,7 @@ final class DuckDbStore extends RowStore {
     }
 
     /** Decimals of the views' columns of 38 digits; the notional is less than 0 where its sum has no room. */
-    private record Scales(int price, int qty, int notional, int volume) {
+    private record Scales(int price, int qty, int notional, int volume, int amount) {
         private static final int DIGITS = 38;
 
         /** Floating point may find an amount a little below a power of ten that it reaches. */
@@ -346,7 +345,8 @@ final class DuckDbStore extends RowStore {
         /** What all trades are worth, and the greatest volume of one instrument; an account may be on both sides of a trade. */
         private static final String GREATEST =
                 "SELECT coalesce(max(price_decimals), 0), coalesce(max(qty_decimals), 0),"
-                        + " coalesce(sum(notional), 0), coalesce(max(volume), 0) FROM ("
+                        + " coalesce(sum(notional), 0), coalesce(max(volume), 0),"
+                        + " (SELECT coalesce(max(decimals), 0) FROM assets) FROM ("
                         + " SELECT price_decimals, qty_decimals, 0 AS notional, 0 AS volume FROM instruments"
                         + " UNION ALL"
                         + " SELECT 0, 0, sum(abs(CAST(price_units AS DOUBLE)) * qty_units) / pow(10, price_decimals + qty_decimals),"
@@ -362,7 +362,12 @@ final class DuckDbStore extends RowStore {
                 row.next();
                 int price = row.getInt(1);
                 int qty = row.getInt(2);
-                return new Scales(price, qty, fitting(price + qty, row.getDouble(3)), fitting(qty, row.getDouble(4)));
+                return new Scales(
+                        price,
+                        qty,
+                        fitting(price + qty, row.getDouble(3)),
+                        fitting(qty, row.getDouble(4)),
+                        row.getInt(5));
             }
         }
 
@@ -376,6 +381,7 @@ final class DuckDbStore extends RowStore {
             return views.replace("${price_scale}", Integer.toString(price))
                     .replace("${qty_scale}", Integer.toString(qty))
                     .replace("${notional_scale}", Integer.toString(Math.max(0, notional)))
+                    .replace("${amount_scale}", Integer.toString(amount))
                     .replace("${volume_scale}", Integer.toString(volume))
                     .replace("${turnover}", notional < 0 ? "DOUBLE" : "DECIMAL(" + DIGITS + ", " + notional + ")");
         }

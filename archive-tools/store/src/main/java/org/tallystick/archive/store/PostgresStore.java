@@ -1,5 +1,6 @@
 package org.tallystick.archive.store;
 
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -81,7 +82,7 @@ final class PostgresStore extends RowStore {
     /** Replacing a view waits for all who read it, so an equal one stays. Replacing a function waits for no reader. */
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
-        for (String definition : viewDefinitions()) {
+        for (String definition : dialect().views()) {
             Matcher view = VIEW.matcher(definition);
             if (!view.find() || !isAsDefined(view.group(1), view.replaceFirst("CREATE VIEW export_candidate"))) {
                 run(definition);
@@ -199,6 +200,8 @@ final class PostgresStore extends RowStore {
 
         private static final int NUMERIC_BASE = 10_000;
         private static final short NUMERIC_DIGITS = 5;
+        private static final short NUMERIC_NEGATIVE = 0x4000;
+        private static final int DIGITS_PER_PLACE = 4;
         private static final long FIRST_NUMERIC_PLACE = 10_000_000_000_000_000L;
 
         /** Has room for a row behind a full chunk. */
@@ -245,6 +248,10 @@ final class PostgresStore extends RowStore {
             List<Column> columns = rows.table().columns();
             for (int i = 0; i < columns.size(); i++) {
                 ColumnKind kind = columns.get(i).kind();
+                if (kind.isWide()) {
+                    putWhole(new BigInteger(rows.text(row, i)));
+                    continue;
+                }
                 if (kind == ColumnKind.TEXT) {
                     String text = rows.text(row, i);
                     putBytes(text == null ? null : text.getBytes(StandardCharsets.UTF_8));
@@ -276,6 +283,18 @@ final class PostgresStore extends RowStore {
             buffer.putShort((short) 0).putShort((short) FieldKind.DECIMALS);
             for (long place = FIRST_NUMERIC_PLACE; place > 0; place /= NUMERIC_BASE) {
                 buffer.putShort((short) (value / place % NUMERIC_BASE));
+            }
+        }
+
+        /** A whole number as a NUMERIC, whose digits to the base 10,000 come the highest first. */
+        private void putWhole(BigInteger value) {
+            String digits = value.abs().toString();
+            int count = (digits.length() + DIGITS_PER_PLACE - 1) / DIGITS_PER_PLACE;
+            buffer.putInt((4 + count) * Short.BYTES).putShort((short) count).putShort((short) (count - 1));
+            buffer.putShort(value.signum() < 0 ? NUMERIC_NEGATIVE : 0).putShort((short) 0);
+            for (int behind = count - 1; behind >= 0; behind--) {
+                int end = digits.length() - behind * DIGITS_PER_PLACE;
+                buffer.putShort((short) Integer.parseInt(digits, Math.max(0, end - DIGITS_PER_PLACE), end, 10));
             }
         }
 

@@ -8,7 +8,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
@@ -19,21 +21,26 @@ import org.tallystick.codecs.schema.CsvText;
 /** Writes the rows of an open DuckDB store to files, each under another name until it is complete. Returns their numbers. */
 public record RowFiles(RowStore store, FileFormat format) {
     public long write(ExportTable table, Path file) {
-        return copy(select(table), table.key(), file);
+        List<String> wide = table.columns().stream()
+                .filter(column -> column.kind().isWide())
+                .map(Column::name)
+                .toList();
+        return copy(select(table), table.key(), wide, file);
     }
 
     /** Writes a view or a function of DuckDB, ordered by columns that commas separate. */
     public long write(String view, String order, Path file) {
-        return copy("SELECT * FROM " + view, order, file);
+        return copy("SELECT * FROM " + view, order, List.of(), file);
     }
 
-    private long copy(String select, String order, Path file) {
+    /** The wide columns are numbers, though DuckDB has them as text. */
+    private long copy(String select, String order, List<String> wide, Path file) {
         Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
         try (Statement statement = store.connection().createStatement()) {
             Files.deleteIfExists(unfinished);
             // By the stored values, not by their text in the file.
             String sorted = "(" + select + ") stored ORDER BY stored." + order.replace(", ", ", stored.");
-            long rows = statement.executeUpdate("COPY (SELECT " + columns(select) + " FROM " + sorted + ") TO "
+            long rows = statement.executeUpdate("COPY (SELECT " + columns(select, wide) + " FROM " + sorted + ") TO "
                     + DuckDbStore.literal(unfinished) + " (" + format.options + ")");
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
             return rows;
@@ -43,13 +50,15 @@ public record RowFiles(RowStore store, FileFormat format) {
     }
 
     /** The columns of a query as the format has them. */
-    private String columns(String select) throws SQLException {
+    private String columns(String select, List<String> wide) throws SQLException {
         List<String> columns = new ArrayList<>();
         try (Statement statement = store.connection().createStatement();
                 ResultSet row = statement.executeQuery("DESCRIBE " + select)) {
             while (row.next()) {
                 String name = '"' + row.getString("column_name") + '"';
-                columns.add(value("stored." + name, row.getString("column_type")) + " AS " + name);
+                String stored = "stored." + name;
+                boolean isWide = wide.contains(row.getString("column_name"));
+                columns.add((isWide ? stored : value(stored, row.getString("column_type"))) + " AS " + name);
             }
         }
         return String.join(", ", columns);
@@ -75,22 +84,36 @@ public record RowFiles(RowStore store, FileFormat format) {
     }
 
     private static String select(ExportTable table) {
-        boolean isScaled = false;
         List<String> columns = new ArrayList<>();
+        Set<ColumnKind> kinds = EnumSet.noneOf(ColumnKind.class);
         for (Column column : table.columns()) {
             if (column.kind() == ColumnKind.TIME) {
                 columns.add("t." + column.timestampName());
             }
-            if (column.kind().isScaled()) {
-                isScaled = true;
-                String factor = column.kind() == ColumnKind.PRICE ? "price_factor" : "qty_factor";
-                columns.add(
-                        "CAST(t." + column.storeName() + " AS DECIMAL(38, 0)) * i." + factor + " AS " + column.name());
-            } else {
-                columns.add("t." + column.name());
-            }
+            kinds.add(column.kind());
+            columns.add(withDecimals("t." + column.storeName(), column.kind()) + " AS " + column.name());
         }
-        return "SELECT " + String.join(", ", columns) + " FROM " + table.tableName() + " t"
-                + (isScaled ? " LEFT JOIN instrument_factors i ON i.instrument_id = t.instrument_id" : "");
+        String from = " FROM " + table.tableName() + " t";
+        if (kinds.contains(ColumnKind.PRICE) || kinds.contains(ColumnKind.QUANTITY)) {
+            from += " LEFT JOIN instrument_factors i ON i.instrument_id = t.instrument_id";
+        }
+        if (kinds.contains(ColumnKind.AMOUNT) || kinds.contains(ColumnKind.WIDE_AMOUNT)) {
+            from += table.columns().stream().anyMatch(column -> "asset_id".equals(column.name()))
+                    ? " LEFT JOIN asset_units a ON a.asset_id = t.asset_id"
+                    : " LEFT JOIN contract_units a ON a.instrument_id = t.instrument_id";
+        }
+        return "SELECT " + String.join(", ", columns) + from;
+    }
+
+    private static String withDecimals(String units, ColumnKind kind) {
+        String decimal = "CAST(" + units + " AS DECIMAL(38, 0))";
+        return switch (kind) {
+            case PRICE -> decimal + " * i.price_factor";
+            case QUANTITY -> decimal + " * i.qty_factor";
+            case AMOUNT -> decimal + " * a.amount_unit";
+            case WIDE_AMOUNT -> "with_point(" + units + ", a.decimals)";
+            case WIDE_QUANTITY -> "with_point(" + units + ", a.qty_decimals)";
+            default -> units;
+        };
     }
 }

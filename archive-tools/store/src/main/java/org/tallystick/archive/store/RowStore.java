@@ -1,9 +1,5 @@
 package org.tallystick.archive.store;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -286,17 +282,6 @@ public abstract class RowStore implements RowSink, AutoCloseable {
 
     private ExportException lostCheckpoint() {
         return new ExportException(name + " has lost its checkpoint: export into a new store");
-    }
-
-    /** The statements that create or replace the views and functions. */
-    final List<String> viewDefinitions() {
-        try (InputStream in = RowStore.class.getResourceAsStream(dialect.views())) {
-            return List.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .strip()
-                    .split("\n\n"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

@@ -24,7 +24,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.table.Column;
-import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
@@ -37,6 +36,8 @@ import org.tallystick.archive.table.TableRows;
  */
 public final class StoreQueries {
     private static final int TIMEOUT_S = 10;
+    private static final long FIRST_STEP_EVENTS = 1 << 18;
+    private static final int STEP_GROWTH = 8;
     private static final String TIME = "engine_time_ns";
     private static final List<String> SIDES = List.of("buy_", "sell_");
 
@@ -70,6 +71,37 @@ public final class StoreQueries {
         String own =
                 either(side -> side + "participant_id = " + participantId + " AND " + is(side + "order_id", orderId));
         return rows(TRADES, own + " AND " + is("instrument_id", instrumentId), range);
+    }
+
+    /**
+     * Transfers from or to an account, with or without those between its cash and its hold. It searches from the range's
+     * near end, in growing steps, so that a page of a busy account costs the same however long the history is.
+     */
+    public List<EventRow> transfers(int accountId, int assetId, boolean withHolds, RowRange range) {
+        String own = "(from_account_id = " + accountId + " OR to_account_id = " + accountId + ") AND "
+                + is("asset_id", assetId) + (withHolds ? "" : " AND kind NOT IN ('HOLD', 'RELEASE')");
+        long stored = select("SELECT next_seq - 1 FROM " + StoreTables.CHECKPOINT, row -> row.getLong(1))
+                .get(0);
+        long after = range.afterSeq();
+        long last = Math.min(range.lastSeq(), stored);
+        List<EventRow> found = new ArrayList<>();
+        for (long step = FIRST_STEP_EVENTS; after < last && found.size() < range.limit(); step *= STEP_GROWTH) {
+            long edge = range.isForward() ? Math.min(last, after + step) : Math.max(after, last - step);
+            RowRange part = new RowRange(
+                    range.isForward() ? after : edge,
+                    range.isForward() ? edge : last,
+                    range.fromNs(),
+                    range.untilNs(),
+                    range.isForward(),
+                    range.limit() - found.size());
+            found.addAll(rows(ExportTable.TRANSFERS, own, part));
+            if (range.isForward()) {
+                after = edge;
+            } else {
+                last = edge;
+            }
+        }
+        return found;
     }
 
     /** The events that ended or refused orders of a participant. */
@@ -255,7 +287,7 @@ public final class StoreQueries {
             int at = 0;
             for (Column column : table.columns()) {
                 Object value = row.getObject(++at);
-                if (column.kind() == ColumnKind.TEXT) {
+                if (column.kind().isText()) {
                     one.text((String) value);
                 } else if (value instanceof Boolean flag) {
                     one.number(flag ? 1 : 0);

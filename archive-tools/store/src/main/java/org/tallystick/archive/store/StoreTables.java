@@ -65,7 +65,8 @@ final class StoreTables {
     static String meaning(Column column) {
         return switch (column.kind()) {
             case PRICE -> column.meaning() + "; in units of 10^-price_decimals of the instrument";
-            case QUANTITY -> column.meaning() + "; in units of 10^-qty_decimals of the instrument";
+            case AMOUNT, WIDE_AMOUNT -> column.meaning() + "; in units of the asset";
+            case QUANTITY, WIDE_QUANTITY -> column.meaning() + "; in units of 10^-qty_decimals of the instrument";
             default -> column.meaning();
         };
     }

@@ -70,7 +70,7 @@ final class Columns {
         ColumnKind kind = wanted == null ? ColumnKind.of(any) : wanted;
         return add(new Column(name, kind, isOptional, words(any), meaning), event -> {
             WireField field = field(event, name, fields);
-            if (kind == ColumnKind.TEXT) {
+            if (kind.isText()) {
                 return (row, of) -> row.text(field == null ? null : of.text(field));
             }
             return (row, of) -> row.number(field == null ? ABSENT : of.number(field));

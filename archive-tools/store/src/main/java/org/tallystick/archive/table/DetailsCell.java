@@ -28,10 +28,7 @@ final class DetailsCell implements Cell {
         StringJoiner members = new StringJoiner(",", "{", "}");
         for (WireField field : fields) {
             ColumnKind kind = ColumnKind.of(field);
-            members.add(
-                    kind == ColumnKind.TEXT
-                            ? key(field) + quoted(event.text(field))
-                            : member(field, event.number(field)));
+            members.add(kind.isText() ? key(field) + quoted(event.text(field)) : member(field, event.number(field)));
         }
         row.text(fields.isEmpty() ? null : members.toString());
     }

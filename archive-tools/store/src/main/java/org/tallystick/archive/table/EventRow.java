@@ -2,6 +2,7 @@ package org.tallystick.archive.table;
 
 import static org.tallystick.archive.table.TableRows.ABSENT;
 
+import java.math.BigInteger;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class EventRow {
         long numberBits = 0;
         long textBits = 0;
         for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).kind() == ColumnKind.TEXT) {
+            if (columns.get(i).kind().isText()) {
                 textBits |= rows.text(0, i) == null ? 0 : 1L << i;
             } else {
                 numberBits |= rows.number(0, i) == ABSENT ? 0 : 1L << i;
@@ -71,6 +72,12 @@ public final class EventRow {
     public long number(String column) {
         int at = rank(hasNumber, PLACES.get(table).get(column));
         return at < 0 ? ABSENT : numbers[at];
+    }
+
+    /** A number of 256 bits; null if the table has no such column. */
+    public BigInteger wide(String column) {
+        String digits = text(column);
+        return digits == null ? null : new BigInteger(digits);
     }
 
     /** An id of 32 bits; 0 if there is none. */

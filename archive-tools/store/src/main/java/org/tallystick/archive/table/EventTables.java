@@ -35,6 +35,17 @@ final class EventTables {
             Map.entry(
                     "session_events",
                     "Session(Attached|Detached|Removed)|Sequence(Gap|Filled)|CancelWindow(Started|Ended|sRestarted)"),
+            Map.entry("assets", "AssetDefined"),
+            Map.entry("clearing_terms", "ClearingSet"),
+            Map.entry("transfers", "TransferBooked"),
+            Map.entry("marks", "MarkSet"),
+            Map.entry("index_prices", "IndexSet"),
+            Map.entry("position_changes", "PositionChanged"),
+            Map.entry("runs", "RunSettled"),
+            Map.entry("unpaid_losses", "LossUnpaid"),
+            Map.entry("haircuts", "HaircutApplied"),
+            Map.entry("close_outs", "ClosedOut"),
+            Map.entry("margin_calls", "MarginCalled"),
             Map.entry("blocks", "Block(Ended|Disputed)|Node(Diverged|Agreed)"));
 
     private EventTables() {}

@@ -48,12 +48,13 @@ public record ExportOptions(Set<ExportTable> tables, long bookIntervalNs, int bo
         return has(ExportTable.ORDERS) && has(ExportTable.ORDER_EVENTS) && has(ExportTable.TRADES);
     }
 
-    /** The text that a store keeps. */
+    /** The text that a store keeps. It leaves out the tables that later versions added by themselves. */
     public String asText() {
         String names = tables.containsAll(ExportTable.OF_EVENTS)
                 ? "all"
                 : EnumSet.copyOf(tables).stream()
                         .filter(table -> table != ExportTable.TRADE_BUSTS || !has(ExportTable.TRADES))
+                        .filter(table -> table != ExportTable.ASSETS && table != ExportTable.CLEARING_TERMS)
                         .map(ExportTable::tableName)
                         .collect(Collectors.joining(","));
         return "tables=" + names + (hasBooks() ? " books=" + bookIntervalNs + "ns depth=" + bookDepth : "");

@@ -101,6 +101,12 @@ public enum ExportTable {
                     .optional("limit_asked", "what the order would have made of it")
                     .optional("collar_price", "furthest price that the collar allowed")
                     .optional("bad_field", "field for which a command was refused, by its name in the schema")
+                    .fields("contingencyType")
+                    .optional(
+                            "bad_field_bound",
+                            "the most that this field may be, its tick, or the tier that it must exceed; in the field's smallest unit")
+                    .optional("asset_id", "asset that was missing")
+                    .optional("shortfall", "money that was missing")
                     .taggedTerms()
                     .searchedByTimeAnd("session_id", "participant_id")),
     TRADES(
@@ -116,6 +122,8 @@ public enum ExportTable {
                     .optional("buy_cl_ord_text", "text id of the buy")
                     .optional("sell_cl_ord_text", "text id of the sell")
                     .optionalFlag("self_trade", "true if both orders have one owner; otherwise false or none")
+                    .optional("buy_fee", "fee of the buy, negative for a rebate; none where both fees are 0")
+                    .optional("sell_fee", "fee of the sell")
                     .foundBy("trade_id")
                     .searchedBy("buy_order_id")
                     .searchedBy("sell_order_id")
@@ -290,7 +298,7 @@ public enum ExportTable {
                             "window_count", "windows that begin anew with a new leader", "CancelWindowsRestarted.count")
                     .searchedByTimeAnd("session_id")),
     CONTROLS(
-            "the genesis, upgrades, self-trade defaults, keys, shares, and hashes of the state that were asked for",
+            "the genesis, upgrades, self-trade defaults, own fee rates, keys, shares, and hashes of the state that were asked for",
             Columns.of("controls")
                     .kind("what happened")
                     .optional("cluster_id", "id of the cluster, hexadecimal")
@@ -306,7 +314,7 @@ public enum ExportTable {
                     .optional("state_hash", "hash of the whole state, hexadecimal")
                     .optional("hashed_seq", "last event before the hashes", "eventSeq")
                     .optional("previous_rules_version", "version before an upgrade")
-                    .optional("participant_id", "participant whose default or key it is")
+                    .optional("participant_id", "participant whose default, fee rates or key it is")
                     .optional("self_trade_prevention", "that default")
                     .optional("key_id", "number of a key")
                     .optional("client", "which client of the participant has it")
@@ -331,6 +339,17 @@ public enum ExportTable {
                     .optional("reported", "members that stated a hash")
                     .optional("hashes", "different hashes that they stated")
                     .optional("member_count", "members of the cluster")),
+    ASSETS("every asset; what it says never changes", ClearingColumns.assets()),
+    CLEARING_TERMS("the terms of every cleared instrument; they never change", ClearingColumns.terms()),
+    TRANSFERS("every movement of money, with both balances after it", ClearingColumns.transfers()),
+    MARKS("every mark, funding and final price; each starts a run", ClearingColumns.marks()),
+    INDEX_PRICES("every index price", ClearingColumns.indexPrices()),
+    POSITION_CHANGES("every change of a position's quantity", ClearingColumns.positionChanges()),
+    RUNS("the sums of every run", ClearingColumns.runs()),
+    UNPAID_LOSSES("losers of a run that had less cash than they owed", ClearingColumns.unpaidLosses()),
+    HAIRCUTS("winners of a run that got less than they were due", ClearingColumns.haircuts()),
+    CLOSE_OUTS("positions that went to the house", ClearingColumns.closeOuts()),
+    MARGIN_CALLS("accounts that lost orders because a run left too little money", ClearingColumns.marginCalls()),
     BOOK_LEVELS(
             "levels of the books at intervals, only of books that changed; seq is the last event before the sample",
             Columns.of("book_levels")
@@ -359,14 +378,14 @@ public enum ExportTable {
      * Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. Each
      * tagged term raises it by one, so that stores are migrated for it.
      */
-    public static final int VERSION = 5
+    public static final int VERSION = 6
             + (int) DataDictionary.taggedFields().stream()
                     .filter(field -> field.export() != null)
                     .count();
 
     /** Tables that say what numbers in other tables stand for; every export has them. */
     public static final Set<ExportTable> REFERENCE =
-            Set.copyOf(EnumSet.of(INSTRUMENTS, PARTICIPANTS, ACCOUNTS, SESSIONS, CONTROLS));
+            Set.copyOf(EnumSet.of(INSTRUMENTS, PARTICIPANTS, ACCOUNTS, SESSIONS, CONTROLS, ASSETS, CLEARING_TERMS));
 
     /** Tables that together have every event once. */
     public static final Set<ExportTable> OF_EVENTS = Set.copyOf(EnumSet.complementOf(EnumSet.of(BOOK_LEVELS)));
@@ -405,7 +424,7 @@ public enum ExportTable {
         return switch (this) {
             case ALERTS -> 3;
             case TRADE_BUSTS, MASS_CANCEL_JOBS, PROTECTIONS, SCHEDULES, LIMITS, TRADER_STATUSES -> 7;
-            default -> 1;
+            default -> compareTo(ASSETS) >= 0 && compareTo(MARGIN_CALLS) <= 0 ? 8 : 1;
         };
     }
 

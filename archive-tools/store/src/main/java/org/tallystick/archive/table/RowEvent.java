@@ -59,13 +59,16 @@ public final class RowEvent {
         return value;
     }
 
-    /** A text, a hash in hexadecimal digits, or a group's entries; null if it is absent. */
+    /** A text, a hash in hexadecimal digits, the digits of a wide number, or a group's entries; null if it is absent. */
     String text(WireField field) {
         if (field.kind() == FieldKind.GROUP) {
             return entries(field);
         }
         if (field.offset() + field.length() > blockLength) {
             return null;
+        }
+        if (field.kind().isWide()) {
+            return field.wide(buffer, body).toString();
         }
         if (field.kind() == FieldKind.HASH) {
             return ExportCheckpoint.hex(field.number(buffer, body));

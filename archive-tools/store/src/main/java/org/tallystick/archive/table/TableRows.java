@@ -26,7 +26,7 @@ public final class TableRows {
         this.numbers = new long[columns.size()][];
         this.texts = new String[columns.size()][];
         for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).kind() == ColumnKind.TEXT) {
+            if (columns.get(i).kind().isText()) {
                 texts[i] = new String[capacity];
             } else {
                 numbers[i] = new long[capacity];
@@ -55,7 +55,7 @@ public final class TableRows {
     /** Value of any column as text; null for NULL. */
     public String shown(int row, int column) {
         Column of = columns.get(column);
-        if (of.kind() == ColumnKind.TEXT) {
+        if (of.kind().isText()) {
             return text(row, column);
         }
         long value = number(row, column);

@@ -29,6 +29,41 @@ FROM (
     FROM instruments
 ) i
 
+-- What one unit of an asset is worth.
+CREATE OR REPLACE VIEW asset_units AS
+SELECT asset_id, symbol AS asset, decimals,
+    CASE WHEN decimals <= ${amount_scale} THEN CAST('1e-' || decimals AS DECIMAL(38, ${amount_scale}))
+        ELSE error('the views were made for assets of fewer decimals: open the store with tally log export') END AS amount_unit
+FROM assets
+
+-- The units of a cleared instrument and of its quote asset.
+CREATE OR REPLACE VIEW contract_units AS
+SELECT c.instrument_id, i.symbol, a.asset_id, a.asset, a.decimals, a.amount_unit, i.qty_decimals,
+    f.price_factor AS price_unit, f.qty_factor AS qty_unit
+FROM clearing_terms c
+JOIN instruments i ON i.instrument_id = c.instrument_id
+JOIN instrument_factors f ON f.instrument_id = c.instrument_id
+JOIN asset_units a ON a.asset_id = c.quote_asset_id
+
+-- A number of units as a decimal; NULL where it has more than 38 digits.
+CREATE OR REPLACE MACRO scaled(units, unit) AS
+TRY(CAST(units AS DECIMAL(38, 0)) * unit)
+
+-- The digits of a wide number with a decimal point, as text.
+CREATE OR REPLACE MACRO with_point(digits, decimals) AS
+CASE WHEN decimals = 0 THEN digits ELSE
+    CASE WHEN starts_with(digits, '-') THEN '-' ELSE '' END
+    || coalesce(nullif(left(ltrim(digits, '-'), -decimals), ''), '0')
+    || '.' || right(repeat('0', decimals) || ltrim(digits, '-'), decimals) END
+
+-- Every account with its participant, and the house.
+CREATE OR REPLACE VIEW account_names AS
+SELECT a.account_id, a.name, a.participant_id, p.name AS participant
+FROM accounts a
+LEFT JOIN participants p ON p.participant_id = a.participant_id
+UNION ALL
+SELECT 0, 'the house', NULL, NULL
+
 -- The trades that were not busted.
 CREATE OR REPLACE VIEW standing_trades AS
 SELECT * FROM trades t
@@ -43,12 +78,14 @@ SELECT t.seq, t.engine_time, t.engine_time_ns, t.log_position, t.trade_id, t.ins
     t.aggressor,
     t.buy_order_id, t.buy_cl_ord_id, ba.name AS buy_account, bp.name AS buy_participant, t.buy_session_id,
     t.sell_order_id, t.sell_cl_ord_id, sa.name AS sell_account, sp.name AS sell_participant, t.sell_session_id,
-    t.buy_cl_ord_text, t.sell_cl_ord_text, coalesce(t.self_trade, false) AS self_trade, b.seq IS NOT NULL AS busted
+    t.buy_cl_ord_text, t.sell_cl_ord_text, coalesce(t.self_trade, false) AS self_trade, b.seq IS NOT NULL AS busted,
+    c.asset AS fee_asset, scaled(coalesce(t.buy_fee_units, 0), c.amount_unit) AS buy_fee, scaled(coalesce(t.sell_fee_units, 0), c.amount_unit) AS sell_fee
 FROM trades t
+LEFT JOIN contract_units c ON c.instrument_id = t.instrument_id
 LEFT JOIN trade_busts b ON b.trade_id = t.trade_id
 JOIN instrument_factors i ON i.instrument_id = t.instrument_id
-LEFT JOIN accounts ba ON ba.account_id = t.buy_account_id
-LEFT JOIN accounts sa ON sa.account_id = t.sell_account_id
+LEFT JOIN account_names ba ON ba.account_id = t.buy_account_id
+LEFT JOIN account_names sa ON sa.account_id = t.sell_account_id
 LEFT JOIN participants bp ON bp.participant_id = t.buy_participant_id
 LEFT JOIN participants sp ON sp.participant_id = t.sell_participant_id
 
@@ -117,7 +154,7 @@ SELECT o.order_id, l.cl_ord_id, i.symbol, a.name AS account, p.name AS participa
 FROM orders o
 JOIN order_last l ON l.order_id = o.order_id
 JOIN instrument_factors i ON i.instrument_id = o.instrument_id
-LEFT JOIN accounts a ON a.account_id = o.account_id
+LEFT JOIN account_names a ON a.account_id = o.account_id
 LEFT JOIN participants p ON p.participant_id = o.participant_id
 
 -- Open, high, low, close and volume of every interval with trades; the interval in seconds.
@@ -177,7 +214,7 @@ FROM (
     GROUP BY 1, 2, 3, 4, 5
 ) c
 LEFT JOIN participants p ON p.participant_id = c.participant_id
-LEFT JOIN accounts a ON a.account_id = c.account_id
+LEFT JOIN account_names a ON a.account_id = c.account_id
 LEFT JOIN sessions s ON s.session_id = c.session_id
 LEFT JOIN instrument_factors i ON i.instrument_id = c.instrument_id
 
@@ -268,3 +305,14 @@ FROM (
 WHERE NOT EXISTS (
     SELECT 1 FROM schedules later
     WHERE later.kind = 'CALENDAR_SET' AND later.calendar = c.calendar AND later.seq > c.seq AND coalesce(later.from_time_ns, 0) <= c.step_time_ns)
+
+-- The margin tiers of every derivative.
+CREATE OR REPLACE VIEW margin_tiers AS
+SELECT t.instrument_id, c.symbol, c.asset, scaled(t.from_value_units, c.amount_unit) AS from_value, t.initial_ppm, t.maintenance_ppm
+FROM (
+    SELECT instrument_id,
+        unnest(from_json(tiers, '[{"from_value_units": "BIGINT", "initial_ppm": "INTEGER", "maintenance_ppm": "INTEGER"}]'), recursive := true)
+    FROM clearing_terms
+    WHERE tiers IS NOT NULL
+) t
+JOIN contract_units c ON c.instrument_id = t.instrument_id

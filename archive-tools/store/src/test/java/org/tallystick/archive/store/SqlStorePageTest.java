@@ -3,8 +3,6 @@ package org.tallystick.archive.store;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,11 +43,9 @@ final class SqlStorePageTest {
     void shouldTellEveryView() throws IOException {
         String page = Files.readString(PAGE);
         for (Dialect dialect : Dialect.values()) {
-            try (InputStream in = Dialect.class.getResourceAsStream(dialect.views())) {
-                Matcher view = VIEW.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-                while (view.find()) {
-                    assertTrue(page.contains("| `" + view.group(1)), () -> PAGE + " does not tell " + view.group(1));
-                }
+            Matcher view = VIEW.matcher(String.join(" ", dialect.views()));
+            while (view.find()) {
+                assertTrue(page.contains("| `" + view.group(1)), () -> PAGE + " does not tell " + view.group(1));
             }
         }
     }

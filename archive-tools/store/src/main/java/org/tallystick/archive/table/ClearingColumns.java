@@ -1,0 +1,135 @@
+package org.tallystick.archive.table;
+
+/** The columns of the tables about money. */
+final class ClearingColumns {
+    private static final String DERIVATIVE = "derivative (FIX 48)";
+
+    private ClearingColumns() {}
+
+    static Columns assets() {
+        return Columns.of("assets")
+                .column("asset_id", "asset; no instrument has this id")
+                .column("symbol", "its symbol")
+                .column("decimals", "decimals of its amounts: 1 unit is 10^-decimals")
+                .foundBy("asset_id");
+    }
+
+    static Columns terms() {
+        return Columns.of("clearing_terms")
+                .column("instrument_id", "instrument (FIX 48)")
+                .column("clearing_kind", "SPOT, FUTURE or PERPETUAL")
+                .column("quote_asset_id", "asset of its values, fees and margins")
+                .optional("base_asset_id", "asset that a spot trade delivers")
+                .column("multiplier_digits", "the multiplier without its decimal point", "multiplier")
+                .column("multiplier_decimals", "how many of those digits are decimals")
+                .column("maker_fee_ppm", "maker rate, parts per million; negative for a rebate")
+                .column("taker_fee_ppm", "taker rate, parts per million")
+                .optional("mark_interval_ms", "time from a run to the next timed mark")
+                .optional("house_range_ppm", "how far from the mark the house trades, where the definition states it")
+                .optional("max_positions", "bound of its positions, where the definition states one")
+                .optional("tiers", "margin tiers of a derivative, as a JSON array")
+                .foundBy("instrument_id");
+    }
+
+    static Columns transfers() {
+        Columns columns = Columns.of("transfers")
+                .column("kind", "why the money moved", "transferKind")
+                .column("asset_id", "asset")
+                .column("amount", "what moved, above 0");
+        ledger(columns, "from", "paid");
+        ledger(columns, "to", "received");
+        return columns.optional("instrument_id", "instrument of the order, the trade, the run or the pool")
+                .optional(
+                        "cause_id",
+                        "order of HOLD and RELEASE; trade of TRADE, FEE, REBATE and BUST; else the reference of the command")
+                .searchedBy("from_account_id, seq")
+                .searchedBy("to_account_id, seq");
+    }
+
+    private static void ledger(Columns columns, String end, String verb) {
+        columns.column(end + "_ledger", "ledger account that " + verb)
+                .optional(end + "_account_id", "whose CASH or HOLD that is")
+                .owner(end + "_participant_id", "participant whose account it is", end + "AccountId")
+                .column(end + "_balance", "what that ledger account has afterwards");
+    }
+
+    static Columns marks() {
+        return Columns.of("marks")
+                .column("instrument_id", DERIVATIVE)
+                .column("kind", "what started the run", "markKind")
+                .column("price", "mark")
+                .optional("rate_ppb", "funding rate where it was given, parts per billion", "rate")
+                .column("funding_per_lot", "what a long lot owes and a short lot is due; 0 without funding")
+                .searchedByTimeAnd("instrument_id");
+    }
+
+    static Columns indexPrices() {
+        return Columns.of("index_prices")
+                .column("instrument_id", DERIVATIVE)
+                .column("price", "index price")
+                .searchedByTimeAnd("instrument_id");
+    }
+
+    static Columns positionChanges() {
+        return Columns.of("position_changes")
+                .column("instrument_id", DERIVATIVE)
+                .column("account_id", "account (FIX 1); 0 for the house")
+                .owner("participant_id", "participant whose account it is", "accountId")
+                .column("kind", "why it changed", "positionCause")
+                .optional("trade_id", "trade of TRADE and BUST")
+                .column("price", "price of the change")
+                .column("change", "what was added; negative for a sale")
+                .column("position", "position afterwards; negative for a short")
+                .column("settled_value", "until the next run, the value at the mark less this is unsettled")
+                .column("cost", "the value at the mark less this is the unrealised profit")
+                .searchedBy("account_id, seq");
+    }
+
+    static Columns runs() {
+        return Columns.of("runs")
+                .column("instrument_id", DERIVATIVE)
+                .column("price", "mark")
+                .column("positions", "accounts in the run")
+                .column("losses", "what the losers owed")
+                .column("collected", "what they paid")
+                .column("from_pool", "what the instrument's pool added")
+                .column("from_common_pool", "what the common pool added")
+                .column("gains", "what the winners were due")
+                .column("paid", "what they got")
+                .column("pool", "what the instrument's pool has then, before the close-outs of the run")
+                .searchedByTimeAnd("instrument_id");
+    }
+
+    static Columns unpaidLosses() {
+        return ofAccount("unpaid_losses").column("due", "what it owed").column("paid", "what it paid");
+    }
+
+    static Columns haircuts() {
+        return ofAccount("haircuts").column("due", "what it was due").column("paid", "what it got");
+    }
+
+    static Columns closeOuts() {
+        return ofAccount("close_outs")
+                .column("price", "mark")
+                .column("position", "position that the house took; negative for a short")
+                .column("cash", "cash after the settlement of the run")
+                .column(
+                        "backing",
+                        "cash less unsettled losses and the maintenance of other positions; if positive, it went to the pool")
+                .column("maintenance", "maintenance margin of the position");
+    }
+
+    static Columns marginCalls() {
+        return ofAccount("margin_calls")
+                .column("available", "available money after the run, below 0")
+                .column("orders", "orders that were cancelled");
+    }
+
+    private static Columns ofAccount(String table) {
+        return Columns.of(table)
+                .column("instrument_id", DERIVATIVE)
+                .column("account_id", "account (FIX 1)")
+                .owner("participant_id", "participant whose account it is", "accountId")
+                .searchedBy("account_id, seq");
+    }
+}

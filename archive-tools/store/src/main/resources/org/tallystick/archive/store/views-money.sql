@@ -1,0 +1,135 @@
+-- Both sides of every transfer, in units. Only the ledger account POOL has a pool_id, which is its instrument.
+CREATE OR REPLACE VIEW ledger_entries AS
+SELECT seq, engine_time, engine_time_ns, log_position, kind, asset_id, from_ledger AS ledger, from_account_id AS account_id,
+    CASE WHEN from_ledger = 'POOL' THEN instrument_id END AS pool_id, -amount_units AS change_units, from_balance_units AS balance_units,
+    to_ledger AS other_ledger, to_account_id AS other_account_id, instrument_id, cause_id
+FROM transfers
+UNION ALL
+SELECT seq, engine_time, engine_time_ns, log_position, kind, asset_id, to_ledger, to_account_id,
+    CASE WHEN to_ledger = 'POOL' THEN instrument_id END, amount_units, to_balance_units,
+    from_ledger, from_account_id, instrument_id, cause_id
+FROM transfers
+
+-- Every ledger account, in units: the balance that its last transfer states, and the sum of all its transfers.
+CREATE OR REPLACE VIEW ledger_balances AS
+SELECT asset_id, ledger, account_id, pool_id, (max(ARRAY[seq, balance_units]))[2] AS balance_units, sum(change_units) AS booked_units, max(seq) AS seq
+FROM ledger_entries
+GROUP BY 1, 2, 3, 4
+
+-- What changed the balance of an account: ask for one account_id, in the order of seq. The greatest pair of seq and hold is the latest.
+CREATE OR REPLACE VIEW statements AS
+SELECT e.account_id, n.participant, n.name AS account, e.seq, e.engine_time, e.engine_time_ns, e.log_position, a.asset, e.kind,
+    scaled(e.change_units, a.amount_unit) AS amount,
+    scaled(e.balance_units + e.hold_units, a.amount_unit) AS balance,
+    scaled(e.hold_units, a.amount_unit) AS hold,
+    i.symbol, e.other_ledger, e.other_account_id,
+    CASE WHEN e.kind IN ('TRADE', 'FEE', 'REBATE', 'BUST') THEN e.cause_id END AS trade_id,
+    CASE WHEN e.kind IN ('DEPOSIT', 'WITHDRAWAL', 'TRANSFER') THEN e.cause_id END AS reference
+FROM (
+    SELECT *, (max(CASE WHEN ledger = 'HOLD' THEN ARRAY[seq, balance_units] ELSE ARRAY[0, 0] END)
+        OVER (PARTITION BY account_id, asset_id ORDER BY seq))[2] AS hold_units
+    FROM ledger_entries
+    WHERE account_id IS NOT NULL
+) e
+JOIN asset_units a ON a.asset_id = e.asset_id
+LEFT JOIN account_names n ON n.account_id = e.account_id
+LEFT JOIN instruments i ON i.instrument_id = e.instrument_id
+WHERE e.kind NOT IN ('HOLD', 'RELEASE')
+
+-- What every account has now.
+CREATE OR REPLACE VIEW current_balances AS
+SELECT b.account_id, n.participant, n.name AS account, a.asset,
+    scaled(b.balance_units, a.amount_unit) AS balance, scaled(b.hold_units, a.amount_unit) AS hold, b.seq AS changed_seq
+FROM (
+    SELECT account_id, asset_id, sum(balance_units) AS balance_units,
+        sum(CASE WHEN ledger = 'HOLD' THEN balance_units ELSE 0 END) AS hold_units, max(seq) AS seq
+    FROM ledger_balances
+    WHERE account_id IS NOT NULL
+    GROUP BY 1, 2
+) b
+JOIN asset_units a ON a.asset_id = b.asset_id
+LEFT JOIN account_names n ON n.account_id = b.account_id
+
+-- Where the money of each asset is. The balances of an asset sum to 0, and each equals what was booked.
+CREATE OR REPLACE VIEW trial_balance AS
+SELECT a.asset, b.ledger, b.accounts, scaled(b.balance_units, a.amount_unit) AS balance, scaled(b.booked_units, a.amount_unit) AS booked
+FROM (
+    SELECT asset_id, ledger, count(*) AS accounts, sum(balance_units) AS balance_units, sum(booked_units) AS booked_units
+    FROM ledger_balances
+    GROUP BY 1, 2
+) b
+JOIN asset_units a ON a.asset_id = b.asset_id
+
+-- The positions that are open or unsettled now. A run after the last change has settled a position at the mark.
+CREATE OR REPLACE VIEW current_positions AS
+SELECT p.instrument_id, u.symbol, p.account_id, n.participant, n.name AS account,
+    scaled(p.position_units, u.qty_unit) AS position, scaled(p.mark_units, u.price_unit) AS mark, u.asset,
+    scaled(p.cost_units, u.amount_unit) AS cost,
+    scaled(${try}(p.value_units - CAST(p.cost_units AS ${whole})), u.amount_unit) AS unrealised,
+    scaled(CASE WHEN p.mark_seq > p.seq THEN 0 ELSE ${try}(p.value_units - CAST(p.settled_value_units AS ${whole})) END, u.amount_unit) AS unsettled,
+    p.position_units, p.seq AS changed_seq
+FROM (
+    SELECT p.*, m.seq AS mark_seq, m.price_units AS mark_units,
+        ${try}(${div}(CAST(p.position_units AS ${whole}), i.lot_size_units) * ${div}(m.price_units, i.tick_size_units) * ${div}(
+            CAST(i.tick_size_units AS ${whole}) * i.lot_size_units * c.multiplier_digits
+                * CAST('1' || repeat('0', a.decimals - i.price_decimals - i.qty_decimals - c.multiplier_decimals) AS ${whole}),
+            CAST('1' || repeat('0', i.price_decimals + i.qty_decimals + c.multiplier_decimals - a.decimals) AS ${whole}))) AS value_units
+    FROM position_changes p
+    JOIN marks m ON m.instrument_id = p.instrument_id
+    JOIN instruments i ON i.instrument_id = p.instrument_id
+    JOIN clearing_terms c ON c.instrument_id = p.instrument_id
+    JOIN assets a ON a.asset_id = c.quote_asset_id
+    WHERE p.seq IN (SELECT max(seq) FROM position_changes GROUP BY instrument_id, account_id)
+        AND m.seq IN (SELECT max(seq) FROM marks GROUP BY instrument_id)
+) p
+JOIN contract_units u ON u.instrument_id = p.instrument_id
+LEFT JOIN account_names n ON n.account_id = p.account_id
+WHERE p.position_units <> '0' OR p.seq > p.mark_seq AND p.settled_value_units <> '0'
+
+-- Every run with its mark. Its events are those of its log position from mark_seq on, and before next_mark_seq.
+CREATE OR REPLACE VIEW run_report AS
+SELECT m.seq AS mark_seq, m.next_mark_seq, r.engine_time, r.log_position, r.instrument_id, u.symbol, m.kind,
+    scaled(r.price_units, u.price_unit) AS mark, r.positions, u.asset,
+    scaled(r.losses_units, u.amount_unit) AS losses, scaled(r.collected_units, u.amount_unit) AS collected,
+    scaled(r.from_pool_units, u.amount_unit) AS from_pool, scaled(r.from_common_pool_units, u.amount_unit) AS from_common_pool,
+    scaled(r.gains_units, u.amount_unit) AS gains, scaled(r.paid_units, u.amount_unit) AS paid, scaled(r.pool_units, u.amount_unit) AS pool
+FROM (
+    SELECT seq, log_position, instrument_id, kind,
+        coalesce(lead(seq) OVER (PARTITION BY instrument_id ORDER BY seq), 9223372036854775807) AS next_mark_seq
+    FROM marks
+) m
+JOIN runs r ON r.instrument_id = m.instrument_id AND r.log_position = m.log_position AND r.seq BETWEEN m.seq AND m.next_mark_seq
+JOIN contract_units u ON u.instrument_id = r.instrument_id
+
+-- Every close-out: what the account paid and left unpaid in the run, and what the pools and the winners bore in that run.
+CREATE OR REPLACE VIEW close_out_report AS
+SELECT c.seq, c.engine_time, r.mark_seq, r.symbol, c.account_id, n.participant, n.name AS account, r.mark,
+    scaled(c.position_units, u.qty_unit) AS position, u.asset,
+    scaled(coalesce(t.amount_units, 0), u.amount_unit) AS paid,
+    scaled(coalesce(l.due_units, '0'), u.amount_unit) - scaled(coalesce(l.paid_units, 0), u.amount_unit) AS unpaid,
+    scaled(c.cash_units, u.amount_unit) AS cash, scaled(c.backing_units, u.amount_unit) AS backing,
+    scaled(c.maintenance_units, u.amount_unit) AS maintenance,
+    greatest(scaled(c.backing_units, u.amount_unit), 0) AS to_pool,
+    r.from_pool AS run_from_pool, r.from_common_pool AS run_from_common_pool, r.gains - r.paid AS run_haircuts
+FROM close_outs c
+JOIN run_report r ON r.instrument_id = c.instrument_id AND r.log_position = c.log_position AND c.seq BETWEEN r.mark_seq AND r.next_mark_seq
+JOIN contract_units u ON u.instrument_id = c.instrument_id
+LEFT JOIN transfers t ON t.log_position = c.log_position AND t.from_account_id = c.account_id AND t.to_ledger = 'SETTLEMENT'
+    AND t.seq BETWEEN r.mark_seq AND c.seq
+LEFT JOIN unpaid_losses l ON l.log_position = c.log_position AND l.account_id = c.account_id AND l.seq BETWEEN r.mark_seq AND c.seq
+LEFT JOIN account_names n ON n.account_id = c.account_id
+
+-- Who bore what the losers and the house did not pay: a pool, or a winner with a haircut.
+CREATE OR REPLACE VIEW loss_shares AS
+SELECT s.seq, s.engine_time, s.log_position, u.symbol, s.payer, s.account_id, n.participant, n.name AS account, u.asset,
+    scaled(s.units, u.amount_unit) AS amount
+FROM (
+    SELECT seq, engine_time, log_position, instrument_id, from_ledger AS payer, from_account_id AS account_id, CAST(amount_units AS ${whole}) AS units
+    FROM transfers
+    WHERE kind = 'COVER'
+    UNION ALL
+    SELECT seq, engine_time, log_position, instrument_id, 'WINNER', account_id, ${try}(CAST(due_units AS ${whole}) - paid_units)
+    FROM haircuts
+) s
+JOIN contract_units u ON u.instrument_id = s.instrument_id
+LEFT JOIN account_names n ON n.account_id = s.account_id
