@@ -4,7 +4,9 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.CommandFields;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.AccountDefinitionDecoder;
 import org.tallystick.codecs.entry.AlertCancelRequestDecoder;
+import org.tallystick.codecs.entry.HashRequestDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MassQuoteDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
@@ -20,6 +22,7 @@ import org.tallystick.codecs.entry.OrderEntryDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
 import org.tallystick.codecs.entry.OrderReduceRequestDecoder;
 import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
+import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -49,6 +52,7 @@ final class CommandDispatcher {
     private final Accounts accounts;
     private final AdminCommands admin;
     private final ControlCommands controls;
+    private final ClearingCommands clearing;
     private final ListPages lists;
     private final Alerts alerts;
     private final EventSink events;
@@ -80,9 +84,18 @@ final class CommandDispatcher {
         this.accounts = venue.accounts();
         this.admin = admin;
         this.controls = new ControlCommands(venue, events);
+        this.clearing = new ClearingCommands(venue, events);
         this.lists = lists;
         this.alerts = venue.alerts();
         this.events = events;
+    }
+
+    /** Whether a message can stand for a row of a flow. A flow's runner sends the others when it needs them. */
+    static boolean canBeFlowRow(int templateId) {
+        return templateId != ListRequestDecoder.TEMPLATE_ID
+                && templateId != HashRequestDecoder.TEMPLATE_ID
+                && templateId != ParticipantDefinitionDecoder.TEMPLATE_ID
+                && templateId != AccountDefinitionDecoder.TEMPLATE_ID;
     }
 
     /** Applies the sequenced message that the validator has accepted last. */
@@ -139,6 +152,8 @@ final class CommandDispatcher {
             default -> {
                 if (ControlCommands.include(templateId)) {
                     controls.dispatch(session, templateId, buffer, body);
+                } else if (ClearingCommands.include(templateId)) {
+                    clearing.dispatch(session, templateId, buffer, body);
                 } else {
                     admin.dispatch(session, templateId, version, blockLength, buffer, body);
                 }

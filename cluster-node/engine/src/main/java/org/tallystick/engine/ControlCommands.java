@@ -46,7 +46,6 @@ final class ControlCommands {
     private static final String ACCOUNT = "accountId";
     private static final String SESSION = "targetSessionId";
     private static final Problem NOT_AUTHORIZED = Problem.of(RejectReason.NOT_AUTHORIZED);
-    private static final Problem UNKNOWN_INSTRUMENT = new Problem(RejectReason.UNKNOWN_INSTRUMENT, INSTRUMENT);
 
     private final TradingVenue venue;
     private final Exchange exchange;
@@ -118,8 +117,8 @@ final class ControlCommands {
         if (!isOperator()) {
             return NOT_AUTHORIZED;
         }
-        if (isUnknown(instrumentId)) {
-            return UNKNOWN_INSTRUMENT;
+        if (checkInstrument(instrumentId) != null) {
+            return checkInstrument(instrumentId);
         }
         return switch (templateId) {
             case AuctionEndRequestDecoder.TEMPLATE_ID ->
@@ -235,8 +234,8 @@ final class ControlCommands {
 
     private Problem setLimit(Owner owner) {
         LimitRequestDecoder message = wrap(new LimitRequestDecoder());
-        if (isUnknown(message.instrumentId())) {
-            return UNKNOWN_INSTRUMENT;
+        if (message.instrumentId() != NO_ID && exchange.instruments().get(message.instrumentId()) == null) {
+            return checkInstrument(message.instrumentId());
         }
         LimitSetting limit = new LimitSetting(
                 owner,
@@ -252,8 +251,12 @@ final class ControlCommands {
         return problem;
     }
 
-    private boolean isUnknown(int instrumentId) {
-        return instrumentId != NO_ID && exchange.instruments().get(instrumentId) == null;
+    /** The id may be absent. */
+    private Problem checkInstrument(int instrumentId) {
+        RejectReason reason = instrumentId == NO_ID
+                ? RejectReason.NONE
+                : exchange.instruments().refusalOf(instrumentId);
+        return reason == RejectReason.NONE ? null : new Problem(reason, INSTRUMENT);
     }
 
     private Problem massCancel(MassCancelRequestDecoder message) {
@@ -302,8 +305,8 @@ final class ControlCommands {
         Problem problem = filter.participantId == NO_ID
                 ? null
                 : venue.checkOwner(filter.participantId, filter.accountId, filter.targetSessionId);
-        if (problem != null || isUnknown(filter.instrumentId)) {
-            return problem == null ? UNKNOWN_INSTRUMENT : problem;
+        if (problem != null || checkInstrument(filter.instrumentId) != null) {
+            return problem == null ? checkInstrument(filter.instrumentId) : problem;
         }
         if (kind == OrderIdKind.NULL_VAL && !ids.isEmpty()) {
             return new Problem(RejectReason.MISSING_FIELD, "idKind");

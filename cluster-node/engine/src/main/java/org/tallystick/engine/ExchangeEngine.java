@@ -115,7 +115,7 @@ public final class ExchangeEngine {
 
     public void onConnectionClose(long connectionId, long logTimeNs, long logPosition) {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
-        venue.exchange().advance(engineTimeNs);
+        venue.exchange().advance(engineTimeNs, false);
         venue.sessions().onClose(connectionId);
         connections.close(connectionId);
         venue.settle();
@@ -206,7 +206,8 @@ public final class ExchangeEngine {
         RejectReason reason = advanceTime(validator.transactTime());
         if (reason == RejectReason.NONE) {
             reason = validator.validateFields();
-            if (reason != RejectReason.NONE && ControlCommands.include(templateId)) {
+            if (reason != RejectReason.NONE
+                    && (ControlCommands.include(templateId) || ClearingCommands.include(templateId))) {
                 events.commandRejected(
                         sessionId, templateId, EventSink.NO_ENTITY, new Problem(reason, validator.badField()));
                 return;
@@ -240,7 +241,7 @@ public final class ExchangeEngine {
             }
             engineTimeNs = Math.max(engineTimeNs, transactTimeNs);
             transaction.engineTimeNs(engineTimeNs);
-            venue.exchange().advance(engineTimeNs);
+            venue.exchange().advance(engineTimeNs, CommandDispatcher.canBeFlowRow(validator.templateId()));
             venue.sessions().onFlowTime();
         } else {
             venue.exchange().advance(engineTimeNs);
@@ -262,7 +263,7 @@ public final class ExchangeEngine {
         } else if (reason == RejectReason.NONE) {
             if (validator.templateId() == TerminateDecoder.TEMPLATE_ID) {
                 // Its cancels may move pegs, which must not meet an order that is due.
-                venue.exchange().advance(engineTimeNs);
+                venue.exchange().advance(engineTimeNs, false);
                 dueEventSeq = events.eventSeq();
             }
             sessionCommands.dispatch(

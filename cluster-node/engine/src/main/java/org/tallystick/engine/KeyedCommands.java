@@ -71,7 +71,10 @@ final class KeyedCommands {
         request.reason = RejectReason.NONE;
         dispatcher.dispatch(session, message, buffer, offset);
         // Who may not send the message may not use up its key, or the participant's window, either.
-        if (request.reason != RejectReason.NOT_AUTHORIZED) {
+        // A payment may have used the same key for its reference.
+        if (request.reason != RejectReason.NOT_AUTHORIZED
+                && !(request.keyHigh == ClearingCommands.REFERENCE_KEY
+                        && venue.requests().find(request))) {
             request.bodyHash = key.bodyHash();
             request.timeNs = nowNs;
             request.templateId = message.templateId();

@@ -2,6 +2,10 @@ package org.tallystick.engine;
 
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.entry.AlertReportEncoder;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
@@ -21,6 +25,8 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.event.FrameEncoder;
 import org.tallystick.engine.event.ReportEncoder;
 import org.tallystick.engine.index.OwnedOrders;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.market.Clearing;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.session.Account;
@@ -32,7 +38,7 @@ import org.tallystick.engine.session.Session;
  * Answers a {@code ListRequest} with one page. The exchange keeps nothing between pages: the cursor holds ids, which stay
  * meaningful when what they name has ended. A page enters the session's ring, so its bounds are part of the rules.
  */
-final class ListPages implements ControlLists.Page {
+final class ListPages implements LedgerLists.Page {
     private static final int PAGES_PER_RING = 4;
     private static final int MAX_PAGE_BYTES = 64 << 10;
 
@@ -54,6 +60,7 @@ final class ListPages implements ControlLists.Page {
     private final ListedAccountEncoder listedAccount = new ListedAccountEncoder();
     private final ListedSessionEncoder listedSession = new ListedSessionEncoder();
     private final ControlLists controls;
+    private final LedgerLists ledgerLists;
     private final ListedSessionStateEncoder listedState = new ListedSessionStateEncoder();
     private final ListEndEncoder end = new ListEndEncoder();
 
@@ -75,6 +82,7 @@ final class ListPages implements ControlLists.Page {
         this.events = events;
         this.reports = events.reports();
         controls = new ControlLists(reports, this);
+        ledgerLists = new LedgerLists(reports, this);
     }
 
     /** Answers why there is no page, or {@code NONE}. */
@@ -85,7 +93,8 @@ final class ListPages implements ControlLists.Page {
         int owner = message.accountId() == ALL
                 ? session.participantId()
                 : venue.accounts().ownerOf(message.accountId());
-        if (owner != session.participantId()) {
+        boolean isOfMoney = message.list() == ListKind.BALANCES || message.list() == ListKind.POSITIONS;
+        if (owner != session.participantId() && !(isOfMoney && maySee(owner))) {
             return owner == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER;
         }
         if (message.instrumentId() != ALL && venue.exchange().instruments().get(message.instrumentId()) == null) {
@@ -104,6 +113,7 @@ final class ListPages implements ControlLists.Page {
                 Math.min(session.ringBytes() / PAGES_PER_RING, MAX_PAGE_BYTES) - sizeOf(ListEndEncoder.BLOCK_LENGTH);
         visitsLeft = MAX_VISITS;
         count = 0;
+        Clearing clearing = venue.exchange().clearing();
         end(
                 switch (message.list()) {
                     case INSTRUMENTS ->
@@ -118,6 +128,13 @@ final class ListPages implements ControlLists.Page {
                         message.instrumentId() == ALL
                                 ? listIds(1, venue.exchange().instruments().highestId())
                                 : listIds(message.instrumentId(), message.instrumentId());
+                    case ASSETS -> listAll(clearing.ledger().assets(), ledgerLists::listAsset);
+                    case BALANCES -> listAll(clearing.ledger().assets(), ledgerLists::listBalances);
+                    case CLEARING ->
+                        listAll(
+                                cleared(clearing),
+                                each -> ledgerLists.listTerms(each, clearing.feeRates(), session.participantId()));
+                    case POSITIONS -> listAll(cleared(clearing), ledgerLists::listPositions);
                     default -> true;
                 });
         return RejectReason.NONE;
@@ -131,6 +148,50 @@ final class ListPages implements ControlLists.Page {
             }
         }
         return true;
+    }
+
+    private NavigableMap<Integer, ClearedInstrument> cleared(Clearing clearing) {
+        int id = request.instrumentId();
+        return id == ALL
+                ? clearing.ledger().instruments()
+                : new TreeMap<>(clearing.ledger().instruments().subMap(id, id + 1));
+    }
+
+    private <T> boolean listAll(NavigableMap<Integer, T> byId, Predicate<T> list) {
+        for (Map.Entry<Integer, T> each :
+                byId.tailMap((int) Math.min(fromId, Integer.MAX_VALUE)).entrySet()) {
+            fromId = each.getKey();
+            if (!visit() || !list.test(each.getValue())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public boolean visit() {
+        visitsLeft--;
+        return visitsLeft >= 0;
+    }
+
+    @Override
+    public boolean showsAll() {
+        return request.accountId() == ALL
+                && (venue.participants().get(asker.participantId()).roles() & SEES_ALL) != 0;
+    }
+
+    @Override
+    public int nextAccount(int accountId) {
+        if (request.accountId() != ALL) {
+            return accountId < request.accountId() ? request.accountId() : 0;
+        }
+        boolean isGateway = venue.participants().hasRole(asker.participantId(), Participant.GATEWAY);
+        return venue.accounts().next(isGateway ? 0 : asker.participantId(), accountId);
+    }
+
+    @Override
+    public boolean shows(int accountId) {
+        return maySee(venue.accounts().ownerOf(accountId));
     }
 
     private boolean listSessions() {

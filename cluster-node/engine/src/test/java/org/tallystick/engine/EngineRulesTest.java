@@ -185,11 +185,27 @@ final class EngineRulesTest {
                                 "org.tallystick.engine.index..",
                                 "org.tallystick.engine.request..",
                                 "org.tallystick.engine.risk..",
+                                "org.tallystick.engine.ledger..",
+                                "org.tallystick.codecs.clearing..",
                                 CODECS,
                                 TYPES,
                                 "org.agrona..",
                                 "java.."))
                         .as("the market knows no wire, no session and no event stream"),
+                classes()
+                        .that(resideInAPackage("org.tallystick.engine.ledger.."))
+                        .should()
+                        .onlyDependOnClassesThat(resideInAnyPackage(
+                                "org.tallystick.engine.ledger..",
+                                "org.tallystick.engine.book..",
+                                "org.tallystick.engine.index..",
+                                "org.tallystick.engine.request..",
+                                "org.tallystick.engine.risk..",
+                                "org.tallystick.codecs.clearing..",
+                                CODECS,
+                                TYPES,
+                                "java.."))
+                        .as("the ledger knows orders, and nothing of the market"),
                 classes()
                         .that(resideInAPackage("org.tallystick.engine.book.."))
                         .should()
@@ -244,6 +260,8 @@ final class EngineRulesTest {
                                         "org.tallystick.engine.event..",
                                         "org.tallystick.engine.block..",
                                         "org.tallystick.engine.alert..",
+                                        "org.tallystick.engine.ledger..",
+                                        "org.tallystick.codecs.clearing..",
                                         "org.tallystick.engine.book..",
                                         "org.tallystick.engine.market..",
                                         "org.tallystick.engine.session..",

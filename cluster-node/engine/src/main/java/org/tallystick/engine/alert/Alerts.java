@@ -99,7 +99,8 @@ public final class Alerts {
 
     private RejectReason check(Alert alert) {
         Instrument instrument = instruments.get(alert.instrumentId);
-        RejectReason reason = instrument == null ? RejectReason.UNKNOWN_INSTRUMENT : instrument.checkPrice(alert.price);
+        RejectReason refusal = instruments.refusalOf(alert.instrumentId);
+        RejectReason reason = refusal == RejectReason.NONE ? instrument.checkPrice(alert.price) : refusal;
         boolean isFull = pool.size() - free.size() == MessageLimits.MAX_ALERTS
                 || of(alert.participantId).size() == MessageLimits.MAX_ALERTS_PER_PARTICIPANT;
         return reason == RejectReason.NONE && isFull ? RejectReason.BOUND_REACHED : reason;

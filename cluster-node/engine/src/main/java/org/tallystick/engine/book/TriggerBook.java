@@ -61,6 +61,10 @@ public final class TriggerBook {
         return level == Levels.NONE || levels.count(level) == 0 ? Levels.NONE : level;
     }
 
+    public int orderCount() {
+        return stops.orderCount() + queues.orderCount();
+    }
+
     /** The elected order that runs next, or {@link Orders#NONE}. */
     public int firstElected() {
         int level = queue(Standing.ELECTED, true);

@@ -43,12 +43,19 @@ abstract class ExecutionReports implements EventSink {
     final ReportSink sink;
     Transaction transaction;
 
+    // Of the next trade.
+    long buyFee;
+    long sellFee;
+
     private final Orders orders;
     private final TermsCodec terms;
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final ExecutionReportEncoder encoder = new ExecutionReportEncoder();
     private Rules rules = new Rules(0);
     private int mutedSessionId;
+
+    /** Of the report that is being written. */
+    private long fee = NO_LONG;
 
     ExecutionReports(ReportSink sink, Orders orders) {
         this.sink = sink;
@@ -224,10 +231,20 @@ abstract class ExecutionReports implements EventSink {
     }
 
     @Override
+    public void tradeFees(long buy, long sell) {
+        buyFee = buy;
+        sellFee = sell;
+    }
+
+    @Override
     public void trade(
             long tradeId, long price, long quantity, int buy, int sell, AggressorSide aggressor, boolean isSelfTrade) {
+        fee = buyFee == 0 ? NO_LONG : buyFee;
         reportTrade(buy, tradeId, price, quantity, aggressor, isSelfTrade);
+        fee = sellFee == 0 ? NO_LONG : sellFee;
         reportTrade(sell, tradeId, price, quantity, aggressor, isSelfTrade);
+        fee = NO_LONG;
+        tradeFees(0, 0);
     }
 
     private void reportTrade(
@@ -237,7 +254,8 @@ abstract class ExecutionReports implements EventSink {
         if (ring == null) {
             return;
         }
-        int block = begin(ring, sessionId, order, ExecType.TRADE.value(), statusOf(order), isSelfTrade);
+        int block =
+                begin(ring, sessionId, order, ExecType.TRADE.value(), statusOf(order), isSelfTrade || fee != NO_LONG);
         byte[] bytes = ring.bytes();
         putLong(bytes, block + ExecutionReportEncoder.tradeIdEncodingOffset(), tradeId);
         putLong(bytes, block + ExecutionReportEncoder.lastPxEncodingOffset(), price);
@@ -259,7 +277,8 @@ abstract class ExecutionReports implements EventSink {
     /** Writes a report of the order as it stands, with terms if it has some or they are wanted; answers where its block is. */
     private int begin(ReportRing ring, int sessionId, int order, byte execType, byte status, boolean wantsTerms) {
         SpecialTerms of = wantsTerms || orders.hasTerms(order) ? terms.of(order) : null;
-        int block = claim(ring, sessionId, of, TermsCodec.versionOf(of));
+        int block = claim(
+                ring, sessionId, of, of != null && fee != NO_LONG ? TaggedTerms.VERSION : TermsCodec.versionOf(of));
         long orderId = orders.orderId(order);
         long clOrdId = orders.clOrdId(order);
         long price = orders.price(order);
@@ -330,8 +349,8 @@ abstract class ExecutionReports implements EventSink {
     private ExecutionReportEncoder extend(ReportRing ring, int block, SpecialTerms of, LimitBreach breach) {
         ExecutionReportEncoder report = wrap(ring, block);
         TermsCodec.write(of, report.terms());
-        if (breach != null || !of.tagged.isEmpty()) {
-            TermsCodec.write(breach, report.refusal());
+        if (breach != null || fee != NO_LONG || !of.tagged.isEmpty()) {
+            TermsCodec.write(breach, report.fee(fee).refusal());
             TermsCodec.writeGroup(of, view, block + ExecutionReportEncoder.BLOCK_LENGTH);
         }
         return report.putOrigClOrdText(TermsCodec.NO_TEXT, 0)

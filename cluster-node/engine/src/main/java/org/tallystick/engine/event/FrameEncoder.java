@@ -53,6 +53,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.MassCancel;
+import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Account;
 import org.tallystick.engine.session.Participant;
@@ -66,7 +67,7 @@ import org.tallystick.engine.session.Session;
  *
  * <p>Allocates nothing. Its number of events and running hash belong to the engine's state: see {@link #restore}.
  */
-public final class FrameEncoder extends ControlEventEncoder {
+public final class FrameEncoder extends LedgerEventEncoder {
 
     private final MassCancelCompletedEncoder massCancelCompleted = new MassCancelCompletedEncoder();
     private final MassCancelRejectedEncoder massCancelRejected = new MassCancelRejectedEncoder();
@@ -414,23 +415,24 @@ public final class FrameEncoder extends ControlEventEncoder {
 
     @Override
     public void commandRejected(int sessionId, int templateId, int entityId, Problem problem) {
-        recordRejection(sessionId, templateId, entityId, problem.reason(), problem.field());
+        recordRejection(sessionId, templateId, entityId, problem.reason(), problem.field(), problem.bound());
         reports.commandRejected(sessionId, templateId, entityId, problem);
     }
 
     /** The event of a refused command without its report. */
     public void recordRejection(int sessionId, int templateId, int entityId, RejectReason reason) {
-        recordRejection(sessionId, templateId, entityId, reason, "");
+        recordRejection(sessionId, templateId, entityId, reason, "", NewOrder.ABSENT);
     }
 
-    private void recordRejection(int sessionId, int templateId, int entityId, RejectReason reason, String field) {
+    private void recordRejection(
+            int sessionId, int templateId, int entityId, RejectReason reason, String field, long bound) {
         begin(Topic.CONTROLS, commandRejected, !field.isEmpty(), CommandRejectedEncoder.badFieldEncodingOffset())
                 .entityId(entityId)
                 .sessionId(sessionId)
                 .refTemplateId(templateId)
                 .reason(counted(reason));
         if (!field.isEmpty()) {
-            commandRejected.badField(field);
+            commandRejected.badField(field).badFieldBound(bound);
         }
     }
 

@@ -261,16 +261,24 @@ abstract class OrderEventEncoder implements EventSink {
     }
 
     @Override
+    public void tradeFees(long buyFee, long sellFee) {
+        reports.tradeFees(buyFee, sellFee);
+    }
+
+    @Override
     public void trade(
             long tradeId, long price, long quantity, int buy, int sell, AggressorSide aggressor, boolean isSelfTrade) {
         TextIds texts = orders.terms().texts();
-        boolean isExtended = isSelfTrade || texts.isNamed(buy) || texts.isNamed(sell);
-        int body = claim(
-                Topic.TRADES,
-                TradeEncoder.TEMPLATE_ID,
-                isExtended,
-                TradeEncoder.buyClOrdTextEncodingOffset(),
-                TradeEncoder.BLOCK_LENGTH);
+        boolean hasFees = (reports.buyFee | reports.sellFee) != 0;
+        boolean isExtended = hasFees || isSelfTrade || texts.isNamed(buy) || texts.isNamed(sell);
+        int body = hasFees
+                ? claimTradeWithFees()
+                : claim(
+                        Topic.TRADES,
+                        TradeEncoder.TEMPLATE_ID,
+                        isExtended,
+                        TradeEncoder.buyClOrdTextEncodingOffset(),
+                        TradeEncoder.buyFeeEncodingOffset());
         putLong(bytes, body + TradeEncoder.tradeIdEncodingOffset(), tradeId);
         putLong(bytes, body + TradeEncoder.priceEncodingOffset(), price);
         putLong(bytes, body + TradeEncoder.quantityEncodingOffset(), quantity);
@@ -285,6 +293,13 @@ abstract class OrderEventEncoder implements EventSink {
                     .selfTrade((short) (isSelfTrade ? 1 : 0));
         }
         reports.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
+    }
+
+    private int claimTradeWithFees() {
+        int body =
+                writer.claim(Topic.TRADES, TradeEncoder.TEMPLATE_ID, TaggedTerms.VERSION, TradeEncoder.BLOCK_LENGTH, 0);
+        trade.wrap(buffer, body).buyFee(reports.buyFee).sellFee(reports.sellFee);
+        return body;
     }
 
     /** Makes no event: nothing happened, it was only asked. */

@@ -22,6 +22,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.MassCancel;
+import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
 import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.RegisteredKey;
@@ -129,23 +130,24 @@ public final class ReportEncoder extends ExecutionReports {
 
     @Override
     public void adminApplied(int sessionId, int templateId, int entityId) {
-        reportAdmin(sessionId, templateId, entityId, RejectReason.NONE, "");
+        reportAdmin(sessionId, templateId, entityId, RejectReason.NONE, "", NewOrder.ABSENT);
     }
 
     @Override
     public void commandRejected(int sessionId, int templateId, int entityId, RejectReason reason) {
-        reportRejection(sessionId, templateId, entityId, reason, "");
+        reportRejection(sessionId, templateId, entityId, reason, "", NewOrder.ABSENT);
     }
 
     @Override
     public void commandRejected(int sessionId, int templateId, int entityId, Problem problem) {
-        reportRejection(sessionId, templateId, entityId, problem.reason(), problem.field());
+        reportRejection(sessionId, templateId, entityId, problem.reason(), problem.field(), problem.bound());
     }
 
-    private void reportRejection(int sessionId, int templateId, int entityId, RejectReason reason, String field) {
+    private void reportRejection(
+            int sessionId, int templateId, int entityId, RejectReason reason, String field, long bound) {
         CommandDefinition command = DataDictionary.command(templateId);
         if (command != null && command.kind() == CommandDefinition.Kind.ADMIN) {
-            reportAdmin(sessionId, templateId, entityId, reason, field);
+            reportAdmin(sessionId, templateId, entityId, reason, field, bound);
         } else {
             businessReject
                     .wrapAndApplyHeader(buffer, 0, header)
@@ -167,13 +169,15 @@ public final class ReportEncoder extends ExecutionReports {
         append(sessionId, report);
     }
 
-    private void reportAdmin(int sessionId, int templateId, int entityId, RejectReason reason, String field) {
+    private void reportAdmin(
+            int sessionId, int templateId, int entityId, RejectReason reason, String field, long bound) {
         adminReport
                 .wrapAndApplyHeader(buffer, 0, header)
                 .refTemplateId(templateId)
                 .entityId(entityId)
                 .reason(reason)
-                .badField(field);
+                .badField(field)
+                .badFieldBound(bound);
         adminReport.limit(
                 field.isEmpty()
                         ? state(0, AdminReportEncoder.badFieldEncodingOffset())

@@ -146,6 +146,8 @@ public final class TermsCodec {
         to.limitValue(from.value)
                 .limitAsked(from.asked)
                 .collarPrice(from.collarPrice)
+                .shortfall(from.shortfall)
+                .assetId(from.assetId)
                 .limitKind(from.kind)
                 .limitScope(from.scope);
     }

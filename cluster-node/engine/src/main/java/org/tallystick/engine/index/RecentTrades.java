@@ -31,10 +31,17 @@ public final class RecentTrades {
     /** A market with more trades than these takes the whole ring at once, and allocates nothing afterwards. */
     private static final int FIRST_ROWS = 1 << 10;
 
-    public static final int ROW_LENGTH = (IDS + 1) * Long.BYTES;
+    /** With the fees. */
+    public static final int ROW_LENGTH = (IDS + 1 + 2) * Long.BYTES;
+
+    private static final Rows NO_FEES = (row, column) -> 0;
 
     private final SideTable table = new SideTable(IDS + 1);
+    /** The fees of both sides, in rows of the same numbers. It has none before the first fee. */
+    private final SideTable fees = new SideTable(2);
+
     private final int capacity;
+    private int feeRows;
     private int rows;
     private int count;
     private int nextRow;
@@ -66,6 +73,9 @@ public final class RecentTrades {
         cells[at + CL_ORD_ID + 1] = orders.clOrdId(sell);
         cells[at + SESSIONS] = sessions(orders.sessionId(buy), orders.sessionId(sell));
         cells[at + IDS] = ids(orders.accountId(buy), orders.accountId(sell), orders.instrumentId(buy));
+        if (feeRows > 0) {
+            fees(0, 0);
+        }
     }
 
     /** As a snapshot says. */
@@ -79,6 +89,18 @@ public final class RecentTrades {
         }
         table.set(row, SESSIONS, sessions(trade.sessionIds[0], trade.sessionIds[1]));
         table.set(row, IDS, ids(trade.accountIds[0], trade.accountIds[1], trade.instrumentId));
+        fees(trade.fees[0], trade.fees[1]);
+    }
+
+    /** Notes the fees of the newest trade. */
+    public void fees(long buyFee, long sellFee) {
+        for (; feeRows < capacity && (buyFee | sellFee) != 0; feeRows++) {
+            fees.allocate();
+        }
+        if (feeRows > 0) {
+            fees.set(rowOf(lastId), 0, buyFee);
+            fees.set(rowOf(lastId), 1, sellFee);
+        }
     }
 
     private static long sessions(int buy, int sell) {
@@ -116,7 +138,7 @@ public final class RecentTrades {
     public boolean find(long tradeId, RecentTrade into) {
         boolean isThere = tradeId >= firstId() && tradeId <= lastId;
         if (isThere) {
-            read(table, rowOf(tradeId), tradeId, into);
+            read(table, feeRows == 0 ? NO_FEES : fees, rowOf(tradeId), tradeId, into);
         }
         return isThere;
     }
@@ -129,6 +151,7 @@ public final class RecentTrades {
     /** Fills in the trades one by one, oldest first, and answers false after the last. It reads the rows that it is given. */
     public Predicate<RecentTrade> cursor(Function<SideTable, Rows> copier) {
         Rows copied = copier.apply(table);
+        Rows copiedFees = feeRows == 0 ? NO_FEES : copier.apply(fees);
         long first = firstId();
         long last = lastId;
         int firstRow = rowOf(first);
@@ -136,13 +159,13 @@ public final class RecentTrades {
         return into -> {
             long tradeId = next.getAndIncrement();
             if (tradeId <= last) {
-                read(copied, firstRow + (int) (tradeId - first) & capacity - 1, tradeId, into);
+                read(copied, copiedFees, firstRow + (int) (tradeId - first) & capacity - 1, tradeId, into);
             }
             return tradeId <= last;
         };
     }
 
-    private static void read(Rows from, int row, long tradeId, RecentTrade into) {
+    private static void read(Rows from, Rows feesFrom, int row, long tradeId, RecentTrade into) {
         long ids = from.get(row, IDS);
         into.tradeId = tradeId;
         into.price = from.get(row, PRICE);
@@ -150,6 +173,7 @@ public final class RecentTrades {
         into.isBusted = from.get(row, QUANTITY) < 0;
         into.instrumentId = (int) (ids >>> 2 * ID_BITS);
         for (int side = 0; side < 2; side++) {
+            into.fees[side] = feesFrom.get(row, side);
             into.orderIds[side] = from.get(row, ORDER_ID + side);
             into.clOrdIds[side] = from.get(row, CL_ORD_ID + side);
             into.sessionIds[side] = (int) (from.get(row, SESSIONS) >>> side * Integer.SIZE);

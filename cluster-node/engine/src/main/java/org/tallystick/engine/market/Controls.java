@@ -4,6 +4,7 @@ import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TraderStatus;
+import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.request.LimitSetting;
 import org.tallystick.engine.request.OrderFilter;
 import org.tallystick.engine.request.Owner;
@@ -92,10 +93,18 @@ public final class Controls {
         if (!isKnown || trade.isBusted) {
             return new Problem(isKnown ? RejectReason.ALREADY_BUSTED : RejectReason.UNKNOWN_TRADE, "tradeId");
         }
+        ClearedInstrument cleared = instrument.cleared();
+        Problem problem = cleared == null ? null : effects.bookings().checkBust(cleared, trade);
+        if (problem != null) {
+            return problem;
+        }
         effects.recent().bust(tradeId);
         live.limits().busted(trade);
         busts++;
         events.tradeBusted(trade);
+        if (cleared != null) {
+            effects.bookings().bust(cleared, tradeId);
+        }
         return null;
     }
 

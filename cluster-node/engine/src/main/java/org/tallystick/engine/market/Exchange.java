@@ -56,12 +56,14 @@ public final class Exchange {
     private final ScheduledSteps steps;
     private final Calendars calendars;
     private final Controls controls;
+    private final Runs runs;
+    private final Clearing clearing;
     private long stepBudget;
     private boolean isTimerClock;
 
     /** Makes an empty market. The seed scatters the indexes, and never changes a result. */
     public Exchange(Orders orders, long indexSeed, MarketEvents events) {
-        live = new LiveOrders(orders, indexSeed);
+        live = new LiveOrders(orders, indexSeed, events);
         this.events = events;
         clock = live.clock();
         instruments = live.instruments();
@@ -87,6 +89,9 @@ public final class Exchange {
         steps = new ScheduledSteps(timetable, phases, cascades, expiries, work, events);
         calendars = new Calendars(instruments, timetable, steps, events);
         controls = new Controls(live, blocks, jobs, effects, events);
+        DistressedOrders distressed = new DistressedOrders(live, cancellations, checks.funds(), events);
+        runs = new Runs(live, distressed, frequent, phases, calendars, cascades, events);
+        clearing = new Clearing(live, effects.bookings().rates(), runs, events);
     }
 
     /** Fixes what a genesis fixes; in clock mode {@code FLOW}, long work is finished within its command. */
@@ -125,11 +130,19 @@ public final class Exchange {
         selfTrades.owners(newOrders.rules.has(Rules.Feature.SELF_TRADE_PREVENTION) ? owners : null);
     }
 
-    /** Begins a transaction at this engine time: orders that are due expire, and scheduled steps are taken. */
+    /** Begins a transaction at this engine time: orders that are due expire, and scheduled steps and timed marks are taken. */
     public void advance(long nowNs) {
+        advance(nowNs, true);
+    }
+
+    /** The same. In clock mode {@code FLOW}, only what can be a row of a flow brings timed marks: then all modes run alike. */
+    public void advance(long nowNs, boolean isFlowRow) {
         expire(nowNs);
         if (timetable.isDue(nowNs)) {
             steps.takeDue();
+        }
+        if (runs.isMarkDue(nowNs) && (isFlowRow || isTimerClock)) {
+            runs.takeTimedMarks(nowNs);
         }
     }
 
@@ -146,6 +159,9 @@ public final class Exchange {
         expiries.resume();
         expire(nowNs);
         steps.onTimer(hash);
+        if (isTimerClock && runs.isMarkDue(nowNs)) {
+            runs.takeTimedMarks(nowNs);
+        }
     }
 
     /** Ends a transaction: pegs follow, and stops run. */
@@ -158,7 +174,7 @@ public final class Exchange {
         return checks;
     }
 
-    /** Where a ledger is added. */
+    /** Where a further effect of a trade is added. */
     public PostTradeEffects effects() {
         return effects;
     }
@@ -182,6 +198,10 @@ public final class Exchange {
 
     public Controls controls() {
         return controls;
+    }
+
+    public Clearing clearing() {
+        return clearing;
     }
 
     public TradingPhases phases() {
@@ -302,8 +322,8 @@ public final class Exchange {
     /** Cancels all orders of an account that match; a request that is kept beyond the call is copied. */
     public RejectReason massCancel(MassCancel request) {
         RejectReason reason = NONE;
-        if (request.instrumentId != MassCancel.ALL_INSTRUMENTS && instruments.get(request.instrumentId) == null) {
-            reason = RejectReason.UNKNOWN_INSTRUMENT;
+        if (request.instrumentId != MassCancel.ALL_INSTRUMENTS && instruments.refusalOf(request.instrumentId) != NONE) {
+            reason = instruments.refusalOf(request.instrumentId);
         } else if (work.isMassCancelPending(request.accountId)) {
             reason = RejectReason.WORK_PENDING;
         }
@@ -354,6 +374,7 @@ public final class Exchange {
             cascades.onTimer();
         }
         phases.publishIndicatives(firing);
+        clearing.onTimer();
     }
 
     /** Visits an instrument's live orders as snapshots have them: bids, asks, then those outside the book, each by priority. */

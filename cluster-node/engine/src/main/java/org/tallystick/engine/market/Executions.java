@@ -78,19 +78,23 @@ final class Executions {
     /** The same to another price. An order that is cancelled instead shows the price that it had. */
     void move(Instrument instrument, int order, Standing standing, long price, RestateReason reason) {
         work++;
+        long open = orders.leavesQty(order);
         if (standing == Standing.ACTIVE || standing == Standing.IN_AUCTION) {
             OrderCandidate.Way way =
                     reason == RestateReason.REPEGGED ? OrderCandidate.Way.REPEGGED : OrderCandidate.Way.ACTIVATED;
-            CancelReason refused = checks.move(way, order, standing, price, orders.leavesQty(order));
+            CancelReason refused = checks.move(way, order, standing, price, open);
             if (refused != null) {
                 cancellations.withdraw(order, refused);
                 return;
             }
+            checks.reprice(order);
+        } else {
+            orders.reprice(order, price, open);
         }
-        orders.reprice(order, price, orders.leavesQty(order));
         terms.standing(order, standing);
-        live.limits().changed(order, orders.leavesQty(order));
-        events.orderRestated(order, orders.leavesQty(order), reason);
+        live.limits().changed(order, open);
+        events.orderRestated(order, open, reason);
+        live.recount(instrument, order);
         place(instrument, order);
         instrument.touched();
     }
@@ -291,6 +295,7 @@ final class Executions {
         terms.open(order);
         live.limits().changed(order, orders.leavesQty(order) + quantity);
         events.orderRestated(order, orders.leavesQty(order) + quantity, RestateReason.DECREMENTED);
+        live.recount(live.instruments().of(order), order);
     }
 
     /** Lets both sides meet at one price, best first, while both have orders at it, and tells the result. */

@@ -41,6 +41,7 @@ final class FrequentRequests {
         int order = live.record(request, orderId);
         live.limits().entered(order);
         events.orderAccepted(order);
+        live.recount(instrument, order);
         int side = request.side.ordinal();
         if (request.timeInForce == TimeInForce.IOC || instrument.book().isMarketable(side, price)) {
             executions.enter(instrument, order);
@@ -67,6 +68,7 @@ final class FrequentRequests {
         live.limits().ended(order, open);
         live.shares().countOrder(order, -1);
         events.orderCancelled(order, open, CancelReason.REQUESTED);
+        live.recount(instrument, order);
         orders.freeRecord(order);
         return true;
     }
@@ -91,6 +93,7 @@ final class FrequentRequests {
         instrument.touched();
         live.limits().replaced(order, previousOpen);
         events.orderReplaced(order, orders.clOrdId(order), previousPrice, previousOpen, false, noText);
+        live.recount(instrument, order);
         return true;
     }
 

@@ -15,6 +15,7 @@ import org.tallystick.engine.book.Divisor;
 import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.risk.Amounts;
 
@@ -48,6 +49,9 @@ public final class Instrument {
 
     /** Null unless an operator has set collar, bands or a reference price. */
     private PriceProtection protection;
+
+    /** Null unless its trades move money. */
+    private ClearedInstrument cleared;
 
     /** Null until it has had a calendar, or an auction that ends by itself. */
     private Schedule schedule;
@@ -122,6 +126,9 @@ public final class Instrument {
     void phase(TradingPhase phase) {
         boolean inCall = isCall();
         this.phase = phase;
+        if (cleared != null) {
+            cleared.onPhase(phase == TradingPhase.CONTINUOUS);
+        }
         if (isCall() && !inCall) {
             indicative(NO_PRICE, 0, 0);
         }
@@ -148,6 +155,24 @@ public final class Instrument {
     /** Why it cannot trade at this price, or {@code NONE}. */
     public RejectReason checkPrice(long price) {
         return OrderRules.checkLimit(price, this);
+    }
+
+    /** Null unless its trades move money. */
+    public ClearedInstrument cleared() {
+        return cleared;
+    }
+
+    void cleared(ClearedInstrument clearing) {
+        cleared = clearing;
+    }
+
+    public boolean isDerivative() {
+        return cleared != null && cleared.isDerivative();
+    }
+
+    /** The orders that one transaction may have to work through: those in its book, and of a derivative all. */
+    int boundedOrders() {
+        return book.orderCount() + (special != null && isDerivative() ? special.waiting.orderCount() : 0);
     }
 
     Amounts amounts() {
@@ -346,6 +371,7 @@ public final class Instrument {
 
     /** The greater of the two counts that {@code maxAuctionOrders} bounds. */
     public long auctionOrders() {
-        return Math.max(isCall() ? book.orderCount() : 0, special == null ? 0 : special.auctionOrders.size());
+        return Math.max(
+                isCall() || isDerivative() ? boundedOrders() : 0, special == null ? 0 : special.auctionOrders.size());
     }
 }

@@ -113,6 +113,7 @@ final class LinkedOrders {
         }
         live.limits().changed(leg, before);
         events.orderRestated(leg, before, RestateReason.OTHER_FILLED);
+        live.recount(live.instruments().of(leg), leg);
     }
 
     void elected(int order) {
@@ -196,6 +197,7 @@ final class LinkedOrders {
         live.rest(instrument, leg);
         live.limits().changed(leg, before);
         events.orderRestated(leg, before, RestateReason.ENTRY_FILLED);
+        live.recount(instrument, leg);
         return true;
     }
 

@@ -11,6 +11,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.TrieNodes;
 import org.tallystick.engine.book.TriggerBook;
 import org.tallystick.engine.index.DueHeap;
+import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.risk.Amounts;
 import org.tallystick.engine.risk.Limits;
@@ -18,6 +19,7 @@ import org.tallystick.engine.risk.Limits;
 /** All instruments, by the ids that the operator chose. */
 public final class ListedInstruments implements Limits.Instruments {
     private final Orders orders;
+    private final Ledger ledger;
     private final BitSet unsettled = new BitSet();
     private final DueHeap.Places expiryPlaces = new DueHeap.Places();
     private final Levels levels = new Levels();
@@ -28,7 +30,8 @@ public final class ListedInstruments implements Limits.Instruments {
     private int count;
     private int maxInstruments;
 
-    ListedInstruments(Orders orders) {
+    ListedInstruments(Orders orders, Ledger ledger) {
+        this.ledger = ledger;
         this.orders = orders;
     }
 
@@ -51,11 +54,9 @@ public final class ListedInstruments implements Limits.Instruments {
 
     /** Why a definition cannot be added, or {@code NONE}. */
     RejectReason check(InstrumentDefinition of) {
-        if (of.id() < 1 || of.id() > maxInstruments || of.id() > Orders.MAX_INSTRUMENT_ID) {
-            return RejectReason.BOUND_REACHED;
-        }
-        if (get(of.id()) != null || bySymbol.containsKey(of.symbol())) {
-            return RejectReason.DUPLICATE_ID;
+        RejectReason reason = checkNames(of.id(), of.symbol());
+        if (reason != RejectReason.NONE) {
+            return reason;
         }
         boolean decimalsFit = isDecimals(of.priceDecimals()) && isDecimals(of.qtyDecimals());
         boolean quantitiesFit = of.lotSize() >= 1
@@ -64,6 +65,39 @@ public final class ListedInstruments implements Limits.Instruments {
                 && of.minQty() % of.lotSize() == 0
                 && of.maxQty() % of.lotSize() == 0;
         return decimalsFit && quantitiesFit && of.tickSize() >= 1 ? RejectReason.NONE : RejectReason.BAD_VALUE;
+    }
+
+    /** Why an instrument or an asset cannot have this id and symbol, or {@code NONE}. */
+    RejectReason checkNames(int id, String symbol) {
+        if (id < 1 || id > maxInstruments || id > Orders.MAX_INSTRUMENT_ID) {
+            return RejectReason.BOUND_REACHED;
+        }
+        return isTaken(id) || bySymbol.containsKey(symbol) || ledger.hasSymbol(symbol)
+                ? RejectReason.DUPLICATE_ID
+                : RejectReason.NONE;
+    }
+
+    private boolean isTaken(int id) {
+        return get(id) != null || ledger.assets().containsKey(id);
+    }
+
+    int highestFreeId() {
+        int id = maxInstruments;
+        while (isTaken(id)) {
+            id--;
+        }
+        return id;
+    }
+
+    /** Why a command cannot be about the instrument with this id, or {@code NONE}. */
+    public RejectReason refusalOf(int id) {
+        Instrument instrument = get(id);
+        if (instrument == null) {
+            return isTaken(id) ? RejectReason.UNSUPPORTED : RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        return instrument.cleared() != null && instrument.cleared().prices().isExpired
+                ? RejectReason.EXPIRED
+                : RejectReason.NONE;
     }
 
     private static boolean isDecimals(int decimals) {

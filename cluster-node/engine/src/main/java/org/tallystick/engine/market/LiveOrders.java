@@ -10,6 +10,9 @@ import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OrderNames;
 import org.tallystick.engine.index.OwnedOrders;
+import org.tallystick.engine.ledger.CountedOrders;
+import org.tallystick.engine.ledger.Ledger;
+import org.tallystick.engine.ledger.LedgerEvents;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.risk.AccountOwners;
@@ -26,6 +29,8 @@ final class LiveOrders {
     private final IdCounter ids = new IdCounter();
     private final OrderShares shares;
     private final Limits limits;
+    private final Ledger ledger;
+    private final CountedOrders counted;
     private final EngineClock clock = new EngineClock();
     private final long indexSeed;
 
@@ -38,10 +43,12 @@ final class LiveOrders {
     private CancelJobs jobs;
     private PendingWork departures;
 
-    LiveOrders(Orders orders, long indexSeed) {
+    LiveOrders(Orders orders, long indexSeed, LedgerEvents events) {
         this.orders = orders;
         terms = orders.terms();
-        instruments = new ListedInstruments(orders);
+        ledger = new Ledger(events, clock);
+        counted = new CountedOrders(ledger, orders);
+        instruments = new ListedInstruments(orders, ledger);
         names = new OrderNames(orders, indexSeed);
         byId = new OrderIds(orders, indexSeed);
         expiries = new Expiries(orders, instruments);
@@ -93,6 +100,21 @@ final class LiveOrders {
 
     Limits limits() {
         return limits;
+    }
+
+    Ledger ledger() {
+        return ledger;
+    }
+
+    CountedOrders counted() {
+        return counted;
+    }
+
+    /** Lets hold or margin follow an order, after the event that has accepted, changed or ended it. */
+    void recount(Instrument instrument, int order) {
+        if (instrument.cleared() != null) {
+            counted.recount(instrument.cleared(), order);
+        }
     }
 
     Orders orders() {

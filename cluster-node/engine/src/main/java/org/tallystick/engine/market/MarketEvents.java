@@ -8,12 +8,13 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.OrderText;
+import org.tallystick.engine.ledger.LedgerEvents;
 import org.tallystick.engine.request.MassCancel;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
 
 /** What happens in the market, in order. A handle is valid during the call only; its order is as after the event. */
-public interface MarketEvents extends ControlEvents {
+public interface MarketEvents extends ControlEvents, LedgerEvents {
     /** A new order was accepted; its trades follow. */
     default void orderAccepted(int order) {}
 

@@ -42,6 +42,7 @@ final class NewOrderRules {
     boolean isCertainlyGood(NewOrder request, Instrument instrument) {
         return instrument != null
                 && instrument.tradesAt(request.price)
+                && !instrument.isDerivative()
                 && instrument.isOrderQuantity(request.quantity)
                 && live.hasRoom(request.accountId, 1)
                 && names.isFree(request.accountId, request.clOrdId);
@@ -93,10 +94,11 @@ final class NewOrderRules {
     }
 
     private RejectReason checkOrder(NewOrder request, Instrument instrument) {
-        if (instrument == null) {
-            return RejectReason.UNKNOWN_INSTRUMENT;
+        RejectReason reason = instruments.refusalOf(instrument == null ? request.instrumentId : instrument.id());
+        if (reason != NONE) {
+            return reason;
         }
-        RejectReason reason = OrderRules.checkNew(request, instrument, rules, live.clock().nowNs);
+        reason = OrderRules.checkNew(request, instrument, rules, live.clock().nowNs);
         return reason == NONE && !live.names().isFree(request.accountId, request.clOrdId)
                 ? RejectReason.DUPLICATE_CL_ORD_ID
                 : reason;
@@ -110,9 +112,9 @@ final class NewOrderRules {
 
     /** Whether there is room for so many orders, and the prices that this one needs. */
     private RejectReason checkMarket(NewOrder request, Instrument instrument, int count, boolean startsAtFill) {
-        // An uncross is one transaction: the orders that wait for it are bounded, and with them its trades.
+        // An uncross and a run are one transaction each, so the orders that they can reach are bounded.
         if (!live.hasRoom(request.accountId, count)
-                || instrument.isCall()
+                || (instrument.isCall() || instrument.isDerivative())
                         && !live.shares().allowsInCall(instrument, request.accountId, maxAuctionOrders, count)) {
             return RejectReason.BOUND_REACHED;
         }

@@ -76,6 +76,7 @@ final class OrderChanges {
         instrument.touched();
         live.limits().changed(order, orders.leavesQty(order) + quantity);
         events.orderReduced(order, quantity);
+        live.recount(instrument, order);
     }
 
     RejectReason status(OrderChange request) {
@@ -126,6 +127,7 @@ final class OrderChanges {
             live.limits().replaced(order, previousOpen);
         }
         events.orderReplaced(order, previousName, previousPrice, previousOpen, priorityKept, previousText);
+        live.recount(instrument, order);
         if (!priorityKept) {
             executions.place(instrument, order);
         }
@@ -163,8 +165,9 @@ final class OrderChanges {
     }
 
     RejectReason checkFound(OrderChange request, int order) {
-        if (instruments.get(request.instrumentId) == null) {
-            return RejectReason.UNKNOWN_INSTRUMENT;
+        RejectReason reason = instruments.refusalOf(request.instrumentId);
+        if (reason != NONE) {
+            return reason;
         }
         if (order == Orders.NONE) {
             return RejectReason.UNKNOWN_ORDER;

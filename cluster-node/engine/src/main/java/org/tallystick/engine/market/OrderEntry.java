@@ -37,6 +37,7 @@ final class OrderEntry {
         int order = create(request, instrument, NewOrderRules.standingOf(request, instrument), false);
         live.limits().entered(order);
         events.orderAccepted(order);
+        live.recount(instrument, order);
         if (orders.hasTerms(order)) {
             live.admit(order);
             executions.place(instrument, order);
@@ -65,6 +66,9 @@ final class OrderEntry {
         }
         for (int i = 0; i < requests.length; i++) {
             events.orderAccepted(linked[i]);
+        }
+        for (int i = 0; i < requests.length; i++) {
+            live.recount(instrument, linked[i]);
         }
         executions.place(instrument, linked[0]);
         if (!isBracket && orders.isLive(linked[1])) {

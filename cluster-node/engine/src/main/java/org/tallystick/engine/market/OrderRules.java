@@ -63,7 +63,9 @@ final class OrderRules {
         if (isPlain(request)) {
             return checkBasics(request, instrument, rules);
         }
-        if (!rules.has(Rules.Feature.ORDER_TERMS) || (request.flags & (NewOrder.REDUCE_ONLY | NewOrder.QUOTE)) != 0) {
+        boolean mayOnlyReduce = instrument.isDerivative() && Orders.isImmediate(request.ordType, request.timeInForce);
+        int unsupported = mayOnlyReduce ? NewOrder.QUOTE : NewOrder.REDUCE_ONLY | NewOrder.QUOTE;
+        if (!rules.has(Rules.Feature.ORDER_TERMS) || (request.flags & unsupported) != 0) {
             return RejectReason.UNSUPPORTED;
         }
         RejectReason reason = TermRules.checkContradictions(request);

@@ -70,7 +70,7 @@ final class OrderShares {
     }
 
     boolean allowsInCall(Instrument instrument, int accountId, long bound, int more) {
-        long used = instrument.book().orderCount();
+        long used = instrument.boundedOrders();
         if (used + more <= common(bound)) {
             return true;
         }

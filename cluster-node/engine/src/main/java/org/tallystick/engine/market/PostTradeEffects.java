@@ -7,16 +7,19 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.RecentTrades;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.TradeBookings;
 import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.TradeEffect;
 
-/** The one place for what follows a trade: its id, the last price, limits, every {@link TradeEffect}, its event, linked orders. */
+/** The one place for what follows a trade: its id, the last price, limits, every {@link TradeEffect}, its event, its booking, linked orders. */
 public final class PostTradeEffects {
     private final IdCounter tradeIds = new IdCounter();
     private final LinkedOrders links;
     private final MarketEvents events;
     private final Orders orders;
     private final Limits limits;
+    private final TradeBookings bookings;
     private final RecentTrades recent = new RecentTrades(MessageLimits.MAX_RECENT_TRADES);
     private TradeEffect[] effects = {};
     private boolean keepsTrades;
@@ -24,6 +27,7 @@ public final class PostTradeEffects {
     PostTradeEffects(LiveOrders live, LinkedOrders links, MarketEvents events) {
         this.orders = live.orders();
         this.limits = live.limits();
+        this.bookings = new TradeBookings(live.ledger(), orders, live.counted(), events, live::participantOfAccount);
         this.links = links;
         this.events = events;
     }
@@ -41,6 +45,10 @@ public final class PostTradeEffects {
     /** The trades that can be busted. */
     public RecentTrades recent() {
         return recent;
+    }
+
+    TradeBookings bookings() {
+        return bookings;
     }
 
     IdCounter tradeIds() {
@@ -65,7 +73,15 @@ public final class PostTradeEffects {
         for (TradeEffect effect : effects) {
             effect.onTrade(tradeId, price, quantity, buy, sell, aggressor);
         }
+        ClearedInstrument cleared = instrument.cleared();
+        if (cleared != null) {
+            bookings.prepare(cleared, price, quantity, buy, sell, aggressor);
+            recent.fees(bookings.fee(0), bookings.fee(1));
+        }
         events.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
+        if (cleared != null) {
+            bookings.book(cleared, tradeId, buy, sell);
+        }
         if (instrument.special() != null) {
             links.traded(buy, quantity);
             links.traded(sell, quantity);

@@ -12,6 +12,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.ledger.FundsCheck;
 import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
@@ -24,8 +25,8 @@ import org.tallystick.engine.risk.TraderBlocks;
 
 /**
  * The one place for checks before a trade. Every way into the book calls one method here before it changes anything. The
- * matching rules judge a request. Then blocks, the collar, limits and every added {@link OrderCheck} judge the order as it
- * would stand. Cancels and reduces take nothing into the book, and do not come here.
+ * matching rules judge a request. Then blocks, the collar, limits, every added {@link OrderCheck} and money judge the order
+ * as it would stand. Cancels and reduces take nothing into the book, and do not come here.
  */
 public final class PreTradeChecks {
     private static final Refusal COLLAR = new Refusal(RejectReason.PRICE_COLLAR, null);
@@ -37,9 +38,14 @@ public final class PreTradeChecks {
     private final PegPrices pegs;
     private final TraderBlocks blocks;
     private final Limits limits;
+    private final FundsCheck funds;
     private final OrderCandidate candidate = new OrderCandidate();
     private OrderCheck[] checks = {};
     private int refusedLeg;
+
+    // What the check of money has made of the first order of a pair or bracket.
+    private long firstPrice;
+    private long firstQuantity;
 
     PreTradeChecks(
             LiveOrders live, NewOrderRules newOrders, ReplaceRules replaces, PegPrices pegs, TraderBlocks blocks) {
@@ -50,6 +56,11 @@ public final class PreTradeChecks {
         this.replaces = replaces;
         this.pegs = pegs;
         this.blocks = blocks;
+        funds = new FundsCheck(live.ledger(), orders, live.counted());
+    }
+
+    FundsCheck funds() {
+        return funds;
     }
 
     /** Adds a check behind the others. The first that refuses an order gives the reason. */
@@ -60,7 +71,11 @@ public final class PreTradeChecks {
 
     /** Whether anything but the matching rules could refuse an order. */
     private boolean hasChecks(Instrument instrument) {
-        return checks.length > 0 || blocks.count() > 0 || !limits.isEmpty() || instrument.protection() != null;
+        return checks.length > 0
+                || blocks.count() > 0
+                || !limits.isEmpty()
+                || instrument.protection() != null
+                || instrument.cleared() != null;
     }
 
     /** A new order, which may be {@linkplain NewOrder#isOrdinary ordinary}; its instrument is null where that is unknown. */
@@ -75,14 +90,33 @@ public final class PreTradeChecks {
         limits.beginMessage();
         return isOrdinary && isCertainlyAllowed(request, instrument)
                 ? NONE
-                : judgeNew(Way.NEW, request, 0, instrument, NewOrderRules.standingOf(request, instrument));
+                : adjust(
+                        request,
+                        judgeNew(Way.NEW, request, 0, instrument, NewOrderRules.standingOf(request, instrument)));
+    }
+
+    /** Gives the first order of a message that has passed the limit and the quantity that the check of money left it. */
+    private RejectReason adjust(NewOrder request, RejectReason reason) {
+        if (reason == NONE) {
+            request.price = request.ordType == OrdType.MARKET ? firstPrice : request.price;
+            request.quantity = firstQuantity;
+        }
+        return reason;
     }
 
     /** Accepts most ordinary orders without describing them. Only {@link #judge} refuses. */
     private boolean isCertainlyAllowed(NewOrder request, Instrument instrument) {
         int side = request.side.ordinal();
         return isUnhindered(request.accountId, instrument, side, request.price)
-                && limits.certainlyAllow(request, valuePrice(instrument, side, request.price));
+                && (limits.isEmpty() || limits.certainlyAllow(request, valuePrice(instrument, side, request.price)))
+                && (instrument.cleared() == null
+                        || funds.certainlyCovers(
+                                instrument.cleared(),
+                                request.accountId,
+                                Orders.NONE,
+                                side == 0,
+                                request.price,
+                                request.quantity));
     }
 
     /** The same for the move of an ordinary order. */
@@ -91,7 +125,10 @@ public final class PreTradeChecks {
         return request.isMove()
                 && orders.isOrdinary(order, instrument.id())
                 && isUnhindered(request.accountId, instrument, side, request.price)
-                && limits.certainlyAllow(order, valuePrice(instrument, side, request.price), open);
+                && (limits.isEmpty() || limits.certainlyAllow(order, valuePrice(instrument, side, request.price), open))
+                && (instrument.cleared() == null
+                        || funds.certainlyCovers(
+                                instrument.cleared(), request.accountId, order, side == 0, request.price, open));
     }
 
     private boolean isUnhindered(int accountId, Instrument instrument, int side, long price) {
@@ -137,7 +174,7 @@ public final class PreTradeChecks {
             reason = judgeNew(
                     Way.LINKED, requests[leg], leg, instrument, NewOrderRules.standingOf(requests, leg, instrument));
         }
-        return reason;
+        return reason == NONE && hasChecks(instrument) ? adjust(requests[0], reason) : reason;
     }
 
     int refusedLeg() {
@@ -151,14 +188,22 @@ public final class PreTradeChecks {
 
     /** A live order that the exchange is about to move. Answers why it is to be cancelled instead, or null. */
     CancelReason move(Way way, int order, Standing standing, long price, long quantity) {
-        if (checks.length == 0 && blocks.count() == 0) {
+        Instrument instrument = live.instruments().of(order);
+        candidate.price = price;
+        candidate.quantity = quantity;
+        if (checks.length == 0 && blocks.count() == 0 && instrument.cleared() == null) {
             return null;
         }
         describeLive(order, orders.sessionId(order));
         describe(way, standing, price, quantity);
         Refusal refusal = blocks.check(candidate);
-        refusal = refusal == null ? askAdded() : refusal;
+        refusal = refusal == null ? askLast(instrument, NewOrder.ABSENT) : refusal;
         return refusal == null ? null : refusal.cancel();
+    }
+
+    /** Gives an order that {@link #move} has passed its price and its quantity, as the check of money left them. */
+    void reprice(int order) {
+        orders.reprice(order, candidate.price, candidate.quantity);
     }
 
     private RejectReason judgeNew(Way way, NewOrder request, int leg, Instrument instrument, Standing standing) {
@@ -177,7 +222,12 @@ public final class PreTradeChecks {
         describe(way, request.ordType == OrdType.PEGGED ? Pegs.standingAt(price) : standing, price, request.quantity);
         Refusal refusal =
                 judge(instrument, request.terms.get(Term.STOP_PRICE), request.ordType != OrdType.MARKET_TO_LIMIT);
-        return rejection(refusal == null ? askAdded() : refusal, request.breach);
+        refusal = refusal == null ? askLast(instrument, request.price) : refusal;
+        if (leg == 0) {
+            firstPrice = candidate.price;
+            firstQuantity = candidate.quantity;
+        }
+        return rejection(refusal, request.breach);
     }
 
     private long entryPrice(NewOrder request, Instrument instrument) {
@@ -206,7 +256,8 @@ public final class PreTradeChecks {
                     : request.stopPrice;
             refusal = judge(instrument, stop, price != orders.price(order));
         }
-        return rejection(refusal == null ? askAdded() : refusal, request.breach);
+        long pegLimit = request.price == NewOrder.ABSENT ? orders.terms().get(order, Term.PEG_LIMIT) : request.price;
+        return rejection(refusal == null ? askLast(instrument, pegLimit) : refusal, request.breach);
     }
 
     private void describeLive(int order, int senderId) {
@@ -276,6 +327,18 @@ public final class PreTradeChecks {
     /** A price without its sign; 0 for none. */
     static long sizeOf(long price) {
         return price == Instrument.NO_PRICE ? 0 : Math.abs(price);
+    }
+
+    /** The added checks, then money. The limit counts only for a pegged order that a request enters or replaces. */
+    private Refusal askLast(Instrument instrument, long pegLimit) {
+        Refusal refusal = askAdded();
+        if (refusal != null || instrument.cleared() == null) {
+            return refusal;
+        }
+        BookSide opposite = instrument.book().side(candidate.side != 0);
+        candidate.limit = candidate.ordType == OrdType.PEGGED ? pegLimit : candidate.price;
+        return funds.check(
+                candidate, instrument.cleared(), opposite.isEmpty() ? Instrument.NO_PRICE : opposite.bestPrice());
     }
 
     private Refusal askAdded() {

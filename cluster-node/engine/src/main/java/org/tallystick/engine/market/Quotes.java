@@ -141,6 +141,7 @@ final class Quotes {
             live.admit(order);
             live.limits().entered(order);
             events.orderAccepted(order);
+            live.recount(live.instruments().of(order), order);
             accepted.addInt(order);
             note(quote, side, order);
             return;

@@ -64,8 +64,8 @@ public final class TradingPhases {
 
     RejectReason change(int instrumentId, TradingPhase phase) {
         Instrument instrument = instruments.get(instrumentId);
-        if (instrument == null) {
-            return RejectReason.UNKNOWN_INSTRUMENT;
+        if (instruments.refusalOf(instrumentId) != NONE) {
+            return instruments.refusalOf(instrumentId);
         }
         if (instrument.isExpiring()) {
             return RejectReason.WORK_PENDING;
@@ -78,7 +78,7 @@ public final class TradingPhases {
     }
 
     /** An operator sets a phase. */
-    private void override(Instrument instrument, TradingPhase phase) {
+    void override(Instrument instrument, TradingPhase phase) {
         hold(instrument, phase == TradingPhase.HALTED);
         enter(instrument, phase, PhaseReason.NULL_VAL);
         timetable.update(instrument);
@@ -193,8 +193,8 @@ public final class TradingPhases {
     /** Uncrosses at a price, or at {@link NewOrder#ABSENT} to compute it. */
     RejectReason uncross(int instrumentId, long price, Rules rules) {
         Instrument instrument = instruments.get(instrumentId);
-        if (instrument == null) {
-            return RejectReason.UNKNOWN_INSTRUMENT;
+        if (instruments.refusalOf(instrumentId) != NONE) {
+            return instruments.refusalOf(instrumentId);
         }
         // New slices and trailing stops would move orders past the walk of an expiry.
         if (instrument.hasDueOrders() || instrument.isExpiring() && rules.has(Rules.Feature.UNCROSS_WAITS_FOR_EXPIRY)) {
@@ -250,8 +250,8 @@ public final class TradingPhases {
 
     RejectReason indicative(int instrumentId) {
         Instrument instrument = instruments.get(instrumentId);
-        if (instrument == null) {
-            return RejectReason.UNKNOWN_INSTRUMENT;
+        if (instruments.refusalOf(instrumentId) != NONE) {
+            return instruments.refusalOf(instrumentId);
         }
         auction.find(instrument);
         events.auctionIndicative(instrument, auction.price, auction.volume, auction.surplus);

@@ -13,4 +13,5 @@ public final class RecentTrade {
     public final long[] clOrdIds = new long[2];
     public final int[] accountIds = new int[2];
     public final int[] sessionIds = new int[2];
+    public final long[] fees = new long[2];
 }

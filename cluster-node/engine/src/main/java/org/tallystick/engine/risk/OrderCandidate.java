@@ -57,6 +57,9 @@ public final class OrderCandidate {
     /** Its limit, that of a pegged, dark or market-to-limit order worked out; {@link Orders#NO_PRICE} without one. */
     public long price;
 
+    /** The same, but of a pegged order its own limit. */
+    public long limit;
+
     /** Its open quantity. */
     public long quantity;
 

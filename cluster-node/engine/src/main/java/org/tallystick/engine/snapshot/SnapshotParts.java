@@ -28,7 +28,8 @@ final class SnapshotParts {
                 new BlockRecords(blocks),
                 new ProtectionRecords(venue.exchange()),
                 new LimitRecords(venue, orders, market),
-                new TradeRecords(venue));
+                new TradeRecords(venue),
+                new LedgerRecords(venue));
     }
 
     /** Hands over a record whose header was written in front of it. */

@@ -14,6 +14,8 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.snapshot.BalanceChunkEncoder;
+import org.tallystick.codecs.snapshot.PositionChunkEncoder;
 import org.tallystick.codecs.types.OrderTermsEncoder;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
@@ -83,6 +85,10 @@ public final class StateCopy implements OrderSource, AutoCloseable {
                 + (long) orders.terms().texts().oldCount() * (ITEM_HEADER + TEXT_LENGTH)
                 + (long) orders.terms().taggedCount() * (ITEM_HEADER + TaggedTerms.MAX_LENGTH)
                 + venue.requests().copyLength()
+                + (long) venue.exchange().clearing().ledger().balanceCount()
+                        * BalanceChunkEncoder.BalancesEncoder.sbeBlockLength()
+                + (long) venue.exchange().clearing().ledger().positionCount()
+                        * PositionChunkEncoder.PositionsEncoder.sbeBlockLength()
                 + venue.sessions().budget().bytes() * 5 / 4;
     }
 

@@ -75,6 +75,8 @@ final class TradeRecords implements SnapshotPart {
                     .sellAccountId(trade.accountIds[1])
                     .buySessionId(trade.sessionIds[0])
                     .sellSessionId(trade.sessionIds[1])
+                    .buyFee(trade.fees[0])
+                    .sellFee(trade.fees[1])
                     .instrumentId(trade.instrumentId);
         }
         SnapshotParts.emit(chunk.firstTradeId(trade.tradeId - count + 1), sink);
@@ -99,6 +101,8 @@ final class TradeRecords implements SnapshotPart {
             trade.accountIds[1] = each.sellAccountId();
             trade.sessionIds[0] = each.buySessionId();
             trade.sessionIds[1] = each.sellSessionId();
+            trade.fees[0] = each.buyFee();
+            trade.fees[1] = each.sellFee();
             trade.instrumentId = each.instrumentId();
             if (trade.quantity <= 0 || venue.exchange().instruments().get(trade.instrumentId) == null) {
                 throw new SnapshotException("bad trade " + trade.tradeId);

@@ -1,0 +1,271 @@
+package org.tallystick.engine;
+
+import static org.tallystick.engine.request.Owner.NO_ID;
+
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.codecs.Xxh64;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.entry.AssetDefinitionDecoder;
+import org.tallystick.codecs.entry.ClearedInstrumentDefinitionDecoder;
+import org.tallystick.codecs.entry.CommandHeaderDecoder;
+import org.tallystick.codecs.entry.DepositRequestDecoder;
+import org.tallystick.codecs.entry.FeeRatesRequestDecoder;
+import org.tallystick.codecs.entry.FinalPriceRequestDecoder;
+import org.tallystick.codecs.entry.FundingRequestDecoder;
+import org.tallystick.codecs.entry.IndexRequestDecoder;
+import org.tallystick.codecs.entry.InsuranceRequestDecoder;
+import org.tallystick.codecs.entry.MarkRequestDecoder;
+import org.tallystick.codecs.entry.PayoutRequestDecoder;
+import org.tallystick.codecs.entry.TransferRequestDecoder;
+import org.tallystick.codecs.entry.WithdrawalRequestDecoder;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.PayoutSource;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.event.EventSink;
+import org.tallystick.engine.ledger.Asset;
+import org.tallystick.engine.ledger.Balance;
+import org.tallystick.engine.market.Clearing;
+import org.tallystick.engine.market.Instrument;
+import org.tallystick.engine.market.ListedInstruments;
+import org.tallystick.engine.market.Runs;
+import org.tallystick.engine.request.InstrumentDefinition;
+import org.tallystick.engine.request.KeyedRequest;
+import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.request.Problem;
+import org.tallystick.engine.session.Participant;
+import org.tallystick.engine.session.Session;
+
+/** Decodes and applies the commands of {@code docs/clearing.md}, and decides who may ask for them. */
+final class ClearingCommands {
+    /** The high half of the request key that stands for a reference; the reference is the low half. */
+    static final long REFERENCE_KEY = 0x7265_6665_7265_6E63L;
+
+    private static final String INSTRUMENT = "instrumentId";
+    private static final String TO_ACCOUNT = "toAccountId";
+    private static final Problem NOT_AUTHORIZED = Problem.of(RejectReason.NOT_AUTHORIZED);
+    private static final Problem UNSUPPORTED = new Problem(RejectReason.UNSUPPORTED, INSTRUMENT);
+
+    private final TradingVenue venue;
+    private final ListedInstruments instruments;
+    private final Clearing clearing;
+    private final EventSink events;
+    private final KeyedRequest keyed = new KeyedRequest();
+
+    // The command that is being applied.
+    private Session sender;
+    private DirectBuffer buffer;
+    private int body;
+    private int entityId;
+
+    ClearingCommands(TradingVenue venue, EventSink events) {
+        this.venue = venue;
+        this.events = events;
+        instruments = venue.exchange().instruments();
+        clearing = venue.exchange().clearing();
+    }
+
+    static boolean include(int templateId) {
+        return templateId >= AssetDefinitionDecoder.TEMPLATE_ID && templateId <= FeeRatesRequestDecoder.TEMPLATE_ID;
+    }
+
+    void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
+        sender = session;
+        buffer = from;
+        body = offset;
+        entityId = buffer.getInt(body + CommandHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        Problem problem =
+                isOperator() || templateId == TransferRequestDecoder.TEMPLATE_ID ? apply(templateId) : NOT_AUTHORIZED;
+        if (problem == null) {
+            events.adminApplied(session.id(), templateId, entityId);
+        } else {
+            events.commandRejected(session.id(), templateId, entityId, problem);
+        }
+    }
+
+    private boolean isOperator() {
+        return venue.participants().hasRole(sender.participantId(), Participant.OPERATOR);
+    }
+
+    private <D extends MessageDecoderFlyweight> D wrap(D decoder) {
+        decoder.wrap(buffer, body, decoder.sbeBlockLength(), 0);
+        return decoder;
+    }
+
+    private Problem apply(int templateId) {
+        return switch (templateId) {
+            case AssetDefinitionDecoder.TEMPLATE_ID -> defineAsset(wrap(new AssetDefinitionDecoder()));
+            case ClearedInstrumentDefinitionDecoder.TEMPLATE_ID ->
+                defineInstrument(wrap(new ClearedInstrumentDefinitionDecoder()));
+            case DepositRequestDecoder.TEMPLATE_ID, WithdrawalRequestDecoder.TEMPLATE_ID ->
+                once(templateId, DepositRequestDecoder.BLOCK_LENGTH);
+            case TransferRequestDecoder.TEMPLATE_ID -> once(templateId, TransferRequestDecoder.BLOCK_LENGTH);
+            case InsuranceRequestDecoder.TEMPLATE_ID -> once(templateId, InsuranceRequestDecoder.BLOCK_LENGTH);
+            case PayoutRequestDecoder.TEMPLATE_ID -> once(templateId, PayoutRequestDecoder.BLOCK_LENGTH);
+            case FeeRatesRequestDecoder.TEMPLATE_ID -> setFeeRates(wrap(new FeeRatesRequestDecoder()));
+            default -> applyToDerivative(templateId);
+        };
+    }
+
+    private Problem defineAsset(AssetDefinitionDecoder message) {
+        int id = entityId == NO_ID ? clearing.freeId() : entityId;
+        Problem problem = clearing.defineAsset(id, message.symbol(), message.decimals());
+        entityId = problem == null ? id : entityId;
+        return problem;
+    }
+
+    private Problem defineInstrument(ClearedInstrumentDefinitionDecoder message) {
+        return clearing.defineInstrument(
+                new InstrumentDefinition(
+                        entityId,
+                        message.symbol(),
+                        message.description(),
+                        InstrumentKind.SPOT,
+                        message.priceDecimals(),
+                        message.qtyDecimals(),
+                        message.tickSize(),
+                        message.lotSize(),
+                        message.minQty(),
+                        message.maxQty()),
+                ClearingTerms.read(message.clearing(), body + ClearedInstrumentDefinitionDecoder.BLOCK_LENGTH));
+    }
+
+    private Problem setFeeRates(FeeRatesRequestDecoder message) {
+        Problem problem = venue.checkOwner(entityId, NO_ID, NO_ID);
+        if (problem == null) {
+            problem = clearing.feeRates().set(entityId, message.makerFeePpm(), message.takerFeePpm());
+        }
+        if (problem == null) {
+            events.feeRatesSet(entityId, message.makerFeePpm(), message.takerFeePpm());
+        }
+        return problem;
+    }
+
+    /** Applies a payment, unless its reference is known. That is the last field of each. */
+    private Problem once(int templateId, int blockLength) {
+        long reference = buffer.getLong(body + blockLength - Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+        if (reference == NewOrder.ABSENT) {
+            return pay(templateId, reference);
+        }
+        long bodyHash = Xxh64.hash(
+                buffer,
+                body + CommandHeaderDecoder.ENCODED_LENGTH,
+                blockLength - CommandHeaderDecoder.ENCODED_LENGTH,
+                templateId);
+        keyed.participantId = sender.participantId();
+        keyed.keyHigh = REFERENCE_KEY;
+        keyed.keyLow = reference;
+        venue.requests().expire(clearing.nowNs(), venue.genesis().maxWorkPerStep());
+        if (venue.requests().find(keyed)) {
+            return new Problem(
+                    keyed.bodyHash == bodyHash ? RejectReason.DUPLICATE_REQUEST : RejectReason.REQUEST_KEY_REUSED,
+                    "reference");
+        }
+        Problem problem = pay(templateId, reference);
+        if (problem == null) {
+            keyed.bodyHash = bodyHash;
+            keyed.timeNs = clearing.nowNs();
+            keyed.templateId = templateId;
+            keyed.eventSeq = events.eventSeq();
+            keyed.createdId = NewOrder.ABSENT;
+            keyed.reason = RejectReason.NONE;
+            venue.requests().add(keyed);
+        }
+        return problem;
+    }
+
+    private Problem pay(int templateId, long reference) {
+        Asset asset = clearing.ledger().assets().get(entityId);
+        if (templateId == InsuranceRequestDecoder.TEMPLATE_ID || templateId == PayoutRequestDecoder.TEMPLATE_ID) {
+            return payWithPool(templateId, asset, reference);
+        }
+        if (asset == null) {
+            return new Problem(
+                    instruments.get(entityId) == null ? RejectReason.UNKNOWN_ASSET : RejectReason.UNSUPPORTED,
+                    "assetId");
+        }
+        // A withdrawal has the fields of a deposit, and a transfer begins as they do.
+        DepositRequestDecoder message = wrap(new DepositRequestDecoder());
+        int ownerId = venue.accounts().ownerOf(message.accountId());
+        if (ownerId == 0 || ownerId != sender.participantId() && !isOperator()) {
+            return new Problem(ownerId == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, "accountId");
+        }
+        return switch (templateId) {
+            case DepositRequestDecoder.TEMPLATE_ID ->
+                clearing.payments().deposit(asset, message.accountId(), message.amount(), reference);
+            case WithdrawalRequestDecoder.TEMPLATE_ID ->
+                clearing.payments().withdraw(asset, message.accountId(), message.amount(), reference);
+            default -> transfer(asset, ownerId, wrap(new TransferRequestDecoder()));
+        };
+    }
+
+    private Problem transfer(Asset asset, int ownerId, TransferRequestDecoder message) {
+        int receiverId = venue.accounts().ownerOf(message.toAccountId());
+        if (receiverId != ownerId) {
+            return new Problem(receiverId == 0 ? RejectReason.UNKNOWN_ACCOUNT : RejectReason.NOT_OWNER, TO_ACCOUNT);
+        }
+        return message.accountId() == message.toAccountId()
+                ? new Problem(RejectReason.BAD_VALUE, TO_ACCOUNT)
+                : clearing.payments()
+                        .transfer(
+                                asset,
+                                message.accountId(),
+                                message.toAccountId(),
+                                message.amount(),
+                                message.reference());
+    }
+
+    /** The asset is null where the command names a derivative. */
+    private Problem payWithPool(int templateId, Asset named, long reference) {
+        Problem problem = named == null ? checkDerivative() : null;
+        if (problem != null) {
+            return problem;
+        }
+        Asset asset = named == null ? instruments.get(entityId).cleared().quote() : named;
+        Balance pool = named == null ? asset.pools().get(entityId) : asset.commonPool();
+        int instrumentId = named == null ? entityId : NO_ID;
+        if (templateId == InsuranceRequestDecoder.TEMPLATE_ID) {
+            return clearing.payments()
+                    .insure(
+                            asset,
+                            pool,
+                            instrumentId,
+                            wrap(new InsuranceRequestDecoder()).amount(),
+                            reference);
+        }
+        PayoutRequestDecoder message = wrap(new PayoutRequestDecoder());
+        boolean takesFees = message.source() == PayoutSource.FEES;
+        return takesFees && named == null
+                ? UNSUPPORTED
+                : clearing.payments()
+                        .payOut(asset, takesFees ? asset.fees() : pool, instrumentId, message.amount(), reference);
+    }
+
+    private Problem checkDerivative() {
+        RejectReason reason = instruments.refusalOf(entityId);
+        if (reason != RejectReason.NONE) {
+            return new Problem(reason, INSTRUMENT);
+        }
+        return instruments.get(entityId).isDerivative() ? null : UNSUPPORTED;
+    }
+
+    private Problem applyToDerivative(int templateId) {
+        Problem problem = checkDerivative();
+        if (problem != null) {
+            return problem;
+        }
+        Instrument instrument = instruments.get(entityId);
+        Runs runs = clearing.runs();
+        return switch (templateId) {
+            case MarkRequestDecoder.TEMPLATE_ID ->
+                runs.mark(instrument, wrap(new MarkRequestDecoder()).price());
+            case IndexRequestDecoder.TEMPLATE_ID ->
+                runs.index(instrument, wrap(new IndexRequestDecoder()).price());
+            case FundingRequestDecoder.TEMPLATE_ID ->
+                runs.fund(instrument, wrap(new FundingRequestDecoder()).rate());
+            default ->
+                runs.expire(instrument, wrap(new FinalPriceRequestDecoder()).price());
+        };
+    }
+}

@@ -1,0 +1,186 @@
+package org.tallystick.engine;
+
+import static org.tallystick.engine.request.Owner.NO_ID;
+
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.entry.ListedAssetEncoder;
+import org.tallystick.codecs.entry.ListedBalanceEncoder;
+import org.tallystick.codecs.entry.ListedClearingEncoder;
+import org.tallystick.codecs.entry.ListedPositionEncoder;
+import org.tallystick.engine.event.ReportEncoder;
+import org.tallystick.engine.ledger.Asset;
+import org.tallystick.engine.ledger.Balance;
+import org.tallystick.engine.ledger.ByAccount;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.FeeRates;
+import org.tallystick.engine.ledger.Position;
+
+/** The entries of the lists of {@code docs/clearing.md}, for {@link ListPages}. Each method is false where the page is full. */
+final class LedgerLists {
+    /** The page that is being made. */
+    interface Page extends ControlLists.Page {
+        /** Whether the list is of all accounts, and has the exchange's money and the house. */
+        boolean showsAll();
+
+        /** The next greater id among the accounts that may be listed, whatever they have; 0 where there is none. */
+        int nextAccount(int accountId);
+
+        /** Whether that account is listed. */
+        boolean shows(int accountId);
+
+        /** Counts one step of a search; false where the page has taken too many. */
+        boolean visit();
+    }
+
+    // Places within an asset: fees, common pool, the pools by instrument id, then the accounts by id.
+    private static final long POOLS = 1;
+    private static final long ACCOUNTS = POOLS + MessageLimits.MAX_INSTRUMENTS;
+
+    private final ReportEncoder reports;
+    private final Page page;
+    private final ListedBalanceEncoder listedBalance = new ListedBalanceEncoder();
+    private final ListedPositionEncoder listedPosition = new ListedPositionEncoder();
+    private final ExactNumber number = new ExactNumber();
+
+    LedgerLists(ReportEncoder reports, Page page) {
+        this.reports = reports;
+        this.page = page;
+    }
+
+    boolean listAsset(Asset asset) {
+        return page.offer(reports.wrap(new ListedAssetEncoder())
+                .assetId(asset.id())
+                .decimals((short) asset.decimals())
+                .symbol(asset.symbol()));
+    }
+
+    boolean listTerms(ClearedInstrument instrument, FeeRates rates, int participantId) {
+        ClearingTerms terms = instrument.contract().terms();
+        ClearedInstrument.Prices prices = instrument.prices();
+        ListedClearingEncoder entry = reports.wrap(new ListedClearingEncoder())
+                .instrumentId(instrument.id())
+                .markPrice(instrument.price(prices.mark))
+                .indexPrice(instrument.price(prices.index))
+                .pool(instrument.pool().cash())
+                .ownMakerFeePpm(rates.rate(participantId, terms, false))
+                .ownTakerFeePpm(rates.rate(participantId, terms, true))
+                .expired((short) (prices.isExpired ? 1 : 0));
+        entry.limit(terms.write(entry.clearing(), entry.limit()));
+        return page.offer(entry);
+    }
+
+    boolean listBalances(Asset asset) {
+        if (page.showsAll() && page.place() <= ACCOUNTS && !listExchange(asset)) {
+            return false;
+        }
+        return listAccounts(asset.balances(), Balance::accountId, ACCOUNTS, balance -> list(balance, NO_ID));
+    }
+
+    private boolean listExchange(Asset asset) {
+        if (!listAt(0, asset.fees(), NO_ID) || !listAt(POOLS, asset.commonPool(), NO_ID)) {
+            return false;
+        }
+        for (Map.Entry<Integer, Balance> pool :
+                asset.pools().tailMap((int) (page.place() - POOLS)).entrySet()) {
+            if (!listAt(POOLS + pool.getKey(), pool.getValue(), pool.getKey())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean listAt(long place, Balance balance, int instrumentId) {
+        if (place < page.place()) {
+            return true;
+        }
+        page.place(place);
+        return page.visit() && list(balance, instrumentId);
+    }
+
+    /** Only who sees all accounts walks the table. So nobody else learns from a cursor who has an entry in it. */
+    private <T> boolean listAccounts(ByAccount<T> table, ToIntFunction<T> idOf, long firstPlace, Predicate<T> list) {
+        int id = (int) Math.min(MessageLimits.MAX_ACCOUNTS, Math.max(0, page.place() - firstPlace - 1));
+        while (true) {
+            T next = page.showsAll() ? table.after(id) : null;
+            id = next == null ? page.showsAll() ? 0 : page.nextAccount(id) : idOf.applyAsInt(next);
+            page.place(id == 0 ? 0 : firstPlace + id);
+            if (id == 0) {
+                return true;
+            }
+            if (!page.visit() || table.get(id) != null && page.shows(id) && !list.test(table.get(id))) {
+                return false;
+            }
+        }
+    }
+
+    private boolean list(Balance balance, int instrumentId) {
+        if (balance.cash() + balance.hold() == 0 && balance.margin(number).signum() == 0) {
+            return true;
+        }
+        reports.wrap(listedBalance)
+                .assetId(balance.assetId())
+                .accountId(balance.accountId())
+                .instrumentId(instrumentId)
+                .ledgerAccount(balance.kind())
+                .balance(balance.cash() + balance.hold())
+                .hold(balance.hold());
+        put(listedBalance, ListedBalanceEncoder.marginEncodingOffset(), balance.margin(number));
+        put(listedBalance, ListedBalanceEncoder.availableEncodingOffset(), balance.available(number));
+        return page.offer(listedBalance);
+    }
+
+    boolean listPositions(ClearedInstrument instrument) {
+        if (page.showsAll() && page.place() == 0 && !list(instrument, instrument.house())) {
+            return false;
+        }
+        return !instrument.isDerivative()
+                || listAccounts(instrument.positions(), Position::accountId, 0, position -> list(instrument, position));
+    }
+
+    private boolean list(ClearedInstrument instrument, Position position) {
+        if (position.isFlat() && !position.hasOrders()) {
+            return true;
+        }
+        long lotSize = instrument.contract().units().lotSize();
+        ListedPositionEncoder entry = reports.wrap(listedPosition)
+                .instrumentId(instrument.id())
+                .accountId(position.accountId())
+                .markPrice(instrument.price(instrument.prices().mark))
+                .liquidationPrice(instrument.liquidationPrice(position));
+        put(
+                entry,
+                ListedPositionEncoder.positionEncodingOffset(),
+                number.set(position.lots()).multiply(lotSize));
+        put(
+                entry,
+                ListedPositionEncoder.openBuysEncodingOffset(),
+                number.set(position.counted(true)).multiply(lotSize));
+        put(
+                entry,
+                ListedPositionEncoder.openSellsEncodingOffset(),
+                number.set(position.counted(false)).multiply(lotSize));
+        put(entry, ListedPositionEncoder.costEncodingOffset(), position.cost());
+        put(
+                entry,
+                ListedPositionEncoder.unrealisedEncodingOffset(),
+                instrument.value(position, number).subtract(position.cost()));
+        put(
+                entry,
+                ListedPositionEncoder.unsettledEncodingOffset(),
+                instrument.value(position, number).subtract(position.settledValue()));
+        put(entry, ListedPositionEncoder.initialEncodingOffset(), position.initial());
+        put(entry, ListedPositionEncoder.maintenanceEncodingOffset(), position.maintenance());
+        put(entry, ListedPositionEncoder.orderLossEncodingOffset(), position.orderLoss());
+        return page.offer(entry);
+    }
+
+    private static void put(MessageEncoderFlyweight entry, int offset, ExactNumber value) {
+        value.write(entry.buffer(), entry.offset() + offset);
+    }
+}

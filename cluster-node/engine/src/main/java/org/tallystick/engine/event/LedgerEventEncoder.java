@@ -1,0 +1,240 @@
+package org.tallystick.engine.event;
+
+import static org.tallystick.engine.event.OwnBytes.putByte;
+import static org.tallystick.engine.event.OwnBytes.putInt;
+import static org.tallystick.engine.event.OwnBytes.putLong;
+
+import java.util.function.Consumer;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.events.AssetDefinedEncoder;
+import org.tallystick.codecs.events.ClearingSetEncoder;
+import org.tallystick.codecs.events.ClosedOutEncoder;
+import org.tallystick.codecs.events.FeeRatesSetEncoder;
+import org.tallystick.codecs.events.HaircutAppliedEncoder;
+import org.tallystick.codecs.events.IndexSetEncoder;
+import org.tallystick.codecs.events.LossUnpaidEncoder;
+import org.tallystick.codecs.events.MarginCalledEncoder;
+import org.tallystick.codecs.events.MarkSetEncoder;
+import org.tallystick.codecs.events.PositionChangedEncoder;
+import org.tallystick.codecs.events.RunSettledEncoder;
+import org.tallystick.codecs.events.TransferBookedEncoder;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Topic;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.FrameSink;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.ledger.Asset;
+import org.tallystick.engine.ledger.Balance;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Position;
+
+/** The part of {@link FrameEncoder} for the rules of {@code docs/clearing.md}. None of these events has a report. */
+abstract class LedgerEventEncoder extends ControlEventEncoder {
+    private final PositionChangedEncoder positionChanged = new PositionChangedEncoder();
+    private final MarkSetEncoder markSet = new MarkSetEncoder();
+    private final IndexSetEncoder indexSet = new IndexSetEncoder();
+    private final LossUnpaidEncoder lossUnpaid = new LossUnpaidEncoder();
+    private final HaircutAppliedEncoder haircutApplied = new HaircutAppliedEncoder();
+    private final RunSettledEncoder runSettled = new RunSettledEncoder();
+    private final ClosedOutEncoder closedOut = new ClosedOutEncoder();
+    private final MarginCalledEncoder marginCalled = new MarginCalledEncoder();
+    private final ExactNumber quantity = new ExactNumber();
+
+    LedgerEventEncoder(FrameSink sink, Orders orders, ReportEncoder reports, Consumer<RejectReason> rejects) {
+        super(sink, orders, reports, rejects);
+    }
+
+    @Override
+    public void assetDefined(Asset asset) {
+        begin(Topic.INSTRUMENTS, new AssetDefinedEncoder())
+                .assetId(asset.id())
+                .decimals((short) asset.decimals())
+                .symbol(asset.symbol());
+    }
+
+    @Override
+    public void clearingSet(ClearedInstrument instrument) {
+        ClearingTerms terms = instrument.contract().terms();
+        int body = writer.claim(
+                Topic.INSTRUMENTS,
+                ClearingSetEncoder.TEMPLATE_ID,
+                0,
+                ClearingSetEncoder.BLOCK_LENGTH,
+                terms.groupLength());
+        terms.write(
+                new ClearingSetEncoder()
+                        .wrap(buffer, body)
+                        .instrumentId(instrument.id())
+                        .clearing(),
+                body + ClearingSetEncoder.BLOCK_LENGTH);
+    }
+
+    @Override
+    public void feeRatesSet(int participantId, int makerFeePpm, int takerFeePpm) {
+        begin(Topic.ACCOUNTS, new FeeRatesSetEncoder())
+                .participantId(participantId)
+                .makerFeePpm(makerFeePpm)
+                .takerFeePpm(takerFeePpm);
+    }
+
+    @Override
+    public void transferBooked(Balance from, Balance to, long amount, TransferKind kind, Cause cause) {
+        int body = beginTransfer(from.assetId(), amount, kind, cause.instrumentId, cause.causeId);
+        putFrom(body, from.kind(), from.accountId(), from.cash());
+        putTo(body, to.kind(), to.accountId(), to.cash());
+    }
+
+    @Override
+    public void holdChanged(Balance balance, long change, int instrumentId, long orderId) {
+        boolean holds = change > 0;
+        int body = beginTransfer(
+                balance.assetId(),
+                Math.abs(change),
+                holds ? TransferKind.HOLD : TransferKind.RELEASE,
+                instrumentId,
+                orderId);
+        putFrom(
+                body,
+                holds ? LedgerAccount.CASH : LedgerAccount.HOLD,
+                balance.accountId(),
+                holds ? balance.cash() : balance.hold());
+        putTo(
+                body,
+                holds ? LedgerAccount.HOLD : LedgerAccount.CASH,
+                balance.accountId(),
+                holds ? balance.hold() : balance.cash());
+    }
+
+    /** Every spot order causes transfers, so they are written without the generated encoder. */
+    private int beginTransfer(int assetId, long amount, TransferKind kind, int instrumentId, long causeId) {
+        int body =
+                writer.claim(Topic.MONEY, TransferBookedEncoder.TEMPLATE_ID, 0, TransferBookedEncoder.BLOCK_LENGTH, 0);
+        byte[] bytes = writer.bytes();
+        putLong(bytes, body + TransferBookedEncoder.amountEncodingOffset(), amount);
+        putLong(bytes, body + TransferBookedEncoder.causeIdEncodingOffset(), causeId);
+        putInt(bytes, body + TransferBookedEncoder.assetIdEncodingOffset(), assetId);
+        putInt(bytes, body + TransferBookedEncoder.instrumentIdEncodingOffset(), instrumentId);
+        putByte(bytes, body + TransferBookedEncoder.transferKindEncodingOffset(), kind.value());
+        return body;
+    }
+
+    private void putFrom(int body, LedgerAccount ledger, int accountId, long balance) {
+        putLong(writer.bytes(), body + TransferBookedEncoder.fromBalanceEncodingOffset(), balance);
+        putInt(writer.bytes(), body + TransferBookedEncoder.fromAccountIdEncodingOffset(), accountId);
+        putByte(writer.bytes(), body + TransferBookedEncoder.fromLedgerEncodingOffset(), ledger.value());
+    }
+
+    private void putTo(int body, LedgerAccount ledger, int accountId, long balance) {
+        putLong(writer.bytes(), body + TransferBookedEncoder.toBalanceEncodingOffset(), balance);
+        putInt(writer.bytes(), body + TransferBookedEncoder.toAccountIdEncodingOffset(), accountId);
+        putByte(writer.bytes(), body + TransferBookedEncoder.toLedgerEncodingOffset(), ledger.value());
+    }
+
+    private ExactNumber quantityOf(ClearedInstrument instrument, ExactNumber lots) {
+        return quantity.set(lots).multiply(instrument.contract().units().lotSize());
+    }
+
+    private static long markOf(ClearedInstrument instrument) {
+        return instrument.price(instrument.prices().mark);
+    }
+
+    @Override
+    public void positionChanged(
+            ClearedInstrument instrument,
+            Position position,
+            ExactNumber change,
+            long price,
+            PositionCause cause,
+            long tradeId) {
+        int body = begin(Topic.MONEY, positionChanged)
+                .instrumentId(instrument.id())
+                .accountId(position.accountId())
+                .price(price)
+                .tradeId(tradeId)
+                .positionCause(cause)
+                .offset();
+        quantityOf(instrument, change).write(buffer, body + PositionChangedEncoder.changeEncodingOffset());
+        quantityOf(instrument, position.lots()).write(buffer, body + PositionChangedEncoder.positionEncodingOffset());
+        position.settledValue().write(buffer, body + PositionChangedEncoder.settledValueEncodingOffset());
+        position.cost().write(buffer, body + PositionChangedEncoder.costEncodingOffset());
+    }
+
+    @Override
+    public void markSet(ClearedInstrument instrument, MarkKind kind, long rate, ExactNumber fundingPerLot) {
+        int body = begin(Topic.BOOKS, markSet)
+                .instrumentId(instrument.id())
+                .price(markOf(instrument))
+                .markKind(kind)
+                .rate(rate)
+                .offset();
+        fundingPerLot.write(buffer, body + MarkSetEncoder.fundingPerLotEncodingOffset());
+    }
+
+    @Override
+    public void indexSet(ClearedInstrument instrument) {
+        begin(Topic.BOOKS, indexSet).instrumentId(instrument.id()).price(instrument.price(instrument.prices().index));
+    }
+
+    @Override
+    public void lossUnpaid(ClearedInstrument instrument, int accountId, ExactNumber due, long paid) {
+        int body = begin(Topic.MONEY, lossUnpaid)
+                .instrumentId(instrument.id())
+                .accountId(accountId)
+                .paid(paid)
+                .offset();
+        due.write(buffer, body + LossUnpaidEncoder.dueEncodingOffset());
+    }
+
+    @Override
+    public void haircutApplied(ClearedInstrument instrument, int accountId, ExactNumber due, long paid) {
+        int body = begin(Topic.MONEY, haircutApplied)
+                .instrumentId(instrument.id())
+                .accountId(accountId)
+                .paid(paid)
+                .offset();
+        due.write(buffer, body + HaircutAppliedEncoder.dueEncodingOffset());
+    }
+
+    @Override
+    public void runSettled(ClearedInstrument instrument, RunSums sums) {
+        int body = begin(Topic.MONEY, runSettled)
+                .instrumentId(instrument.id())
+                .price(markOf(instrument))
+                .positions(sums.positions)
+                .collected(sums.collected)
+                .fromPool(sums.fromPool)
+                .fromCommonPool(sums.fromCommonPool)
+                .paid(sums.paid)
+                .pool(instrument.pool().cash())
+                .offset();
+        sums.losses.write(buffer, body + RunSettledEncoder.lossesEncodingOffset());
+        sums.gains.write(buffer, body + RunSettledEncoder.gainsEncodingOffset());
+    }
+
+    @Override
+    public void closedOut(ClearedInstrument instrument, Position position, long cash, ExactNumber backing) {
+        int body = begin(Topic.MONEY, closedOut)
+                .instrumentId(instrument.id())
+                .accountId(position.accountId())
+                .price(markOf(instrument))
+                .cash(cash)
+                .offset();
+        quantityOf(instrument, position.lots()).write(buffer, body + ClosedOutEncoder.positionEncodingOffset());
+        backing.write(buffer, body + ClosedOutEncoder.backingEncodingOffset());
+        position.maintenance().write(buffer, body + ClosedOutEncoder.maintenanceEncodingOffset());
+    }
+
+    @Override
+    public void marginCalled(ClearedInstrument instrument, int accountId, ExactNumber available, int orders) {
+        int body = begin(Topic.MONEY, marginCalled)
+                .instrumentId(instrument.id())
+                .accountId(accountId)
+                .orders(orders)
+                .offset();
+        available.write(buffer, body + MarginCalledEncoder.availableEncodingOffset());
+    }
+}

@@ -1,0 +1,63 @@
+package org.tallystick.engine.ledger;
+
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.tallystick.codecs.types.LedgerAccount;
+
+/** An asset, with the balances of the accounts and of the exchange. Each derivative has its own pool. */
+public final class Asset {
+    final Balance outside;
+    final Balance settlement;
+
+    private final int id;
+    private final String symbol;
+    private final int decimals;
+    private final Balance fees;
+    private final Balance commonPool;
+    private final ByAccount<Balance> balances = new ByAccount<>();
+    private final NavigableMap<Integer, Balance> pools = new TreeMap<>();
+
+    Asset(int id, String symbol, int decimals) {
+        this.id = id;
+        this.symbol = symbol;
+        this.decimals = decimals;
+        outside = new Balance(id, LedgerAccount.OUTSIDE);
+        settlement = new Balance(id, LedgerAccount.SETTLEMENT);
+        fees = new Balance(id, LedgerAccount.FEES);
+        commonPool = new Balance(id, LedgerAccount.COMMON_POOL);
+    }
+
+    public int id() {
+        return id;
+    }
+
+    public String symbol() {
+        return symbol;
+    }
+
+    public int decimals() {
+        return decimals;
+    }
+
+    /** What came in, less what went out. */
+    public long total() {
+        return -outside.cash;
+    }
+
+    public Balance fees() {
+        return fees;
+    }
+
+    public Balance commonPool() {
+        return commonPool;
+    }
+
+    public ByAccount<Balance> balances() {
+        return balances;
+    }
+
+    /** By the id of their derivative. */
+    public NavigableMap<Integer, Balance> pools() {
+        return pools;
+    }
+}

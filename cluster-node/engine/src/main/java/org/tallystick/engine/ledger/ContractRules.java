@@ -1,0 +1,129 @@
+package org.tallystick.engine.ledger;
+
+import static org.tallystick.codecs.clearing.ClearingTerms.ABSENT;
+import static org.tallystick.codecs.clearing.Contract.MILLION;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.request.InstrumentDefinition;
+import org.tallystick.engine.request.Problem;
+
+/** Which terms of clearing an instrument may have. Pure checks that answer the problem or null, in the order of {@code docs/clearing.md}. */
+public final class ContractRules {
+    private static final String BASE = "baseAssetId";
+    private static final String MULTIPLIER = "multiplier";
+    private static final String TIERS = "tiers";
+    private static final String HOUSE_RANGE = "houseRangePpm";
+    private static final String MAX_POSITIONS = "maxPositions";
+
+    private ContractRules() {}
+
+    /** The definition has passed the checks of every instrument. */
+    public static Problem check(InstrumentDefinition definition, ClearingTerms terms, Map<Integer, Asset> assets) {
+        Asset quote = assets.get(terms.quoteAssetId());
+        Asset base = assets.get(terms.baseAssetId());
+        Problem problem =
+                quote == null ? new Problem(RejectReason.UNKNOWN_ASSET, "quoteAssetId") : checkBase(terms, base);
+        if (problem == null) {
+            problem = checkFees(terms.makerFeePpm(), terms.takerFeePpm());
+        }
+        if (problem == null) {
+            problem = terms.isDerivative() ? checkDerivative(terms) : checkSpot(terms);
+        }
+        if (problem != null) {
+            return problem;
+        }
+        Contract.Units units = units(definition, quote, base);
+        problem = checkWhole(units.tickValue(terms.multiplier()), "tickSize");
+        return problem == null && base != null ? checkWhole(units.lotAmount(), "lotSize") : problem;
+    }
+
+    static Contract.Units units(InstrumentDefinition of, Asset quote, Asset base) {
+        return new Contract.Units(
+                of.tickSize(),
+                of.lotSize(),
+                of.priceDecimals(),
+                of.qtyDecimals(),
+                quote.decimals(),
+                base == null ? 0 : base.decimals());
+    }
+
+    private static Problem checkBase(ClearingTerms terms, Asset base) {
+        if (terms.isDerivative() != (terms.baseAssetId() == ABSENT)) {
+            return new Problem(
+                    terms.isDerivative() ? RejectReason.FIELD_NOT_ALLOWED : RejectReason.MISSING_FIELD, BASE);
+        }
+        if (base == null) {
+            return terms.isDerivative() ? null : new Problem(RejectReason.UNKNOWN_ASSET, BASE);
+        }
+        return base.id() == terms.quoteAssetId() ? new Problem(RejectReason.BAD_VALUE, BASE) : null;
+    }
+
+    private static Problem checkFees(int maker, int taker) {
+        if (taker < 0 || taker > MILLION) {
+            return new Problem(RejectReason.BAD_VALUE, "takerFeePpm", MILLION);
+        }
+        return maker < -taker || maker > taker ? new Problem(RejectReason.BAD_VALUE, "makerFeePpm", taker) : null;
+    }
+
+    private static Problem checkSpot(ClearingTerms terms) {
+        String field = null;
+        if (terms.multiplier().compareTo(BigDecimal.ONE) != 0) {
+            field = MULTIPLIER;
+        } else if (!terms.tiers().isEmpty()) {
+            field = TIERS;
+        } else if (terms.markIntervalMs() != ABSENT) {
+            field = "markIntervalMs";
+        } else if (terms.houseRangePpm() != ABSENT) {
+            field = HOUSE_RANGE;
+        } else if (terms.maxPositions() != ABSENT) {
+            field = MAX_POSITIONS;
+        }
+        return field == null ? null : new Problem(RejectReason.FIELD_NOT_ALLOWED, field);
+    }
+
+    private static Problem checkDerivative(ClearingTerms terms) {
+        if (terms.multiplier().signum() <= 0) {
+            return new Problem(RejectReason.BAD_VALUE, MULTIPLIER);
+        }
+        if (terms.houseRangePpm() != ABSENT && (terms.houseRangePpm() < 0 || terms.houseRangePpm() >= MILLION)) {
+            return new Problem(RejectReason.BAD_VALUE, HOUSE_RANGE, MILLION - 1);
+        }
+        if (terms.maxPositions() > MessageLimits.MAX_POSITIONS) {
+            return new Problem(RejectReason.BAD_VALUE, MAX_POSITIONS, MessageLimits.MAX_POSITIONS);
+        }
+        List<ClearingTerms.Tier> tiers = terms.tiers();
+        if (tiers.isEmpty() || tiers.size() > MessageLimits.MAX_TIERS) {
+            return new Problem(RejectReason.BAD_TIERS, TIERS, MessageLimits.MAX_TIERS);
+        }
+        Problem problem = null;
+        for (int i = 0; problem == null && i < tiers.size(); i++) {
+            problem = checkTier(tiers.get(i), i == 0 ? null : tiers.get(i - 1));
+        }
+        return problem;
+    }
+
+    private static Problem checkTier(ClearingTerms.Tier tier, ClearingTerms.Tier before) {
+        if (before == null ? tier.fromValue() != 0 : tier.fromValue() <= before.fromValue()) {
+            return new Problem(RejectReason.BAD_TIERS, "fromValue", before == null ? 0 : before.fromValue());
+        }
+        if (tier.initialPpm() <= 0 || tier.initialPpm() > MILLION) {
+            return new Problem(RejectReason.BAD_TIERS, "initialPpm", MILLION);
+        }
+        return tier.maintenancePpm() > 0 && tier.maintenancePpm() < tier.initialPpm()
+                ? null
+                : new Problem(RejectReason.BAD_TIERS, "maintenancePpm", tier.initialPpm() - 1L);
+    }
+
+    private static Problem checkWhole(BigDecimal amount, String field) {
+        if (amount.stripTrailingZeros().scale() > 0) {
+            return new Problem(RejectReason.FRACTIONAL_VALUE, field);
+        }
+        return amount.toBigInteger().bitLength() < Long.SIZE ? null : new Problem(RejectReason.BAD_VALUE, field);
+    }
+}

@@ -1,0 +1,72 @@
+package org.tallystick.engine.ledger;
+
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.TransferKind;
+
+/** What happens to money and positions, in order. Balances and positions are as after the event, and valid during the call. */
+public interface LedgerEvents {
+    /** Why money moves. The ids may be absent. */
+    final class Cause {
+        public int instrumentId;
+        public long causeId;
+
+        Cause set(int instrument, long id) {
+            instrumentId = instrument;
+            causeId = id;
+            return this;
+        }
+    }
+
+    /** The sums of a run; {@code RunSettled} says what each means. */
+    final class RunSums {
+        public final ExactNumber losses = new ExactNumber();
+        public final ExactNumber gains = new ExactNumber();
+        public long positions;
+        public long collected;
+        public long fromPool;
+        public long fromCommonPool;
+        public long paid;
+    }
+
+    default void assetDefined(Asset asset) {}
+
+    default void clearingSet(ClearedInstrument instrument) {}
+
+    /** A rate may be absent. */
+    default void feeRatesSet(int participantId, int makerFeePpm, int takerFeePpm) {}
+
+    default void transferBooked(Balance from, Balance to, long amount, TransferKind kind, Cause cause) {}
+
+    /** An order holds so much more of its account's cash, or less if that is negative. */
+    default void holdChanged(Balance balance, long change, int instrumentId, long orderId) {}
+
+    /** What the two orders of the next trade pay, where that is anything; negative for a rebate. */
+    default void tradeFees(long buyFee, long sellFee) {}
+
+    /** The change is in lots. The trade id may be absent. */
+    default void positionChanged(
+            ClearedInstrument instrument,
+            Position position,
+            ExactNumber change,
+            long price,
+            PositionCause cause,
+            long tradeId) {}
+
+    /** The rate may be absent. */
+    default void markSet(ClearedInstrument instrument, MarkKind kind, long rate, ExactNumber fundingPerLot) {}
+
+    default void indexSet(ClearedInstrument instrument) {}
+
+    default void lossUnpaid(ClearedInstrument instrument, int accountId, ExactNumber due, long paid) {}
+
+    default void haircutApplied(ClearedInstrument instrument, int accountId, ExactNumber due, long paid) {}
+
+    default void runSettled(ClearedInstrument instrument, RunSums sums) {}
+
+    /** The position is still as it was. */
+    default void closedOut(ClearedInstrument instrument, Position position, long cash, ExactNumber backing) {}
+
+    default void marginCalled(ClearedInstrument instrument, int accountId, ExactNumber available, int orders) {}
+}

@@ -1,0 +1,92 @@
+package org.tallystick.engine.ledger;
+
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.request.Problem;
+
+/** Money that moves on request. A method that refuses answers the problem, otherwise null. A reference may be absent. */
+public final class Payments {
+    private static final String AMOUNT = "amount";
+    private static final Problem NOT_POSITIVE = new Problem(RejectReason.BAD_VALUE, AMOUNT);
+
+    private final Ledger ledger;
+    private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
+
+    public Payments(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    public Problem deposit(Asset asset, int accountId, long amount, long reference) {
+        Problem problem = checkIncoming(asset, amount);
+        if (problem != null || !ledger.hasRoom(accountId, asset, null)) {
+            return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
+        }
+        ledger.transfer(
+                asset.outside,
+                ledger.open(asset, accountId),
+                amount,
+                TransferKind.DEPOSIT,
+                cause.set(Owner.NO_ID, reference));
+        return null;
+    }
+
+    public Problem withdraw(Asset asset, int accountId, long amount, long reference) {
+        Balance from = asset.balances().get(accountId);
+        Problem problem = checkOutgoing(from, amount);
+        if (problem == null) {
+            ledger.transfer(from, asset.outside, amount, TransferKind.WITHDRAWAL, cause.set(Owner.NO_ID, reference));
+        }
+        return problem;
+    }
+
+    public Problem transfer(Asset asset, int accountId, int toAccountId, long amount, long reference) {
+        Balance from = asset.balances().get(accountId);
+        Problem problem = checkOutgoing(from, amount);
+        if (problem != null || !ledger.hasRoom(toAccountId, asset, null)) {
+            return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
+        }
+        ledger.transfer(
+                from,
+                ledger.open(asset, toAccountId),
+                amount,
+                TransferKind.TRANSFER,
+                cause.set(Owner.NO_ID, reference));
+        return null;
+    }
+
+    /** The instrument is that of the pool, and absent for the common pool. */
+    public Problem insure(Asset asset, Balance pool, int instrumentId, long amount, long reference) {
+        Problem problem = checkIncoming(asset, amount);
+        if (problem == null) {
+            ledger.transfer(asset.outside, pool, amount, TransferKind.INSURANCE, cause.set(instrumentId, reference));
+        }
+        return problem;
+    }
+
+    /** The instrument is that of the pool, and absent for the fees and the common pool. */
+    public Problem payOut(Asset asset, Balance from, int instrumentId, long amount, long reference) {
+        Problem problem = checkOutgoing(from, amount);
+        if (problem == null) {
+            ledger.transfer(from, asset.outside, amount, TransferKind.PAYOUT, cause.set(instrumentId, reference));
+        }
+        return problem;
+    }
+
+    private static Problem checkIncoming(Asset asset, long amount) {
+        long room = Long.MAX_VALUE - asset.total();
+        if (amount <= 0) {
+            return NOT_POSITIVE;
+        }
+        return amount > room ? new Problem(RejectReason.BOUND_REACHED, AMOUNT, room) : null;
+    }
+
+    /** The balance is null where there is none. */
+    private static Problem checkOutgoing(Balance from, long amount) {
+        long spare = from == null ? 0 : from.spare();
+        if (amount <= 0) {
+            return NOT_POSITIVE;
+        }
+        return amount > spare ? new Problem(RejectReason.INSUFFICIENT_FUNDS, AMOUNT, spare) : null;
+    }
+}

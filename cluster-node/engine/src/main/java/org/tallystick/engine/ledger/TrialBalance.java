@@ -1,0 +1,94 @@
+package org.tallystick.engine.ledger;
+
+import java.math.BigInteger;
+import java.util.Map;
+import java.util.NavigableMap;
+import org.tallystick.codecs.clearing.ExactNumber;
+
+/**
+ * Adds up the balances of one asset after the other, a few at a time, and throws where their sum is not the asset's total.
+ * Money that moves meanwhile changes the sum only by what crosses the border of the accounts that were seen. It is no part
+ * of the state.
+ */
+public final class TrialBalance {
+    private final NavigableMap<Integer, Asset> assets;
+    private final ExactNumber sum = new ExactNumber();
+
+    /** Null between two assets. */
+    private Asset asset;
+
+    private int assetId;
+
+    /** The accounts up to this id are in the sum. */
+    private int seenId;
+
+    TrialBalance(NavigableMap<Integer, Asset> assets) {
+        this.assets = assets;
+    }
+
+    /** Goes on by so many balances at most, and not beyond the end of an asset. */
+    public void step(int balances) {
+        if (asset == null && !assets.isEmpty()) {
+            Map.Entry<Integer, Asset> next = assets.higherEntry(assetId);
+            begin((next == null ? assets.firstEntry() : next).getValue());
+        }
+        for (int left = balances; left > 0 && asset != null; left--) {
+            Balance balance = asset.balances().after(seenId);
+            if (balance == null) {
+                finish();
+            } else {
+                add(balance);
+                seenId = balance.accountId();
+            }
+        }
+    }
+
+    /** Adds up all balances of all assets at once. */
+    public void checkAll() {
+        for (Asset each : assets.values()) {
+            begin(each);
+            step(Integer.MAX_VALUE);
+        }
+    }
+
+    private void begin(Asset next) {
+        asset = next;
+        assetId = next.id();
+        seenId = 0;
+        sum.set(0);
+    }
+
+    private void add(Balance balance) {
+        if ((balance.cash | balance.hold) < 0) {
+            throw broken("has a negative balance in " + balance.kind()
+                    + (balance.accountId() > 0 ? " of account " + balance.accountId() : ""));
+        }
+        sum.add(balance.cash).add(balance.hold);
+    }
+
+    private void finish() {
+        add(asset.fees());
+        add(asset.commonPool());
+        asset.pools().values().forEach(this::add);
+        if (asset.settlement.cash != 0 || !sum.toBigInteger().equals(BigInteger.valueOf(asset.total()))) {
+            throw broken("has " + sum + " in its balances and " + asset.settlement.cash + " in settlement, but "
+                    + asset.total() + " came in");
+        }
+        asset = null;
+        seenId = 0;
+    }
+
+    private IllegalStateException broken(String what) {
+        return new IllegalStateException("the ledger does not balance: " + asset.symbol() + " " + what);
+    }
+
+    void onTransfer(Balance from, Balance to, long amount) {
+        if (seenId > 0 && from.assetId() == assetId) {
+            sum.add((isSeen(to) ? amount : 0) - (isSeen(from) ? amount : 0));
+        }
+    }
+
+    private boolean isSeen(Balance balance) {
+        return balance.accountId() > 0 && balance.accountId() <= seenId;
+    }
+}

@@ -1,0 +1,126 @@
+package org.tallystick.engine.market;
+
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.ledger.Asset;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.ContractRules;
+import org.tallystick.engine.ledger.FeeRates;
+import org.tallystick.engine.ledger.Ledger;
+import org.tallystick.engine.ledger.Payments;
+import org.tallystick.engine.request.InstrumentDefinition;
+import org.tallystick.engine.request.Problem;
+
+/** The way to all that {@code docs/clearing.md} specifies. A method that refuses answers the problem, otherwise null. */
+public final class Clearing {
+    /** Balances that one timer event adds up. */
+    private static final int BALANCES_PER_STEP = 1_024;
+
+    private final LiveOrders live;
+    private final ListedInstruments instruments;
+    private final Ledger ledger;
+    private final Payments payments;
+    private final FeeRates feeRates;
+    private final Runs runs;
+    private final MarketEvents events;
+
+    Clearing(LiveOrders live, FeeRates feeRates, Runs runs, MarketEvents events) {
+        this.live = live;
+        this.feeRates = feeRates;
+        this.runs = runs;
+        this.events = events;
+        instruments = live.instruments();
+        ledger = live.ledger();
+        payments = new Payments(ledger);
+    }
+
+    public Ledger ledger() {
+        return ledger;
+    }
+
+    public Payments payments() {
+        return payments;
+    }
+
+    public FeeRates feeRates() {
+        return feeRates;
+    }
+
+    public Runs runs() {
+        return runs;
+    }
+
+    /** Engine time. */
+    public long nowNs() {
+        return live.clock().nowNs;
+    }
+
+    /** The highest id that no instrument and no asset has; 0 where there is none. */
+    public int freeId() {
+        return instruments.highestFreeId();
+    }
+
+    public Problem defineAsset(int id, String symbol, int decimals) {
+        Problem problem = Problem.of(instruments.checkNames(id, symbol));
+        if (problem == null) {
+            events.assetDefined(ledger.addAsset(id, symbol, decimals));
+        }
+        return problem;
+    }
+
+    /** Defines an instrument that is cleared, and begins {@code CLOSED}. */
+    public Problem defineInstrument(InstrumentDefinition definition, ClearingTerms terms) {
+        Problem problem = Problem.of(instruments.check(definition));
+        if (problem == null) {
+            problem = ContractRules.check(definition, terms, ledger.assets());
+        }
+        if (problem == null) {
+            Instrument instrument = instruments.define(definition);
+            instrument.cleared(ledger.addInstrument(definition, terms));
+            events.instrumentDefined(instrument);
+            events.clearingSet(instrument.cleared());
+        }
+        return problem;
+    }
+
+    void onTimer() {
+        ledger.trialBalance().step(BALANCES_PER_STEP);
+    }
+
+    /** As a snapshot says, after the instruments: an asset. */
+    public Asset restoreAsset(int id, String symbol, int decimals) {
+        if (instruments.checkNames(id, symbol) != RejectReason.NONE || decimals > Instrument.MAX_DECIMALS) {
+            throw new IllegalStateException("bad asset " + id);
+        }
+        return ledger.addAsset(id, symbol, decimals);
+    }
+
+    /** As a snapshot says, after the assets: the terms of an instrument. */
+    public ClearedInstrument restoreTerms(int id, ClearingTerms terms) {
+        Instrument instrument = instruments.get(id);
+        if (instrument == null
+                || instrument.cleared() != null
+                || terms.kind() == ClearingKind.NULL_VAL
+                || instrument.definition().kind() != InstrumentKind.SPOT
+                || ContractRules.check(instrument.definition(), terms, ledger.assets()) != null) {
+            throw new IllegalStateException("bad terms of clearing of instrument " + id);
+        }
+        instrument.cleared(ledger.addInstrument(instrument.definition(), terms));
+        return instrument.cleared();
+    }
+
+    /** All balances, positions and orders of a snapshot are there: counts the orders, and balances the books. */
+    public void finishRestore() {
+        for (ClearedInstrument cleared : ledger.instruments().values()) {
+            Instrument instrument = instruments.get(cleared.id());
+            cleared.restorePhase(instrument.phase() == TradingPhase.CONTINUOUS);
+            instrument
+                    .sides()
+                    .forEach(side -> side.forEachOrder(order -> live.counted().restore(cleared, order)));
+        }
+        ledger.trialBalance().checkAll();
+    }
+}
