@@ -25,7 +25,11 @@ final class ClientMessagesTest {
 
     /** Texts that may be empty, although the schema knows no optional texts. */
     private static final Set<String> MAY_BE_EMPTY = Set.of(
-            "AccountDefinition.name", "InstrumentDefinition.description", "NewAlert.note", "ScheduleRequest.calendar");
+            "AccountDefinition.name",
+            "InstrumentDefinition.description",
+            "ClearedInstrumentDefinition.description",
+            "NewAlert.note",
+            "ScheduleRequest.calendar");
 
     private static List<SchemaReader.Message> messagesOfTheSchema() {
         return SCHEMA.clientMessages();
@@ -100,6 +104,7 @@ final class ClientMessagesTest {
                 int entries = switch (layout.group.name) {
                     case "taggedTerms" -> 3 * MessageLimits.MAX_TAGGED_TERMS;
                     case "quotes" -> MessageLimits.MAX_QUOTES;
+                    case "tiers" -> MessageLimits.MAX_TIERS;
                     case "steps" -> MessageLimits.MAX_STEPS_PER_MESSAGE;
                     default -> MessageLimits.MAX_GROUP_ENTRIES;
                 };

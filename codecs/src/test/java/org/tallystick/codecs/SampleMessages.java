@@ -7,11 +7,13 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AlertCancelRequestEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
 import org.tallystick.codecs.entry.BlockHashEncoder;
 import org.tallystick.codecs.entry.CalendarRequestEncoder;
+import org.tallystick.codecs.entry.ClearedInstrumentDefinitionEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
@@ -48,9 +50,12 @@ import org.tallystick.codecs.entry.SessionRemovalRequestEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.ListKind;
@@ -83,7 +88,8 @@ final class SampleMessages {
 
     private static final MessageHeaderEncoder HEADER = new MessageHeaderEncoder();
 
-    private static final List<Sample> ALL = Stream.concat(plain().stream(), ofProtection().stream())
+    private static final List<Sample> ALL = Stream.of(plain(), ofProtection(), ofClearing())
+            .flatMap(List::stream)
             .sorted(Comparator.comparing(Sample::name))
             .toList();
 
@@ -100,7 +106,14 @@ final class SampleMessages {
 
         OperatorCommand command = OperatorCommand.of(name);
         for (String field : fields.split(" ")) {
-            command.set(field.split("=")[0], field.split("=")[1]);
+            String[] parts = field.split("=");
+            FieldKind kind =
+                    WireSchema.orderEntry().message(name).field(parts[0]).kind();
+            if (kind == FieldKind.PRICE || kind == FieldKind.AMOUNT) {
+                command.set(parts[0], Long.parseLong(parts[1]));
+            } else {
+                command.set(parts[0], parts[1]);
+            }
         }
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
         int length = command.encode(buffer, 0);
@@ -127,6 +140,37 @@ final class SampleMessages {
                 command("KillRequest", "participantId=2 targetSessionId=7"),
                 command("ReleaseRequest", "participantId=2"),
                 command("SharesRequest", "reservePercent=20 guaranteedPercent=2"));
+    }
+
+    private static List<Sample> ofClearing() {
+        return List.of(
+                command("AssetDefinition", "newId=9 symbol=USD decimals=2"),
+                sample(
+                        "ClearedInstrumentDefinition",
+                        new ClearedInstrumentDefinitionEncoder(),
+                        SampleMessages::cleared),
+                command("DepositRequest", "assetId=9 accountId=1 amount=100 reference=5"),
+                command("WithdrawalRequest", "assetId=9 accountId=1 amount=100"),
+                command("TransferRequest", "assetId=9 accountId=1 toAccountId=2 amount=100"),
+                command("InsuranceRequest", "instrumentId=3 amount=100"),
+                command("PayoutRequest", "instrumentId=9 source=FEES amount=100"),
+                command("MarkRequest", "instrumentId=3 price=100"),
+                command("IndexRequest", "instrumentId=3 price=100"),
+                command("FundingRequest", "instrumentId=3 rate=-0.0001"),
+                command("FinalPriceRequest", "instrumentId=3 price=100"),
+                command("FeeRatesRequest", "participantId=2 makerFeePpm=-100 takerFeePpm=300"));
+    }
+
+    private static void cleared(ClearedInstrumentDefinitionEncoder message, UnsafeBuffer buffer) {
+        header(message.wrapAndApplyHeader(buffer, 0, HEADER).header());
+        message.instrumentId(3).tickSize(1).lotSize(1).minQty(1).maxQty(1_000_000);
+        message.priceDecimals((short) 2)
+                .qtyDecimals((short) 0)
+                .symbol("TLY-PERP")
+                .description("A perpetual");
+        List<ClearingTerms.Tier> tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
+        message.limit(ClearingTerms.derivative(ClearingKind.PERPETUAL, 9, -100, 500, tiers)
+                .write(message.clearing(), message.limit()));
     }
 
     private static void massQuote(MassQuoteEncoder message, UnsafeBuffer buffer) {
