@@ -3,6 +3,7 @@
 
 It needs the standard library, the SBE schemas and docs/protocol.md, and no generated code. It checks the numbers
 and the running hash of the events. Prices and quantities are whole numbers of the instrument's smallest unit.
+Amounts are whole numbers of the asset's smallest unit, some of up to 256 bits.
 Limits and percentages are whole numbers of 0.0001.
 Exit codes: 0 done, 1 damaged or missing record, 2 wrong usage.
 """
@@ -19,6 +20,7 @@ LOG_STREAM, EVENT_STREAM = 100, 7110
 CLUSTER_SCHEMA, CLIENT_MESSAGE = 111, 1
 SBE_HEADER = struct.Struct("<4H")
 AERON_HEADER = struct.Struct("<iBBH8xi12x")
+WIDE_NUMBERS = ("WideAmount", "WideQuantity")
 FORMATS = dict(char="B", int8="b", uint8="B", int16="h", uint16="H", int32="i", uint32="I", int64="q", uint64="Q")
 
 
@@ -80,6 +82,8 @@ class Schema:
             value = [choice.get("name") for choice in kind if value >> int(choice.text) & 1]
         elif primitive == "char":
             value = bytes(numbers).split(b"\0")[0].decode("latin-1")
+        elif kind.get("name") in WIDE_NUMBERS:
+            value = int.from_bytes(bytes(numbers), "little", signed=True)
         elif len(numbers) > 1:
             value = data[at : at + layout.size].hex()
         elif "optional" in (member.get("presence"), kind.get("presence")):

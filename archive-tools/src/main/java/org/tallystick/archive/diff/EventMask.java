@@ -1,15 +1,18 @@
 package org.tallystick.archive.diff;
 
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.Scale;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -26,6 +29,7 @@ final class EventMask {
             "sellOrderId",
             "targetSessionId",
             "tradeId",
+            "causeId",
             "sessionId",
             "connectionId",
             "attachId",
@@ -35,6 +39,7 @@ final class EventMask {
             "eventSeq");
 
     private final Map<Integer, List<WireField>> compared = new HashMap<>();
+    private final Map<Integer, Map<WireField, WireField>> owners = new HashMap<>();
 
     /** Whether both transactions say the same. */
     boolean isSame(RunTransaction a, RunTransaction b) {
@@ -75,6 +80,7 @@ final class EventMask {
             int length = field.length();
             int at = field.offset();
             if (at + length <= longer
+                    && !isOrderOfHouse(a, field)
                     && (at + length > known
                             || Frames.mismatch(a.buffer(), a.block() + at, b.buffer(), b.block() + at, length)
                                     < length)) {
@@ -82,6 +88,29 @@ final class EventMask {
             }
         }
         return hasSameTaggedTerms(a, b) && hasSameGroup(a, b);
+    }
+
+    /** The house's client order id is the id of its order. */
+    private boolean isOrderOfHouse(EventFrame event, WireField field) {
+        if (field.kind() != FieldKind.CL_ORD_ID) {
+            return false;
+        }
+        WireField account = owners.computeIfAbsent(event.templateId(), EventMask::accountsOfOrders)
+                .get(field);
+        return account != null
+                && Scale.isThere(account, event.blockLength())
+                && account.number(event.buffer(), event.block()) == Contract.HOUSE;
+    }
+
+    /** For the client order id of each order that an event states, the account of that order. */
+    private static Map<WireField, WireField> accountsOfOrders(int templateId) {
+        Map<WireField, WireField> accounts = new HashMap<>();
+        for (WireField order : WireSchema.events().message(templateId).fields()) {
+            Map<FieldKind, WireField> parts = new EnumMap<>(FieldKind.class);
+            order.parts().forEach(part -> parts.put(part.kind(), part));
+            accounts.put(parts.get(FieldKind.CL_ORD_ID), parts.get(FieldKind.ACCOUNT));
+        }
+        return accounts;
     }
 
     private static boolean hasSameGroup(EventFrame a, EventFrame b) {

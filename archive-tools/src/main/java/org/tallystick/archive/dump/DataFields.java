@@ -1,5 +1,6 @@
 package org.tallystick.archive.dump;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -160,7 +161,7 @@ final class DataFields {
         values.add(new Value(inner + name, WireSchema.snake(prefix + name), field, What.VALUE, term));
         String second = switch (field.kind()) {
             case TIME -> name + "Ns";
-            case INSTRUMENT -> hasSymbol ? null : "symbol";
+            case INSTRUMENT -> nameOfSymbol(name, hasSymbol);
             case ACCOUNT, SESSION, PARTICIPANT, TEMPLATE -> name.substring(0, name.length() - ID.length());
             default -> null;
         };
@@ -168,6 +169,15 @@ final class DataFields {
             What what = field.kind() == FieldKind.TIME ? What.NANOSECONDS : What.NAME;
             values.add(new Value(inner + second, WireSchema.snake(prefix + second), field, what, term));
         }
+    }
+
+    /** The name of the value that has the symbol behind an id; null where the message defines that symbol itself. */
+    private static String nameOfSymbol(String id, boolean hasSymbol) {
+        return switch (id) {
+            case "instrumentId" -> hasSymbol ? null : "symbol";
+            case "assetId" -> hasSymbol ? null : "asset";
+            default -> id.substring(0, id.length() - ID.length());
+        };
     }
 
     private Layout layout(WireMessage message, List<Value> values, boolean isEntry) {
@@ -284,6 +294,13 @@ final class DataFields {
             }
             return;
         }
+        if (field.kind().isWide()) {
+            int decimals = scale.decimals(field.kind());
+            out.put(format.quote)
+                    .put(new BigDecimal(field.wide(buffer, base), Math.max(0, decimals)).toPlainString())
+                    .put(format.quote);
+            return;
+        }
         value(out, cell, field.number(buffer, base));
     }
 
@@ -314,7 +331,7 @@ final class DataFields {
 
     private void number(ByteText out, Cell cell, long number) {
         switch (cell.field.kind()) {
-            case PRICE, QUANTITY -> {
+            case PRICE, QUANTITY, AMOUNT -> {
                 int decimals = scale.decimals(cell.field.kind());
                 if (decimals < 0) {
                     out.number(number);
@@ -322,10 +339,12 @@ final class DataFields {
                     out.put(format.quote).decimal(number, decimals).put(format.quote);
                 }
             }
-            case DECIMAL ->
+            case DECIMAL, RATE -> {
+                int decimals = cell.field.kind() == FieldKind.RATE ? FieldKind.RATE_DECIMALS : FieldKind.DECIMALS;
                 out.put(format.quote)
-                        .put(DecimalText.toShortString(number, FieldKind.DECIMALS))
+                        .put(DecimalText.toShortString(number, decimals))
                         .put(format.quote);
+            }
             case TIME -> out.put(format.quote).time(number).put(format.quote);
             case HASH -> out.put(format.quote).hex(number).put(format.quote);
             case TOKEN -> out.put(format.quote).put("***").put(format.quote);
@@ -379,7 +398,7 @@ final class DataFields {
             separate(out, i == 0);
             out.put(isJson ? "{" : "");
             int entry = group + WireMessage.GROUP_HEADER_LENGTH + i * entryLength;
-            scale.of(cell.entry.scale, buffer, entry, entryLength);
+            scale.ofEntry(cell.entry.scale, buffer, entry, entryLength);
             append(out, cell.entry, buffer, entry, entryLength);
             out.put(isJson ? "}" : "");
         }

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.Scale;
@@ -13,6 +14,7 @@ import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
+import org.tallystick.codecs.types.TransferKind;
 
 /** Tells whether a message concerns what a filter asks for. The schema says which fields name an order, an account and so on. */
 final class Matcher {
@@ -35,6 +37,7 @@ final class Matcher {
     private final LongHashSet orders = new LongHashSet();
     private final LongHashSet clOrdIds = new LongHashSet();
     private final boolean[] reasons = new boolean[256];
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
     private final boolean[] mayWant;
     private final boolean asksForSubjects;
 
@@ -109,7 +112,18 @@ final class Matcher {
                 return true;
             }
         }
-        return false;
+        return "TransferBooked".equals(message.name()) && isHoldOfOrder(buffer, offset);
+    }
+
+    private boolean isHoldOfOrder(DirectBuffer buffer, int offset) {
+        transfer.wrap(
+                buffer,
+                offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                WireMessage.blockLength(buffer, offset),
+                TransferBookedDecoder.SCHEMA_VERSION);
+        short kind = transfer.transferKindRaw();
+        return (kind == TransferKind.HOLD.value() || kind == TransferKind.RELEASE.value())
+                && orders.contains(transfer.causeId());
     }
 
     private boolean concerns(WireMessage message, DirectBuffer buffer, int offset, int causeSession) {

@@ -78,7 +78,7 @@ final class LogRowCommands {
                 names = "--topic",
                 paramLabel = "TOPIC",
                 description =
-                        "Only this topic: orders, trades, books, accounts, sessions, instruments, controls or blocks;"
+                        "Only this topic: orders, trades, books, accounts, sessions, instruments, controls, blocks or money;"
                                 + " or all.")
         private List<String> topics = new ArrayList<>();
 

@@ -13,6 +13,7 @@ import org.tallystick.archive.source.LogEntry;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MassCancelRequestDecoder;
@@ -33,7 +34,7 @@ import org.tallystick.engine.session.Session;
 final class CommandPlayer implements FrameHandler, AutoCloseable {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    /** The operator's session that sets the phases which the original set by itself. */
+    /** The operator's session that sets the phases and marks which the original set by itself. */
     private static final String SCHEDULE_SESSION = "tally-schedule";
 
     final TradeHash trades = new TradeHash();
@@ -80,7 +81,10 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             if (frame.templateId() == OrderAcceptedDecoder.TEMPLATE_ID && acceptedId == 0) {
                 accepted.wrap(
                         buffer, frame.block(), OrderAcceptedDecoder.BLOCK_LENGTH, OrderAcceptedDecoder.SCHEMA_VERSION);
-                acceptedId = accepted.order().orderId();
+                // A timed mark may let the house trade before the command.
+                acceptedId = accepted.order().accountId() == Contract.HOUSE
+                        ? 0
+                        : accepted.order().orderId();
             } else if (frame.templateId() == CancelWindowEndedDecoder.TEMPLATE_ID) {
                 windowsEnded++;
             }
@@ -90,8 +94,8 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     /** An entry that the original's engine has just applied. */
     void play(LogEntry entry, ExchangeEngine engine) {
         if (engine.hasGenesis() && engine.venue().genesis().clockMode() == ClockMode.LOG) {
-            timed.phases.forEach(
-                    phase -> sendPhase(phase, engine.venue().genesis().operator(), entry.timeNs()));
+            timed.commands.forEach(
+                    command -> sendTimed(command, engine.venue().genesis().operator(), entry.timeNs()));
         }
         switch (entry.kind()) {
             case CONNECTION_OPENED, CONNECTION_CLOSED -> connectionEntries++;
@@ -104,10 +108,10 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         timed.clear();
     }
 
-    private void sendPhase(OperatorCommand phase, String operator, long originalNs) {
+    private void sendTimed(OperatorCommand command, String operator, long originalNs) {
         awaitTurn(originalNs);
         PlayedSession session = exchange.session(operator, SCHEDULE_SESSION);
-        session.sent(session.client.send(() -> session.session.command(phase)), 0);
+        session.sent(session.client.send(() -> session.session.command(command)), 0);
     }
 
     /** Returns when the command was due. */
@@ -223,6 +227,10 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         }
         if (!isFlow) {
             renewExpiries(type, originalNs);
+            WireField interval = type.field("markIntervalMs");
+            if (isStated(interval) && interval.number(sent, BODY) > 0) {
+                interval.put(sent, BODY, interval.absent());
+            }
         }
         session.sent(session.client.send(() -> session.session.sendAgain(sent, 0, message.capacity())), acceptedId);
         clock.sent(dueNs);

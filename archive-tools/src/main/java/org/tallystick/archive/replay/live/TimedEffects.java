@@ -8,6 +8,7 @@ import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.entry.LimitRequestDecoder;
 import org.tallystick.codecs.entry.ScheduleRequestDecoder;
 import org.tallystick.codecs.entry.StepRequestDecoder;
+import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
@@ -17,27 +18,36 @@ import org.tallystick.codecs.schema.Scale;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.LimitKind;
+import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
  * What the original did by the clock of its log, which a play at another time and pace cannot repeat. So the play sets no
- * schedule and no message rate. It sends the phases as an operator's commands, and leaves out what the rate refused.
+ * schedule, no interval of marks and no message rate. It sends the phases and marks as an operator's commands, and leaves out
+ * what the rate refused.
  */
 final class TimedEffects {
-    /** Commands for the phases that the original began by itself in its last transaction. */
-    final List<OperatorCommand> phases = new ArrayList<>();
+    /** Commands for the phases and marks that the original set by itself in its last transaction. */
+    final List<OperatorCommand> commands = new ArrayList<>();
 
     /** Whether a message rate refused the command of that transaction. */
     boolean isThrottled;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final PhaseChangedDecoder changed = new PhaseChangedDecoder();
+    private final MarkSetDecoder mark = new MarkSetDecoder();
 
     void onEvent(EventFrame event) {
 
         if (event.templateId() == PhaseChangedDecoder.TEMPLATE_ID) {
             onPhase(event);
+        } else if (event.templateId() == MarkSetDecoder.TEMPLATE_ID) {
+            if (mark.wrapAndApplyHeader(event.buffer(), event.offset(), header).markKind() == MarkKind.TIMED) {
+                commands.add(OperatorCommand.of("MarkRequest")
+                        .set("instrumentId", mark.instrumentId())
+                        .set("price", mark.price()));
+            }
         } else if (event.templateId() == OrderRejectedDecoder.TEMPLATE_ID
                 || event.templateId() == OrderChangeRejectedDecoder.TEMPLATE_ID) {
             WireField kind = WireSchema.events().message(event.templateId()).field("limitKind");
@@ -54,7 +64,7 @@ final class TimedEffects {
             TradingPhase phase = changed.phase();
             boolean endsCall = CallPhases.include(changed.previousPhase())
                     && (phase == TradingPhase.CONTINUOUS || phase == TradingPhase.CLOSED);
-            phases.add(OperatorCommand.of(endsCall ? "AuctionEndRequest" : "TradingPhaseRequest")
+            commands.add(OperatorCommand.of(endsCall ? "AuctionEndRequest" : "TradingPhaseRequest")
                     .set("instrumentId", changed.instrumentId())
                     .set("phase", phase.value()));
         }
@@ -76,7 +86,7 @@ final class TimedEffects {
     }
 
     void clear() {
-        phases.clear();
+        commands.clear();
         isThrottled = false;
     }
 }
