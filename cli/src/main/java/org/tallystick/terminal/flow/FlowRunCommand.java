@@ -17,6 +17,7 @@ import org.tallystick.embedded.EmbeddedConfig.Threading;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
+import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
 import org.tallystick.flow.run.ClusterAccess;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "Runs a flow through an exchange.",
             "Writes its trades (trades.csv), the book at the end (book.csv), the figures (summary.json) and, with",
             "--depth, the best levels after every row (depth.csv). Rejected rows are counted; a row that cannot",
-            "be read stops the run."
+            "be read stops the run. With assets it also writes balances.csv, positions.csv and refusals.csv."
         },
         exitCodeList = {"0:done", "1:a file could not be read or written, or the run failed"})
 public final class FlowRunCommand extends TallyCommand {
@@ -118,7 +119,13 @@ public final class FlowRunCommand extends TallyCommand {
     public Integer call() throws IOException {
         checkOptions();
         FlowRun run = new FlowRun(flow, instruments.of(flow), out, depth, options.protection());
-        warnOfPriceBands(run);
+        Instruments defined = InstrumentsFile.read(run.instruments());
+        warnOfPriceBands(run, defined);
+        if (!defined.ignoredColumns().isEmpty()) {
+            warn(run.instruments() + ": no row has the kind ASSET, so these columns are ignored: "
+                    + String.join(", ", defined.ignoredColumns()));
+        }
+        List<String> refusals = new ArrayList<>();
         RunSummary summary;
         List<String> ignored = new ArrayList<>();
         List<String> idleAccounts = new ArrayList<>();
@@ -138,6 +145,11 @@ public final class FlowRunCommand extends TallyCommand {
                 public void onAccountsWithoutOrders(List<String> names) {
                     idleAccounts.addAll(names);
                 }
+
+                @Override
+                public void onFirstRefusals(List<String> lines) {
+                    refusals.addAll(lines);
+                }
             });
         }
         if (!ignored.isEmpty()) {
@@ -149,7 +161,7 @@ public final class FlowRunCommand extends TallyCommand {
         if (json != null) {
             JsonFile.write(json, summary);
         }
-        report(summary);
+        report(summary, refusals, defined.hasAssets());
         return ExitCodes.DONE;
     }
 
@@ -167,8 +179,8 @@ public final class FlowRunCommand extends TallyCommand {
     }
 
     /** Bands that are in the file and silently not kept would be worse than none. */
-    private void warnOfPriceBands(FlowRun run) throws IOException {
-        List<String> banded = InstrumentsFile.read(run.instruments()).all().stream()
+    private void warnOfPriceBands(FlowRun run, Instruments defined) {
+        List<String> banded = defined.all().stream()
                 .filter(spec -> spec.priceBandPct() != FlowRow.ABSENT)
                 .map(InstrumentSpec::symbol)
                 .toList();
@@ -197,12 +209,13 @@ public final class FlowRunCommand extends TallyCommand {
         return new SessionRunner(run, exchange, rate == null ? 0 : rate, listener).run();
     }
 
-    private void report(RunSummary summary) {
+    private void report(RunSummary summary, List<String> refusals, boolean hasAssets) {
         say(
                 "%,d rows: %,d accepted, %,d rejected; %,d trades; %,d orders rest",
                 summary.rows(), summary.accepted(), summary.rejected(), summary.trades(), summary.openOrders());
         if (summary.rejected() > 0) {
             say("rejected: %s", reasons(summary));
+            refusals.forEach(line -> say("  %s", line));
         }
         if (summary.bustedTrades() > 0) {
             say("busted: %,d of these trades", summary.bustedTrades());
@@ -221,8 +234,11 @@ public final class FlowRunCommand extends TallyCommand {
             report(summary.log());
         }
         say(
-                "%s: trades.csv, book.csv, %s%ssummary.json",
-                out, depth > 0 ? "depth.csv, " : "", summary.bustedTrades() > 0 ? "busts.csv, " : "");
+                "%s: trades.csv, book.csv, %s%s%ssummary.json",
+                out,
+                depth > 0 ? "depth.csv, " : "",
+                summary.bustedTrades() > 0 ? "busts.csv, " : "",
+                hasAssets ? "balances.csv, positions.csv, refusals.csv, " : "");
     }
 
     private void report(RunSummary.Earlier found) {

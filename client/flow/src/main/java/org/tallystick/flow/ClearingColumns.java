@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -282,11 +283,11 @@ public final class ClearingColumns {
     }
 
     /** The fields of terms, which may be null. One is empty where it would say what holds without it. */
-    public static List<String> fields(ClearingTerms terms, Instruments instruments) {
+    public static List<String> fields(ClearingTerms terms, IntFunction<InstrumentSpec> assetOfId) {
         if (terms == null) {
             return Collections.nCopies(HEADERS.size(), "");
         }
-        InstrumentSpec quote = instruments.get(terms.quoteAssetId() - 1);
+        InstrumentSpec quote = assetOfId.apply(terms.quoteAssetId());
         Tier first = terms.tiers().isEmpty()
                 ? new Tier(0, ABSENT, ABSENT)
                 : terms.tiers().get(0);
@@ -294,7 +295,7 @@ public final class ClearingColumns {
                 CsvText.field(quote.symbol()),
                 terms.isDerivative()
                         ? ""
-                        : CsvText.field(instruments.get(terms.baseAssetId() - 1).symbol()),
+                        : CsvText.field(assetOfId.apply(terms.baseAssetId()).symbol()),
                 text(terms.makerFeePpm(), 0),
                 text(terms.takerFeePpm(), 0),
                 terms.multiplier().compareTo(BigDecimal.ONE) == 0

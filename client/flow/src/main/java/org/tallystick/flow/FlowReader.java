@@ -150,6 +150,9 @@ public final class FlowReader implements AutoCloseable {
             throw rows.unexpected(ACTION, "NEW: " + rowsNeeded(before));
         }
         details.read(row, before);
+        if (row.action == FlowAction.WAIT) {
+            row.instrument = instruments.firstInstrument();
+        }
         if (row.action == FlowAction.QUOTE || row.action == FlowAction.CALENDAR) {
             try {
                 ahead = new Ahead(row.number, rows.next(), null);

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.tallystick.codecs.clearing.ClearingTerms;
 
 /** The instruments and assets of a flow, numbered from 0 as their file lists them; each has a symbol of its own. */
@@ -45,6 +46,14 @@ public final class Instruments {
     /** Whether the flow knows money. */
     public boolean hasAssets() {
         return hasAssets;
+    }
+
+    /** The index of the first one that is no asset; 0 if there is none. */
+    public int firstInstrument() {
+        return IntStream.range(0, count())
+                .filter(index -> !isAsset(index))
+                .findFirst()
+                .orElse(0);
     }
 
     /** The decimals of money in a row with this symbol: those of the quote asset, or else the symbol's own. */

@@ -199,7 +199,7 @@ public final class InstrumentsFile {
     /** The fields of all columns; an optional one is empty where it would say what holds without it. */
     private static List<String> fields(InstrumentSpec spec, Instruments instruments) {
         List<String> fields = new ArrayList<>(ownFields(spec));
-        fields.addAll(ClearingColumns.fields(spec.clearing(), instruments));
+        fields.addAll(ClearingColumns.fields(spec.clearing(), id -> instruments.get(id - 1)));
         if (spec.isAsset()) {
             List.of(PRICE_DECIMALS, TICK_SIZE, LOT_SIZE).forEach(column -> fields.set(column, ""));
         }

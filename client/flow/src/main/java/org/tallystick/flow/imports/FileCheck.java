@@ -24,6 +24,7 @@ import org.tallystick.flow.FlowWriter;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
+import org.tallystick.flow.RowRefusal;
 import org.tallystick.flow.imports.china.ChinaImporter;
 import org.tallystick.flow.imports.china.TickTable;
 import org.tallystick.flow.run.FlowRun;
@@ -166,7 +167,13 @@ public final class FileCheck {
                 int shown = 0;
                 while (isThereMore(reader, row)) {
                     beginNs = beginNs == 0 ? row.timeNs : beginNs;
-                    if (row.hasTooManyDecimals()) {
+                    RowRefusal refusal = row.refusal != null || row.symbol() < 0 || beside == null
+                            ? row.refusal
+                            : RowRefusal.ofKind(row.actionWord(), instruments.get(row.symbol()));
+                    if (refusal != null) {
+                        problem(file + " row " + row.number + ": " + refusal.detail() + "; a run refuses the row ("
+                                + refusal.reason() + ")");
+                    } else if (row.hasTooManyDecimals()) {
                         problem(file + " row " + row.number + ": a number has more decimals than its instrument;"
                                 + " the exchange will refuse the order");
                     } else if (shown++ < FIRST_ROWS) {
@@ -257,7 +264,7 @@ public final class FileCheck {
                 "instruments of a flow",
                 null,
                 form,
-                List.of(),
+                instruments.ignoredColumns(),
                 firstLines(understood),
                 instruments.count(),
                 0,

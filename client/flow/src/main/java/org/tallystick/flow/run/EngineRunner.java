@@ -39,7 +39,7 @@ public final class EngineRunner {
 
         RowLedger ledger = new RowLedger();
         try (RowBatches batches = new RowBatches(reader);
-                RunFiles files = new RunFiles(run, ledger, SESSION, 0);
+                RunFiles files = new RunFiles(run, instruments, ledger, SESSION, 0);
                 FrameRelay relay = new FrameRelay(files)) {
             EngineSession session = new EngineSession(relay);
             RowFeed feed = new RowFeed(
@@ -65,7 +65,10 @@ public final class EngineRunner {
             }
             listener.onIgnoredColumns(reader.ignoredColumns());
             listener.onAccountsWithoutOrders(reader.accountsWithoutOrders());
+            MoneyFiles money = new MoneyFiles(instruments, feed, session::list);
             relay.drain();
+            money.write(run.out());
+            files.tellRefusals(listener);
             long marketHash = session.engine().marketHash();
             long stateHash = session.engine().stateHash();
             return files.finish("engine", feed, marketHash, stateHash, System.nanoTime() - beganNs, null);

@@ -1,15 +1,22 @@
 package org.tallystick.flow.run;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.EstablishmentAckDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
@@ -72,6 +79,37 @@ public class EngineSession extends ExchangeCommands implements EgressSink {
         if (sessionId == 0) {
             throw new IllegalStateException("the engine did not establish the session");
         }
+    }
+
+    /** All entries of a list, as {@link org.tallystick.client.BlockingClient#list} gives them. */
+    final <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry) throws IOException {
+        List<D> entries = new ArrayList<>();
+        UnsafeBuffer report = new UnsafeBuffer();
+        MessageHeaderDecoder kind = new MessageHeaderDecoder();
+        while (!listing.isComplete()) {
+            long seq = engine.nextReportSeq(sessionId);
+            listing.requestPage();
+            boolean hasEnd = false;
+            for (; engine.pollReport(sessionId, seq, report); seq++) {
+                D decoder = entry.get();
+                if (kind.wrap(report, 0).templateId() == ListEndDecoder.TEMPLATE_ID) {
+                    hasEnd = listing.advance(new ListEndDecoder().wrapAndApplyHeader(report, 0, kind));
+                } else if (kind.templateId() == decoder.sbeTemplateId()) {
+                    byte[] copy = new byte[report.capacity()];
+                    report.getBytes(0, copy);
+                    decoder.wrap(
+                            new UnsafeBuffer(copy),
+                            MessageHeaderDecoder.ENCODED_LENGTH,
+                            kind.blockLength(),
+                            kind.version());
+                    entries.add(decoder);
+                }
+            }
+            if (!hasEnd) {
+                throw new IOException("the engine refused a list");
+            }
+        }
+        return entries;
     }
 
     private void submit(int length) {

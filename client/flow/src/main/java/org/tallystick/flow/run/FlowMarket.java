@@ -12,6 +12,7 @@ import org.tallystick.flow.NameTable;
 /** An engine that takes a flow row by row in the caller's thread, and the market as its events tell it. */
 public final class FlowMarket {
     private final MarketReplica replica = new MarketReplica(true);
+    private final Instruments instruments;
     private final NameTable accounts;
     private final RowSender sender;
     final EngineSession session;
@@ -19,6 +20,7 @@ public final class FlowMarket {
 
     /** Defines the instruments, with ids from 1; accounts follow as the table grows. The listener gets each event. */
     public FlowMarket(Instruments instruments, NameTable accounts, EventHandler listener) {
+        this.instruments = instruments;
         this.accounts = accounts;
         FrameReader frames = new FrameReader(new EventHandler() {
             @Override
@@ -52,6 +54,8 @@ public final class FlowMarket {
         }
         if (RowSender.isSent(row)) {
             sender.trySend(row);
+        } else if (instruments.hasAssets() && row.endsMessage()) {
+            sender.trySend(RowSender.waitInstead(row, instruments));
         }
     }
 }

@@ -1,15 +1,17 @@
 package org.tallystick.flow.run;
 
+import java.util.BitSet;
+
 /** The numbers and times that a flow has behind those of others; null ids of instruments stand for 1, 2 and so on. */
 record FlowNumbers(
         int participantId,
         int accountsBefore,
         int[] instrumentIds,
-        int instrumentsBefore,
+        BitSet idsBefore,
         long timeShiftNs,
         long tradesBefore) {
     /** Those of the first flow of an exchange. */
-    static final FlowNumbers FIRST = new FlowNumbers(1, 0, null, 0, 0, 0);
+    static final FlowNumbers FIRST = new FlowNumbers(1, 0, null, new BitSet(), 0, 0);
 
     int instrumentId(int index) {
         return instrumentIds == null ? index + 1 : instrumentIds[index];
@@ -17,6 +19,6 @@ record FlowNumbers(
 
     /** Whether an instrument of the flow is still to be defined. */
     boolean isNew(int index) {
-        return instrumentId(index) > instrumentsBefore;
+        return !idsBefore.get(instrumentId(index));
     }
 }

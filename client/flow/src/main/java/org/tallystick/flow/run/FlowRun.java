@@ -24,5 +24,8 @@ public record FlowRun(Path flow, Path instruments, Path out, int depthLevels, Fl
 
         /** Tells which accounts only commands have named. */
         default void onAccountsWithoutOrders(List<String> names) {}
+
+        /** Tells the first rows of {@code refusals.csv}, for people. */
+        default void onFirstRefusals(List<String> lines) {}
     }
 }

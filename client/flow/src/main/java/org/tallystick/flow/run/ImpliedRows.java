@@ -84,13 +84,16 @@ public final class ImpliedRows {
         boolean isFirst = lastTimeNs == FlowRow.ABSENT;
         lastTimeNs = isFirst ? row.timeNs : lastTimeNs;
         List<FlowRow> rows = new ArrayList<>();
-        if (row.number >= reserveEndsAtRow) {
-            keepReserve();
-            rows.add(row(
-                    OperatorCommand.of("SharesRequest").set("reservePercent", 0).set("guaranteedPercent", 0)));
-        }
         if (calendar != null && row.timeNs >= loadAtNs) {
             load(row.timeNs, isFirst, rows);
+        }
+        if (row.number >= reserveEndsAtRow) {
+            keepReserve();
+            FlowRow shares = row(
+                    OperatorCommand.of("SharesRequest").set("reservePercent", 0).set("guaranteedPercent", 0));
+            // At the time of the row before, it could bring a timed mark that no row brings.
+            shares.timeNs = instruments.hasAssets() ? row.timeNs : shares.timeNs;
+            rows.add(shares);
         }
         for (int i = 0; isFirst && i < instruments.count(); i++) {
             long band = instruments.get(i).priceBandPct();

@@ -1,11 +1,13 @@
 package org.tallystick.flow.run;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
@@ -28,8 +30,9 @@ final class RowFeed extends RowSender {
     private final Outlet outlet;
     private final long[] rowsByAction = new long[FlowAction.values().length];
     private final Map<RejectReason, Long> refused = new EnumMap<>(RejectReason.class);
+    private final List<String> accounts = new ArrayList<>();
+    private Instruments instruments;
     private long rows;
-    private int accounts;
 
     RowFeed(
             ExchangeCommands session,
@@ -49,6 +52,10 @@ final class RowFeed extends RowSender {
     }
 
     void define(Instruments instruments) throws IOException {
+        this.instruments = instruments;
+        if (instruments.hasAssets() && rulesVersion < PROTECTED_RULES) {
+            throw tooOld("an asset");
+        }
         for (int i = 0; i < instruments.count(); i++) {
             if (numbers.isNew(i)) {
                 int index = i;
@@ -60,14 +67,32 @@ final class RowFeed extends RowSender {
 
     void defineAccounts(List<String> names) throws IOException {
         for (String name : names) {
-            int id = ++accounts;
+            accounts.add(name);
+            int id = accounts.size();
             ledger.sent(session.nextClientSeq(), RowLedger.NONE);
             outlet.send(() -> defineAccount(id, name));
         }
     }
 
+    /** The name of an account of the flow by its number in the exchange; null for that of another flow. */
+    String accountName(int id) {
+        int index = id - numbers.accountsBefore() - 1;
+        return index >= 0 && index < accounts.size() ? accounts.get(index) : null;
+    }
+
+    /** Lets the following messages have no row and no time, until {@link #endLists}. */
+    Listing beginLists() {
+        ledger.sent(session.nextClientSeq(), RowLedger.NONE);
+        session.transactTimeNs(ExchangeCommands.ABSENT);
+        return session.listing();
+    }
+
+    void endLists() {
+        session.transactTimeNs(0);
+    }
+
     /** Counts a row, and says whether to send it. The rows of a message that cannot be sent count as refused. */
-    boolean count(FlowRow row) {
+    boolean count(FlowRow row) throws IOException {
         rows++;
         rowsByAction[row.action.ordinal()]++;
         boolean isSent = isSent(row);
@@ -76,8 +101,21 @@ final class RowFeed extends RowSender {
                 RejectReason reason = whyNotSent(each);
                 refused.merge(reason == RejectReason.NONE ? RejectReason.LINKED_ORDER_REJECTED : reason, 1L, Long::sum);
             }
+            if (instruments.hasAssets()) {
+                letTimePass(row);
+            }
         }
         return isSent;
+    }
+
+    /** Each row may bring a timed mark, also one that no message can carry. */
+    private void letTimePass(FlowRow last) throws IOException {
+        FlowRow faulty = last.message().stream()
+                .filter(each -> whyNotSent(each) != RejectReason.NONE)
+                .findFirst()
+                .orElseThrow();
+        ledger.note(session.nextClientSeq(), AskedRow.unsent(faulty, instruments));
+        send(waitInstead(last, instruments));
     }
 
     /** Sends what has to come ahead of a row. */
@@ -90,18 +128,24 @@ final class RowFeed extends RowSender {
 
     void send(FlowRow row) throws IOException {
         if (rulesVersion < PROTECTED_RULES && needsProtectedRules(row)) {
-            throw new IOException((row.number == RowLedger.NONE ? "a calendar or a price band" : "row " + row.number)
-                    + " needs version " + PROTECTED_RULES + " of the rules, but the exchange follows version "
-                    + rulesVersion
-                    + ": run tally cluster upgrade, or run the flow on a new cluster or folder");
+            throw tooOld(row.number == RowLedger.NONE ? "a calendar or a price band" : "row " + row.number);
         }
         ledger.sent(session.nextClientSeq(), row.number);
+        if (instruments.hasAssets()) {
+            ledger.note(session.nextClientSeq(), AskedRow.of(row, instruments));
+        }
         if (row.detail != null) {
             ledger.sentTogether(session.nextClientSeq(), row.position());
         }
         if (trySend(row) < 0) {
             outlet.send(() -> trySend(row));
         }
+    }
+
+    private IOException tooOld(String what) {
+        return new IOException(
+                what + " needs version " + PROTECTED_RULES + " of the rules, but the exchange follows version "
+                        + rulesVersion + ": run tally cluster upgrade, or run the flow on a new cluster or folder");
     }
 
     private static boolean needsProtectedRules(FlowRow row) {

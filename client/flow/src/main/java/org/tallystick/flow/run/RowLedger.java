@@ -13,6 +13,9 @@ final class RowLedger {
 
     private record Together(long clientSeq, int rows) {}
 
+    private record Note(long clientSeq, AskedRow row) {}
+
+    private final Queue<Note> notes = new ConcurrentLinkedQueue<>();
     private final Queue<Stretch> sent = new ConcurrentLinkedQueue<>();
     private final Queue<Together> together = new ConcurrentLinkedQueue<>();
     private long nextSeq;
@@ -40,6 +43,22 @@ final class RowLedger {
         }
         Together next = together.peek();
         return next != null && next.clientSeq == clientSeq ? next.rows : 0;
+    }
+
+    /** Notes what a row asks for, unless that is null. */
+    void note(long clientSeq, AskedRow row) {
+        if (row != null) {
+            notes.add(new Note(clientSeq, row));
+        }
+    }
+
+    /** What was noted for a message, or null; the numbers that are asked for rise. */
+    AskedRow noted(long clientSeq) {
+        while (!notes.isEmpty() && notes.peek().clientSeq < clientSeq) {
+            notes.remove();
+        }
+        Note next = notes.peek();
+        return next != null && next.clientSeq == clientSeq ? next.row : null;
     }
 
     /** Row of a message; the numbers that are asked for rise. */

@@ -12,6 +12,7 @@ import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
@@ -46,6 +47,16 @@ public class RowSender {
             }
         }
         return row.endsMessage();
+    }
+
+    /** The row that lets time pass in place of one that cannot be sent. */
+    public static FlowRow waitInstead(FlowRow row, Instruments instruments) {
+        FlowRow wait = new FlowRow();
+        wait.action = FlowAction.WAIT;
+        wait.number = row.number;
+        wait.timeNs = row.timeNs;
+        wait.instrument = instruments.firstInstrument();
+        return wait;
     }
 
     /** Why a row cannot be a message: a field that its action uses has more decimals than the instrument. */
@@ -96,13 +107,18 @@ public class RowSender {
 
     /** Defines an instrument or an asset of the flow. */
     public final long define(Instruments instruments, int index) {
-        InstrumentSpec spec = instruments.get(index).inWholeLots();
+        return define(instruments.get(index), numbers.instrumentId(index));
+    }
+
+    /** Defines an instrument or an asset under this number. */
+    public final long define(InstrumentSpec stated, int id) {
+        InstrumentSpec spec = stated.inWholeLots();
         if (spec.isAsset()) {
-            return session.defineAsset(numbers.instrumentId(index), spec.symbol(), spec.qtyDecimals());
+            return session.defineAsset(id, spec.symbol(), spec.qtyDecimals());
         }
         if (spec.clearing() != null) {
             return session.defineClearedInstrument(
-                    numbers.instrumentId(index),
+                    id,
                     spec.symbol(),
                     description(spec.name()),
                     spec.priceDecimals(),
@@ -111,10 +127,10 @@ public class RowSender {
                     spec.lotSize(),
                     spec.minQty(),
                     spec.maxQty(),
-                    withAssets(spec.clearing(), id -> numbers.instrumentId(id - 1)));
+                    asDefined(spec.clearing(), asset -> numbers.instrumentId(asset - 1)));
         }
         return session.defineInstrument(
-                numbers.instrumentId(index),
+                id,
                 spec.symbol(),
                 description(spec.name()),
                 spec.kind(),
@@ -126,8 +142,9 @@ public class RowSender {
                 spec.maxQty());
     }
 
-    /** The same terms with other numbers for their assets. */
-    static ClearingTerms withAssets(ClearingTerms terms, IntUnaryOperator ids) {
+    /** The terms with the exchange's numbers for their assets. Like all bounds of a flow, that of positions is the greatest. */
+    static ClearingTerms asDefined(ClearingTerms terms, IntUnaryOperator ids) {
+        boolean isUnbounded = terms.isDerivative() && terms.maxPositions() == ClearingTerms.ABSENT;
         return new ClearingTerms(
                 terms.kind(),
                 ids.applyAsInt(terms.quoteAssetId()),
@@ -138,7 +155,7 @@ public class RowSender {
                 terms.tiers(),
                 terms.markIntervalMs(),
                 terms.houseRangePpm(),
-                terms.maxPositions());
+                isUnbounded ? MessageLimits.MAX_POSITIONS : terms.maxPositions());
     }
 
     /** As much of a name as the wire can carry. */

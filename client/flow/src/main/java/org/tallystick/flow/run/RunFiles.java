@@ -20,7 +20,12 @@ import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.entry.AccountDefinitionDecoder;
+import org.tallystick.codecs.entry.AssetDefinitionDecoder;
+import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
+import org.tallystick.codecs.entry.ClearedInstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.NewOrderBracketDecoder;
 import org.tallystick.codecs.entry.NewOrderPairDecoder;
@@ -35,6 +40,8 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.Contingency;
 import org.tallystick.flow.CsvFile;
+import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.Instruments;
 import org.tallystick.flow.JsonFile;
 
 /**
@@ -49,6 +56,13 @@ final class RunFiles implements EventHandler, AutoCloseable {
     private final MarketReplica market;
     private final CsvFile trades;
     private final DepthFile depth;
+
+    /** Null unless the flow has assets. */
+    private final RefusalsFile refusals;
+
+    /** The decimals of the fees of each cleared instrument, by its symbol. */
+    private final Map<String, Integer> feeDecimals = new HashMap<>();
+
     private final Map<String, Traded> tradedBefore = new HashMap<>();
     private final Map<RejectReason, Long> rejected = new EnumMap<>(RejectReason.class);
 
@@ -71,6 +85,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     private long lastTradeBefore;
 
     private int rowsTogether;
+    private AskedRow asked;
     private boolean isOurs;
     private long row;
     private long timeNs;
@@ -83,7 +98,8 @@ final class RunFiles implements EventHandler, AutoCloseable {
      * Begins the files of a run whose rows come from a session. Trades up to event {@code lastSeqBefore} are those of
      * earlier flows.
      */
-    RunFiles(FlowRun run, RowLedger ledger, int sessionId, long lastSeqBefore) throws IOException {
+    RunFiles(FlowRun run, Instruments instruments, RowLedger ledger, int sessionId, long lastSeqBefore)
+            throws IOException {
         this.folder = run.out();
         this.ledger = ledger;
         this.sessionId = sessionId;
@@ -91,14 +107,30 @@ final class RunFiles implements EventHandler, AutoCloseable {
         clear(folder);
         market = new MarketReplica(run.depthLevels() > 0);
         trades = new CsvFile(
-                folder.resolve("trades.csv"), "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id,aggressor");
+                folder.resolve("trades.csv"),
+                "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id,aggressor"
+                        + (instruments.hasAssets() ? ",buy_account,sell_account,buy_fee,sell_fee" : ""));
+        refusals = instruments.hasAssets() ? new RefusalsFile(folder) : null;
+        for (int i = 0; i < instruments.count(); i++) {
+            if (instruments.get(i).clearing() != null) {
+                feeDecimals.put(instruments.get(i).symbol(), instruments.amountDecimals(i));
+            }
+        }
         depth = run.depthLevels() > 0 ? new DepthFile(folder.resolve("depth.csv"), run.depthLevels()) : null;
     }
 
     /** Makes the folder where it is missing, and removes the files of an earlier run from it. */
     static void clear(Path folder) throws IOException {
         Files.createDirectories(folder);
-        for (String name : List.of("trades.csv", "book.csv", "depth.csv", "busts.csv", "summary.json")) {
+        for (String name : List.of(
+                "trades.csv",
+                "book.csv",
+                "depth.csv",
+                "busts.csv",
+                "summary.json",
+                MoneyFiles.BALANCES,
+                MoneyFiles.POSITIONS,
+                RefusalsFile.NAME)) {
             Files.deleteIfExists(folder.resolve(name));
         }
     }
@@ -110,6 +142,10 @@ final class RunFiles implements EventHandler, AutoCloseable {
         row = isOurs ? ledger.row(frame.causeClientSeq()) : RowLedger.NONE;
 
         rowsTogether = isOurs ? ledger.rowsTogether(frame.causeClientSeq()) : 0;
+        asked = isOurs && refusals != null ? ledger.noted(frame.causeClientSeq()) : null;
+        if (asked != null && asked.refusal() != null) {
+            refusals.add(row, asked.refusal().reason(), asked.text());
+        }
     }
 
     @Override
@@ -120,6 +156,19 @@ final class RunFiles implements EventHandler, AutoCloseable {
                             book.symbol(), new Traded(book.trades(), book.tradedQty(), book.tradedNotional())));
         }
         market.onEvent(templateId, buffer, offset);
+        if (refusals != null) {
+            refusals.learn(templateId, buffer, offset);
+        }
+        RejectReason reason = count(seq, templateId, buffer, offset);
+        if (reason != RejectReason.NONE && refusals != null && row != RowLedger.NONE) {
+            boolean isCommand = asked != null && templateId == CommandRejectedDecoder.TEMPLATE_ID;
+            refusals.add(
+                    row, reason, isCommand ? asked.text(commandRejected) : refusals.line(templateId, buffer, offset));
+        }
+    }
+
+    /** Answers why the event refuses something, or {@code NONE}. */
+    private RejectReason count(long seq, int templateId, DirectBuffer buffer, int offset) {
         switch (templateId) {
             case TradeDecoder.TEMPLATE_ID -> {
                 trade.wrapAndApplyHeader(buffer, offset, header);
@@ -135,22 +184,27 @@ final class RunFiles implements EventHandler, AutoCloseable {
                     onBust(busted);
                 }
             }
-            case OrderRejectedDecoder.TEMPLATE_ID ->
-                onOrderRejected(orderRejected.wrapAndApplyHeader(buffer, offset, header));
-            case OrderChangeRejectedDecoder.TEMPLATE_ID ->
-                onRejected(changeRejected
+            case OrderRejectedDecoder.TEMPLATE_ID -> {
+                return onOrderRejected(orderRejected.wrapAndApplyHeader(buffer, offset, header));
+            }
+            case OrderChangeRejectedDecoder.TEMPLATE_ID -> {
+                return onRejected(changeRejected
                         .wrapAndApplyHeader(buffer, offset, header)
                         .reason());
-            case MassCancelRejectedDecoder.TEMPLATE_ID ->
-                onRejected(massCancelRejected
+            }
+            case MassCancelRejectedDecoder.TEMPLATE_ID -> {
+                return onRejected(massCancelRejected
                         .wrapAndApplyHeader(buffer, offset, header)
                         .reason());
-            case CommandRejectedDecoder.TEMPLATE_ID ->
-                onCommandRejected(commandRejected.wrapAndApplyHeader(buffer, offset, header));
+            }
+            case CommandRejectedDecoder.TEMPLATE_ID -> {
+                return onCommandRejected(commandRejected.wrapAndApplyHeader(buffer, offset, header));
+            }
             default -> {
                 // The replica has it.
             }
         }
+        return RejectReason.NONE;
     }
 
     private void onTrade(TradeDecoder event) {
@@ -167,8 +221,22 @@ final class RunFiles implements EventHandler, AutoCloseable {
                             case BUY -> "B";
                             case SELL -> "S";
                             default -> "N";
-                        })
-                .endRow();
+                        });
+        if (refusals != null) {
+            trades.userText(accountName(event.buy().accountId()))
+                    .userText(accountName(event.sell().accountId()));
+            trades.text(fee(event.buyFee(), book)).text(fee(event.sellFee(), book));
+        }
+        trades.endRow();
+    }
+
+    private String accountName(int accountId) {
+        return accountId == Contract.HOUSE ? Contract.HOUSE_NAME : market.accountName(accountId);
+    }
+
+    private String fee(long fee, ReplicaBook book) {
+        Integer decimals = feeDecimals.get(book.symbol());
+        return decimals == null ? "" : DecimalText.toString(fee == FlowRow.ABSENT ? 0 : fee, decimals);
     }
 
     private void onBust(TradeBustedDecoder event) {
@@ -193,16 +261,23 @@ final class RunFiles implements EventHandler, AutoCloseable {
     }
 
     /** The row of a quote counts once, also if both its sides are refused. */
-    private void onOrderRejected(OrderRejectedDecoder event) {
+    private RejectReason onOrderRejected(OrderRejectedDecoder event) {
         if (rowsTogether == 0 || refusedQuotes.add(event.instrumentId())) {
             onRejected(event.reason());
         }
+        return event.reason();
     }
 
-    private void onCommandRejected(CommandRejectedDecoder event) {
+    private RejectReason onCommandRejected(CommandRejectedDecoder event) {
+        if (event.refTemplateId() == AuctionIndicativeRequestDecoder.TEMPLATE_ID) {
+            // A WAIT has let time pass, also if the instrument that it asks about has expired.
+            return RejectReason.NONE;
+        }
         if (isOurs && row == RowLedger.NONE) {
             int template = event.refTemplateId();
             boolean isDefinition = template == InstrumentDefinitionDecoder.TEMPLATE_ID
+                    || template == ClearedInstrumentDefinitionDecoder.TEMPLATE_ID
+                    || template == AssetDefinitionDecoder.TEMPLATE_ID
                     || template == AccountDefinitionDecoder.TEMPLATE_ID;
             throw new EventStreamException("the exchange refused the "
                     + (isDefinition
@@ -218,11 +293,19 @@ final class RunFiles implements EventHandler, AutoCloseable {
         for (int i = 0; i < rows; i++) {
             onRejected(event.reason());
         }
+        return event.reason();
     }
 
-    private void onRejected(RejectReason reason) {
+    private RejectReason onRejected(RejectReason reason) {
         if (row != RowLedger.NONE) {
             rejected.merge(reason, 1L, Long::sum);
+        }
+        return reason;
+    }
+
+    void tellRefusals(FlowRun.Listener listener) {
+        if (refusals != null) {
+            listener.onFirstRefusals(refusals.first());
         }
     }
 
@@ -318,7 +401,8 @@ final class RunFiles implements EventHandler, AutoCloseable {
     @Override
     public void close() throws IOException {
         try (trades;
-                depth) {
+                depth;
+                refusals) {
             if (busts != null) {
                 busts.close();
             }

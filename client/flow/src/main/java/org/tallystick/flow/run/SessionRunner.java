@@ -33,6 +33,7 @@ public final class SessionRunner {
     private final RowLedger ledger = new RowLedger();
     private RowFeed feed;
     private FlowEntry entry;
+    private MoneyFiles money;
     private long bytesSent;
     private long firstRowNs;
 
@@ -80,12 +81,13 @@ public final class SessionRunner {
                     feed.defineAccounts(batch.newAccounts);
                     send(batch, reader.fileLength());
                 }
+                money = new MoneyFiles(instruments, feed, entry.client()::list);
                 entry.client().send(entry.session()::hash);
                 entry.client().await("all rows are answered", () -> roundTrips.lastEventSeq() > 0);
             }
             listener.onIgnoredColumns(reader.ignoredColumns());
             listener.onAccountsWithoutOrders(reader.accountsWithoutOrders());
-            return writeFiles(exchange, System.nanoTime() - beganNs);
+            return writeFiles(exchange, instruments, System.nanoTime() - beganNs);
         }
     }
 
@@ -129,11 +131,14 @@ public final class SessionRunner {
         return intendedNs;
     }
 
-    private RunSummary writeFiles(ExchangeAccess exchange, long wallNs) throws IOException {
+    private RunSummary writeFiles(ExchangeAccess exchange, Instruments instruments, long wallNs) throws IOException {
         long last = roundTrips.lastEventSeq();
-        try (RunFiles files = new RunFiles(run, ledger, entry.session().sessionId(), entry.lastSeqBefore());
+        try (RunFiles files =
+                        new RunFiles(run, instruments, ledger, entry.session().sessionId(), entry.lastSeqBefore());
                 EventStreamReader events = exchange.events(files)) {
             readTo(last, events, exchange.patience, listener);
+            money.write(run.out());
+            files.tellRefusals(listener);
             RunSummary.Log log = new RunSummary.Log(
                     exchange.durability, ratePerSecond, roundTrips.histogramNs, last, entry.earlier());
             return files.finish(exchange.mode, feed, roundTrips.marketHash(), roundTrips.stateHash(), wallNs, log);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -148,7 +149,8 @@ final class AllTypesFlowTest {
         Instruments instruments = InstrumentsFile.read(fixture.instruments());
         FlowMarket market =
                 new FlowMarket(instruments, NameTable.ofAccounts(), (seq, topic, id, buffer, offset, length) -> {});
-        RowSender later = new RowSender(market.session, new FlowNumbers(1, 0, null, 0, TimeUnit.DAYS.toNanos(1), 0));
+        RowSender later =
+                new RowSender(market.session, new FlowNumbers(1, 0, null, new BitSet(), TimeUnit.DAYS.toNanos(1), 0));
         later.defineAccount(1, "");
         List<Long> open = new ArrayList<>();
         try (FlowReader reader = FlowReader.open(fixture.flow(), instruments)) {

@@ -1,0 +1,97 @@
+package org.tallystick.flow.run;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.events.CommandRejectedDecoder;
+import org.tallystick.codecs.schema.CommandParameter;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.flow.CommandColumns;
+import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.InstrumentSpec;
+import org.tallystick.flow.Instruments;
+import org.tallystick.flow.RowRefusal;
+
+/**
+ * What the refusal of a row needs to say, but its event does not tell.
+ *
+ * @param symbol null if the row has none
+ * @param column of its price, amount or rate; null if it has none
+ * @param decimals of that number
+ * @param refusal null unless the row was refused before it was sent
+ */
+record AskedRow(String action, InstrumentSpec symbol, String column, long number, int decimals, RowRefusal refusal) {
+    private static final Set<FlowAction> TOLD_BY_EVENTS = EnumSet.of(
+            FlowAction.NEW,
+            FlowAction.CANCEL,
+            FlowAction.REPLACE,
+            FlowAction.REDUCE,
+            FlowAction.QUOTE,
+            FlowAction.WAIT);
+
+    /** Of a row that is sent; null if its events say enough. */
+    static AskedRow of(FlowRow row, Instruments instruments) {
+        if (TOLD_BY_EVENTS.contains(row.action)) {
+            return null;
+        }
+        InstrumentSpec symbol = row.symbol() < 0 ? null : instruments.get(row.symbol());
+        List<CommandParameter> parameters =
+                row.command == null ? List.of() : row.command.definition().parameters();
+        for (CommandParameter each : parameters) {
+            if ((each.isAmount() || each.kind() == FieldKind.RATE)
+                    && row.command.number(each) != OperatorCommand.ABSENT) {
+                return new AskedRow(
+                        row.actionWord(),
+                        symbol,
+                        each.flow(),
+                        row.command.number(each),
+                        CommandColumns.decimals(row.command, each, instruments),
+                        null);
+            }
+        }
+        return new AskedRow(row.actionWord(), symbol, null, 0, 0, null);
+    }
+
+    /** Of the row for whose number a message is not sent. */
+    static AskedRow unsent(FlowRow row, Instruments instruments) {
+        RowRefusal why = row.refusal == null
+                ? new RowRefusal(RowSender.whyNotSent(row), "a number has too many decimals")
+                : row.refusal;
+        return new AskedRow(row.actionWord(), row.symbol() < 0 ? null : instruments.get(row.symbol()), null, 0, 0, why);
+    }
+
+    /** Says why a row was not sent. */
+    String text() {
+        return subject() + ": " + refusal.detail();
+    }
+
+    /** Says why the exchange has refused the row. */
+    String text(CommandRejectedDecoder event) {
+        RowRefusal ofKind = symbol == null ? null : RowRefusal.ofKind(action, symbol);
+        if (ofKind != null && event.reason() == RejectReason.UNSUPPORTED) {
+            return subject() + ": " + ofKind.detail();
+        }
+        if (column == null) {
+            return subject();
+        }
+        String field = subject() + ": " + column + " " + DecimalText.toString(number, decimals);
+        if (event.badFieldBound() != FlowRow.ABSENT) {
+            String bound = DecimalText.toString(event.badFieldBound(), decimals);
+            return field
+                    + (event.reason() == RejectReason.PRICE_OFF_TICK
+                            ? " is off the tick " + bound
+                            : " is above " + bound + ", the most that would pass");
+        }
+        boolean isOfSign =
+                event.reason() == RejectReason.BAD_VALUE || event.reason() == RejectReason.PRICE_NOT_POSITIVE;
+        return isOfSign && number <= 0 ? field + " is not positive" : field;
+    }
+
+    private String subject() {
+        return symbol == null ? action : action + " " + symbol.symbol();
+    }
+}
