@@ -29,6 +29,7 @@ import org.tallystick.terminal.flow.FlowCommand;
 import org.tallystick.terminal.flow.PaperCommand;
 import org.tallystick.terminal.keys.KeysCommand;
 import org.tallystick.terminal.log.LogCommand;
+import org.tallystick.terminal.money.MoneyCommand;
 import org.tallystick.terminal.order.AlertCommand;
 import org.tallystick.terminal.order.OrderCommand;
 import org.tallystick.terminal.reference.AccountCommand;
@@ -66,6 +67,7 @@ import picocli.CommandLine.TypeConversionException;
             InstrumentCommand.class,
             KeysCommand.class,
             LogCommand.class,
+            MoneyCommand.class,
             NodeCommand.class,
             OrderCommand.class,
             PaperCommand.class,

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.console;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,13 +14,16 @@ public final class TextTable {
         rows.add(List.of(headings));
     }
 
-    /** Adds a row. Numbers are whole; one below zero stands for what is not known. */
+    /** Adds a row. Numbers other than decimals are whole; one below zero stands for what is not known. */
     public TextTable row(Object... cells) {
         rows.add(Arrays.stream(cells).map(TextTable::text).toList());
         return this;
     }
 
     private static String text(Object cell) {
+        if (cell instanceof BigDecimal decimal) {
+            return decimal.toPlainString();
+        }
         if (!(cell instanceof Number number)) {
             return String.valueOf(cell);
         }

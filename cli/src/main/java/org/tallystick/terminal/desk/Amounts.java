@@ -3,6 +3,7 @@ package org.tallystick.terminal.desk;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.ValueRange;
@@ -47,6 +48,33 @@ public final class Amounts {
         return multiple(instrument, "quantity", text, lot, RejectReason.QUANTITY_OFF_LOT);
     }
 
+    /** Money above 0, in the smallest unit of its asset. */
+    public static long money(Asset asset, String text) {
+        long units = DecimalText.parse(number("amount", text), asset.decimals());
+        if (units > 0) {
+            return units;
+        }
+        String lead = "The amount " + text;
+        if (new BigDecimal(text).signum() <= 0) {
+            throw new CommandFailure(RejectReason.BAD_VALUE, lead + " is not above 0.");
+        }
+        boolean isTooLarge = units == DecimalText.TOO_LARGE;
+        BigDecimal bound = asset.amount(isTooLarge ? Long.MAX_VALUE : 1);
+        throw new CommandFailure(
+                        RejectReason.BAD_VALUE,
+                        lead
+                                + (isTooLarge
+                                        ? " is too large. The greatest is "
+                                        : " has too many decimals. The smallest unit is ")
+                                + asset.text(bound) + ".")
+                .bounded("amount", bound.toPlainString());
+    }
+
+    /** A figure for a table, where a dash stands for null. */
+    public static String text(BigDecimal figure) {
+        return figure == null ? "-" : figure.toPlainString();
+    }
+
     /** A price as text; null where it is absent. */
     public static String priceOrNull(Tradable instrument, long price) {
         return price == ExchangeCommands.ABSENT ? null : instrument.priceText(price);
@@ -70,7 +98,9 @@ public final class Amounts {
                 : step.toPlainString();
         String sentence = new ReasonFacts().of(instrument).with(what, text).sentence("OrderRejected", offStep);
         throw new CommandFailure(
-                offStep,
-                sentence + "\nThe nearest valid " + what + " of " + instrument.symbol() + " is " + nearest + ".");
+                        offStep,
+                        sentence + "\nThe nearest valid " + what + " of " + instrument.symbol() + " is " + nearest
+                                + ".")
+                .bounded(what, step.toPlainString());
     }
 }

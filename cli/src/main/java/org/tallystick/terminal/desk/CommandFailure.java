@@ -17,7 +17,7 @@ public final class CommandFailure extends RuntimeException {
 
     private final String code;
     private final int exitCode;
-    private transient RefusalNews refusal;
+    private transient JsonFields refusal;
 
     public CommandFailure(RejectReason reason, String message) {
         this(reason.name(), ExitCodes.FAILED, message);
@@ -48,20 +48,29 @@ public final class CommandFailure extends RuntimeException {
 
     /** A name that the exchange does not have, with the nearest one that it has. */
     static CommandFailure unknown(RejectReason reason, String what, String name, Collection<String> names) {
-        String hint = names.isEmpty() ? "Add one with 'tally " + what + " add'." : "See 'tally " + what + " list'.";
+        boolean isAsset = reason == RejectReason.UNKNOWN_ASSET;
+        String hint = names.isEmpty()
+                ? "Add one with 'tally " + (isAsset ? "money asset" : what + " add") + "'."
+                : "See 'tally " + (isAsset ? "money assets" : what + " list") + "'.";
         return new CommandFailure(
                 reason, "There is no " + what + " '" + name + "'.\n" + Wording.didYouMean(name, names) + hint);
     }
 
-    /** Adds what a limit, a block or a collar says, which may be null. */
+    /** Adds what a limit, a block, a collar or the check of money says, which may be null. */
     public CommandFailure with(RefusalNews news) {
-        refusal = news;
+        refusal = news == null ? null : news.json();
         return this;
     }
 
-    /** Null unless a limit, a block or a collar refused. */
+    /** Adds the field that is to blame, and the most that it may be, the step that it is off or what it must exceed. */
+    public CommandFailure bounded(String field, String bound) {
+        refusal = new JsonFields().put("field", field).put("bound", bound);
+        return this;
+    }
+
+    /** The figures of the refusal, or null. */
     JsonFields refusal() {
-        return refusal == null ? null : refusal.json();
+        return refusal;
     }
 
     public String code() {

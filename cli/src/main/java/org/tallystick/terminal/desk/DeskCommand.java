@@ -41,6 +41,7 @@ public abstract class DeskCommand extends TallyCommand {
     private Desks desks;
     private TerminalSession desk;
     private Terminal terminal;
+    private boolean isInShell;
 
     /** Does the job. An {@link IllegalArgumentException} is wrong usage. */
     protected abstract int run() throws IOException;
@@ -48,6 +49,7 @@ public abstract class DeskCommand extends TallyCommand {
     /** Lets the command use the connections of a shell, and its terminal, which is null in a script. */
     public final void within(Desks shared, Terminal shellTerminal) {
         desks = shared;
+        isInShell = true;
         terminal = shellTerminal;
     }
 
@@ -150,6 +152,11 @@ public abstract class DeskCommand extends TallyCommand {
     /** The terminal of the shell that runs this command, or null. */
     protected final Terminal shellTerminal() {
         return terminal;
+    }
+
+    /** Whether a shell runs this command, and so reads standard input itself. */
+    protected final boolean isInShell() {
+        return isInShell;
     }
 
     protected final boolean isJson() {

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.protection.Block;
 import org.tallystick.client.protection.Limit;
@@ -25,6 +28,7 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedAssetDecoder;
 import org.tallystick.codecs.entry.ListedBlockDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedLimitDecoder;
@@ -78,6 +82,7 @@ public final class DeskDirectory {
     private final TerminalSession desk;
     private final Map<Integer, Tradable> instruments = new HashMap<>();
     private final Map<Integer, FirmAccount> accounts = new HashMap<>();
+    private final Map<Integer, ClearedInstrument> cleared = new HashMap<>();
     private Firm self;
 
     DeskDirectory(TerminalSession desk) {
@@ -111,6 +116,10 @@ public final class DeskDirectory {
                         .toList();
             case SCHEDULE ->
                 page.all(ListedStepDecoder::new).stream().map(ScheduledStep::of).toList();
+            case ASSETS ->
+                page.all(ListedAssetDecoder::new).stream()
+                        .map(each -> new Asset(each.assetId(), each.symbol(), each.decimals()))
+                        .toList();
             case ALERTS -> page.all(AlertReportDecoder::new);
             default -> page.all(ExecutionReportDecoder::new);
         };
@@ -135,16 +144,51 @@ public final class DeskDirectory {
         return instruments.getOrDefault(id, undefined(id));
     }
 
+    /** By symbol; none under older rules. */
+    public List<Asset> assets() {
+        return desk.hasClearing()
+                ? desk.list(ListKind.ASSETS, Asset.class).stream()
+                        .sorted(Comparator.comparing(Asset::symbol))
+                        .toList()
+                : List.of();
+    }
+
+    public Asset asset(String symbol) {
+        return named(assets(), Asset::symbol, symbol, "asset", RejectReason.UNKNOWN_ASSET);
+    }
+
+    /** The instruments whose trades move money, by id, with their present marks. */
+    public Map<Integer, ClearedInstrument> cleared() {
+        if (desk.hasClearing()) {
+            desk.ledger(LedgerListing::ofDefinitions).instruments().forEach(each -> cleared.put(each.id(), each));
+        }
+        return Map.copyOf(cleared);
+    }
+
+    /** For the terms of an instrument, which never change. Its mark may be old. Null where it is not cleared. */
+    public ClearedInstrument cleared(int instrumentId) {
+        return cleared.containsKey(instrumentId)
+                ? cleared.get(instrumentId)
+                : cleared().get(instrumentId);
+    }
+
     /** Takes the names in a drop copy's report from its feed, so that nobody waits for a leader to tell it. */
     public void learn(MarketFeed feed, int instrumentId, int accountId) {
         Names names = feed.names();
-        if (names.instrument(instrumentId) != Name.UNKNOWN) {
-            instruments.computeIfAbsent(
-                    instrumentId, id -> ListsFromEvents.instrument(feed.market().book(id)));
-        }
+        learn(feed, instrumentId);
         accounts.put(
                 accountId,
                 new FirmAccount(accountId, names.account(accountId).participantId(), names.accountName(accountId)));
+    }
+
+    /** The same for an instrument alone. A refused order may have the id of an asset, or of nothing. */
+    public void learn(MarketFeed feed, int instrumentId) {
+        if (feed.names().instrument(instrumentId) != Name.UNKNOWN
+                && !feed.names().isAsset(instrumentId)) {
+            instruments.computeIfAbsent(
+                    instrumentId, id -> ListsFromEvents.instrument(feed.market().book(id)));
+            cleared.computeIfAbsent(instrumentId, feed.ledger()::instrument);
+        }
     }
 
     private static Tradable undefined(int id) {
@@ -288,6 +332,19 @@ public final class DeskDirectory {
                 id -> desk.session().defineAccount(id, owner.id, name));
     }
 
+    /** Returns its number, which no asset has, or 0 where an instrument or an asset has the symbol. */
+    public int addInstrument(String symbol, IntToLongFunction define) {
+        return add(
+                "instrument",
+                () -> Stream.concat(
+                                instruments().stream().map(each -> Map.entry(each.id(), each.symbol())),
+                                assets().stream().map(each -> Map.entry(each.id(), each.symbol())))
+                        .toList(),
+                Map.Entry::getKey,
+                each -> each.getValue().equals(symbol),
+                define);
+    }
+
     /**
      * Defines something under the lowest free number, and again if another terminal takes that number first. Returns the
      * number, or 0 where the name is taken.
@@ -310,7 +367,8 @@ public final class DeskDirectory {
             ReasonFacts facts = desk.facts().with("event.entityId", id);
             RequestOutcome answer = desk.request(() -> define.applyAsLong(id), () -> what + " list");
             if (id == tried || answer.reason() != RejectReason.DUPLICATE_ID) {
-                facts.check(answer, "CommandRejected", "The " + what + " was not added.");
+                facts.with("field", answer.badField())
+                        .check(answer, "CommandRejected", "The " + what + " was not added.");
                 return id;
             }
             tried = id;

@@ -11,7 +11,6 @@ import org.tallystick.codecs.types.RejectReason;
 public final class ReasonFacts {
     private final Map<String, String> facts = new HashMap<>();
     private int neededRules = 2;
-    private int priceDecimals;
 
     /** A fact by its name in the table of {@link Reasons}; null says nothing. */
     public ReasonFacts with(String name, Object value) {
@@ -33,7 +32,7 @@ public final class ReasonFacts {
     }
 
     public ReasonFacts of(Tradable instrument) {
-        priceDecimals = instrument.priceDecimals();
+
         return with("instrument.tickSize", instrument.priceText(instrument.tickSize()))
                 .with("instrument.lotSize", instrument.quantityText(instrument.lotSize()))
                 .with("instrument.minQty", instrument.quantityText(instrument.minQty()))
@@ -53,10 +52,7 @@ public final class ReasonFacts {
     /** Ends the command if the exchange refused its request. */
     public void check(RequestOutcome answer, String event, String lead) {
         if (answer.status() == RequestOutcome.Status.REFUSED) {
-            RefusalNews refusal = RefusalNews.of(answer.refusal(), priceDecimals);
-            if (refusal != null) {
-                throw new CommandFailure(answer.reason(), lead + " " + refusal.sentence()).with(refusal);
-            }
+
             with("event.rejectField", answer.rejectField());
             throw new CommandFailure(answer.reason(), lead + " " + sentence(event, answer.reason()));
         }

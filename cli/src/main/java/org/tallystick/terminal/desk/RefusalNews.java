@@ -1,19 +1,32 @@
 package org.tallystick.terminal.desk;
 
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.DecimalText;
 
-/** What a limit, a block or a collar says of an order, in words and in JSON. */
-public record RefusalNews(Refusal refusal, int priceDecimals) {
+/**
+ * What a limit, a block, a collar or the check of money says of an order, in words and in JSON. The asset is null unless
+ * money is missing.
+ */
+public record RefusalNews(Refusal refusal, int priceDecimals, Asset asset) {
     /** Null where the message states none. */
-    public static RefusalNews of(Refusal refusal, int priceDecimals) {
-        return refusal == null ? null : new RefusalNews(refusal, priceDecimals);
+    public static RefusalNews of(DeskDirectory directory, Refusal refusal, int instrumentId) {
+        if (refusal == null) {
+            return null;
+        }
+        Asset asset = null;
+        if (refusal.shortfall() != Refusal.ABSENT) {
+            ClearedInstrument instrument = directory.cleared(instrumentId);
+            asset = refusal.assetId() == instrument.quote().id() ? instrument.quote() : instrument.base();
+        }
+        return new RefusalNews(refusal, directory.instrument(instrumentId).priceDecimals(), asset);
     }
 
     /** Without capital and full stop. */
     public String clause() {
-        return refusal.text(priceDecimals);
+        return refusal.text(priceDecimals, asset);
     }
 
     public String sentence() {
@@ -31,6 +44,8 @@ public record RefusalNews(Refusal refusal, int priceDecimals) {
                         "collarPrice",
                         refusal.collarPrice() == Refusal.ABSENT
                                 ? null
-                                : DecimalText.toString(refusal.collarPrice(), priceDecimals));
+                                : DecimalText.toString(refusal.collarPrice(), priceDecimals))
+                .optional("shortfall", asset == null ? null : asset.amount(refusal.shortfall()))
+                .optional("asset", asset == null ? null : asset.symbol());
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.terminal.desk;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.EngineTime;
@@ -112,6 +113,7 @@ public final class ReportFormatter {
             text.append(' ').append(Wording.word(report.timeInForce()));
         }
         return text.append(report.flags().postOnly() ? " post-only" : "")
+                .append(report.flags().reduceOnly() ? " reduce-only" : "")
                 .append(report.flags().quote() ? " quote" : "")
                 .append(part("id", textId(report)))
                 .toString()
@@ -123,7 +125,7 @@ public final class ReportFormatter {
         return switch (report.execType()) {
             case TRADE ->
                 (report.side() == Side.BUY ? "bought " : "sold ") + quantity(report.lastQty()) + " at "
-                        + price(report.lastPx());
+                        + price(report.lastPx()) + feeText();
             case REPLACED -> "replaced";
             case TRIGGERED -> "triggered";
             case RESTATED ->
@@ -174,9 +176,9 @@ public final class ReportFormatter {
         return report.rejectReason() != RejectReason.NONE ? report.rejectReason() : present(report.cancelReason());
     }
 
-    /** Null unless a limit, a block or a collar refused the order. */
+    /** Null unless a limit, a block, a collar or the check of money refused the order. */
     public RefusalNews refusal() {
-        return RefusalNews.of(Refusal.of(report.refusal()), instrument.priceDecimals());
+        return RefusalNews.of(desk.directory(), Refusal.of(report.refusal()), instrument.id());
     }
 
     /** Why the order was refused, or ended without its owner's wish; else null. */
@@ -243,6 +245,7 @@ public final class ReportFormatter {
                 .optional("refusal", refusal() == null ? null : refusal().json())
                 .optional("quote", report.flags().quote() ? true : null)
                 .optional("postOnly", report.flags().postOnly() ? true : null)
+                .optional("reduceOnly", report.flags().reduceOnly() ? true : null)
                 .optional("shortSale", report.flags().shortSale() ? true : null);
         for (FieldDefinition field : DataDictionary.fields()) {
             if (field.json() != null) {
@@ -279,7 +282,24 @@ public final class ReportFormatter {
                         .put("tradeId", number(report.tradeId()))
                         .put("price", price(report.lastPx()))
                         .put("quantity", quantity(report.lastQty()))
-                        .put("time", EngineTime.text(report.header().transactTime()));
+                        .put("time", EngineTime.text(report.header().transactTime()))
+                        .optional("fee", hasFee() ? feeAsset().amount(report.fee()) : null)
+                        .optional("feeAsset", hasFee() ? feeAsset().symbol() : null);
+    }
+
+    private boolean hasFee() {
+        return report.fee() != ABSENT && report.fee() != 0;
+    }
+
+    private Asset feeAsset() {
+        return desk.directory().cleared(instrument.id()).quote();
+    }
+
+    private String feeText() {
+        return hasFee()
+                ? (report.fee() < 0 ? ", rebate " : ", fee ")
+                        + feeAsset().text(feeAsset().amount(Math.abs(report.fee())))
+                : "";
     }
 
     private String trail() {

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -23,6 +26,8 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.SessionLease;
+import org.tallystick.client.clearing.LedgerListing;
+import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.AlertReportDecoder;
@@ -41,6 +46,9 @@ import org.tallystick.terminal.console.Progress;
  * commands use a few sessions again and again. Its orders stay when it closes.
  */
 public final class TerminalSession implements AutoCloseable {
+    /** The version of the rules that brought money. */
+    public static final int CLEARING_RULES = 3;
+
     /** Fewer are read before a line of progress could be. */
     private static final long MANY_EVENTS = 100_000;
 
@@ -212,6 +220,25 @@ public final class TerminalSession implements AutoCloseable {
         return entries;
     }
 
+    /** Walks through lists of money. Under older rules they are empty. */
+    public ListedLedger ledger(Function<ExchangeCommands, LedgerListing> lists) {
+        AtomicLong pages = new AtomicLong();
+        CompletableFuture<ListedLedger> ledger = lists.apply(session).submit(question -> {
+            pages.incrementAndGet();
+            return requests.submit(question);
+        });
+        try {
+            read(requests::work, pages::get, ledger::isDone);
+            return ledger.join();
+        } catch (CompletionException e) {
+            throw CommandFailure.unavailable(e.getCause().getMessage());
+        } finally {
+            if (!ledger.isDone()) {
+                requests.abandon();
+            }
+        }
+    }
+
     /** Sends a question that changes nothing, and again if reports of its answer are lost. */
     public RequestOutcome ask(LongSupplier question) {
         RequestOutcome answer;
@@ -350,6 +377,11 @@ public final class TerminalSession implements AutoCloseable {
                 .with("participant.name", participant)
                 .with("session.participantId", participant)
                 .with("participant.roles", String.join(", ", directory.self().roleNames()));
+    }
+
+    /** Whether the exchange's rules know money. */
+    public boolean hasClearing() {
+        return rulesVersion >= CLEARING_RULES;
     }
 
     /** The version of the rules that the exchange follows. */

@@ -22,6 +22,7 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.ReasonFacts;
+import org.tallystick.terminal.desk.RefusalNews;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -110,7 +111,14 @@ final class LiveOrderCommands {
             if (answer.reason() == RejectReason.UNKNOWN_ORDER) {
                 throw notLive();
             }
-            facts.of(order.instrument()).check(answer, "OrderChangeRejected", "Order " + number + " is unchanged.");
+            String lead = "Order " + number + " is unchanged.";
+
+            RefusalNews refusal = RefusalNews.of(
+                    directory(), answer.refusal(), order.instrument().id());
+            if (refusal != null) {
+                throw new CommandFailure(answer.reason(), lead + " " + refusal.sentence()).with(refusal);
+            }
+            facts.of(order.instrument()).check(answer, "OrderChangeRejected", lead);
             return answer;
         }
 

@@ -1,12 +1,19 @@
 package org.tallystick.terminal.order;
 
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.clearing.LedgerListing;
+import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.clearing.Position;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
@@ -15,6 +22,7 @@ import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
@@ -42,21 +50,43 @@ final class NewOrderCommands {
         @Option(names = "--account", paramLabel = "ACCOUNT", description = "Default: your first account.")
         private String accountName;
 
+        @Option(
+                names = "--preview",
+                description = "Send nothing. Show its value, its fees and the money that it needs.")
+        private boolean isPreview;
+
         @Mixin
         private OrderTerm.AsOptions terms;
 
+        /** The whole phrase may be in quotes. */
+        final List<String> said() {
+            return words.size() == 1 ? List.of(words.get(0).strip().split("\\s+")) : words;
+        }
+
+        final Map<String, String> options() {
+            return terms.of(spec());
+        }
+
+        final DeskDirectory.FirmAccount account() {
+            return directory().ownAccount(accountName);
+        }
+
         /** Enters the order whose phrase has these words in front. */
         final int enter(String... before) {
-            // The whole phrase may be in quotes.
-            List<String> said = words.size() == 1 ? List.of(words.get(0).strip().split("\\s+")) : words;
-            OrderPhrase phrase = new OrderPhrase(
-                    Stream.concat(Stream.of(before), said.stream()).toList(), terms.of(spec()));
+            return enter(new OrderPhrase(
+                    Stream.concat(Stream.of(before), said().stream()).toList(), options()));
+        }
+
+        final int enter(OrderPhrase phrase) {
             Tradable instrument = directory().instrument(phrase.symbol());
             OrderBuilder order = phrase.writeTo(desk().session().order(instrument.id()), instrument, desk().timeNs());
-            DeskDirectory.FirmAccount account = directory().ownAccount(accountName);
+            DeskDirectory.FirmAccount account = account();
             check(
                     !phrase.needsNamedAccount() || !account.name().isEmpty(),
                     "The anonymous account has no self-trade prevention: add --self-trade-group 1, or use a named --account");
+            if (isPreview) {
+                return preview(OrderPreview.of(desk(), phrase, instrument, account));
+            }
             RequestOutcome answer =
                     desk().request(order.account(account.id())::send, () -> "order status cl=" + order.clOrdId());
             List<ExecutionReportDecoder> reports = answer.all(ExecutionReportDecoder::new);
@@ -80,6 +110,16 @@ final class NewOrderCommands {
                     isNew);
         }
 
+        private int preview(OrderPreview preview) {
+            if (!isJson()) {
+                sayAll(preview.lines());
+            }
+            if (!preview.cost().passes()) {
+                return fail(preview.json(), preview.refusal(desk()));
+            }
+            return isJson() ? print(preview.json()) : ExitCodes.DONE;
+        }
+
         private int reject(List<OrderStory> orders, Tradable instrument) {
             ReportFormatter cause = orders.stream()
                     .map(OrderStory::last)
@@ -92,6 +132,10 @@ final class NewOrderCommands {
             if (reason == RejectReason.NOT_ALLOWED_IN_PHASE) {
                 hint = "\n" + instrument.symbol() + " is in the phase " + Wording.word(instrument.phase())
                         + ". See 'tally instrument phase --help'.";
+            } else if (reason == RejectReason.UNSUPPORTED
+                    && cause.report().flags().reduceOnly()) {
+                hint =
+                        "\nReduce-only is for futures and perpetuals, and for orders that cannot rest: market, stop, ioc or fok.";
             } else if (reason == RejectReason.NO_REFERENCE_PRICE
                     && cause.report().ordType() == OrdType.DARK) {
                 hint = "\nSay 'when above' or 'when below'.";
@@ -115,6 +159,7 @@ final class NewOrderCommands {
             footer = {
                 "  tally order buy 100 ABC at 10.05 --post-only",
                 "  tally order buy 100 ABC at market",
+                "  tally order buy 2 GOLD at 2400 --preview",
                 "  tally order buy 1000 ABC at 10 display 100 gtc id big-1",
                 "  tally order buy 100 ABC peg mid offset -1",
                 "  tally order buy 100 ABC when 9.50 offset 2",
@@ -157,6 +202,60 @@ final class NewOrderCommands {
         @Override
         protected int run() {
             return enter();
+        }
+    }
+
+    @Command(
+            name = "close",
+            description = {
+                "Closes a position in a future or a perpetual: [QUANTITY] SYMBOL, then terms as for any order.",
+                "It sends a reduce-only order for the whole position, at the market unless you say otherwise."
+                        + " With a limit, what does not trade at once is cancelled."
+            },
+            footer = {
+                "  tally order close GOLD",
+                "  tally order close 1 GOLD at 2395",
+                "  tally order close GOLD stop 2300 gtc"
+            })
+    static final class Close extends Entering {
+        @Override
+        protected int run() {
+            List<String> words = new ArrayList<>(said());
+            boolean hasQuantity =
+                    words.size() > 1 && words.get(0).matches("[0-9.]+") && OrderTerm.of(words.get(1)) == null;
+            Tradable instrument = directory().instrument(words.get(hasQuantity ? 1 : 0));
+            BigDecimal position = position(instrument);
+            if (!hasQuantity) {
+                BigDecimal most = BigDecimal.valueOf(instrument.maxQty(), instrument.qtyDecimals());
+                BigDecimal least = BigDecimal.valueOf(instrument.minQty(), instrument.qtyDecimals());
+                if (position.abs().compareTo(most) > 0) {
+                    warn("the position is " + position.toPlainString() + ", and one order closes at most "
+                            + most.toPlainString());
+                }
+                // The exchange cuts it to the position, so the rest of a position below the smallest order closes too.
+                words.add(0, position.abs().min(most).max(least).toPlainString());
+            }
+            words.addAll(2, OrderPhrase.closingTerms(words.subList(2, words.size()), options()));
+            words.add(0, position.signum() > 0 ? "sell" : "buy");
+            return enter(new OrderPhrase(words, options()));
+        }
+
+        private BigDecimal position(Tradable instrument) {
+            int accountId = account().id();
+            LedgerView ledger = desk().ledger(session -> LedgerListing.ofAccount(session, accountId));
+            ClearedInstrument cleared = ledger.instrument(instrument.id());
+            if (cleared == null || !cleared.isDerivative()) {
+                throw new CommandFailure(
+                        RejectReason.UNSUPPORTED,
+                        instrument.symbol() + " is no future or perpetual, so it has no position to close.");
+            }
+            Position position = ledger.position(accountId, instrument.id());
+            if (position == null || position.quantity().signum() == 0) {
+                throw new CommandFailure(
+                        RejectReason.NOT_REDUCING,
+                        "The account " + account().label() + " has no position in " + instrument.symbol() + ".");
+            }
+            return position.quantity();
         }
     }
 }

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
             NewOrderCommands.Buy.class,
             NewOrderCommands.Sell.class,
             NewOrderCommands.New.class,
+            NewOrderCommands.Close.class,
             QuoteCommand.class,
             LiveOrderCommands.Replace.class,
             LiveOrderCommands.Reduce.class,

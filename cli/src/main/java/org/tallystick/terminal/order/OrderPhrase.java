@@ -1,11 +1,14 @@
 package org.tallystick.terminal.order;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
@@ -43,6 +46,7 @@ final class OrderPhrase {
     private static final String STOP_LOSS_LIMIT = "stop-loss-limit";
     private static final String STOP_LOSS_TRAIL = "stop-loss-trail";
     private static final String LINK = "link";
+    private static final String REDUCE_ONLY = "reduce-only";
     private static final List<String> TYPES =
             List.of(MARKET, "market-to-limit", "trail", "peg", "when", "when-above", "when-below");
     private static final List<String> TRIGGERS = List.of(STOP, "when", "when-above", "when-below");
@@ -100,6 +104,49 @@ final class OrderPhrase {
         return symbol;
     }
 
+    Side side() {
+        return first.side;
+    }
+
+    String quantity() {
+        return first.quantity;
+    }
+
+    /** The limit of the first order, or null. */
+    String limit() {
+        return first.terms.get(AT);
+    }
+
+    /** The price that the first order waits for, or null. */
+    String trigger() {
+        return among(first, TRIGGERS).stream().map(first.terms::get).findFirst().orElse(null);
+    }
+
+    boolean isReduceOnly() {
+        return has(REDUCE_ONLY);
+    }
+
+    /**
+     * The terms that make an order of these words and options close a position. Without a price it is a market order. With
+     * only a limit it is immediate or cancel, because a reduce-only order cannot rest.
+     */
+    static List<String> closingTerms(List<String> words, Map<String, String> options) {
+        Set<String> said = new HashSet<>(options.keySet());
+        words.stream()
+                .map(word -> OrderTerm.of(word.startsWith("@") ? AT : word))
+                .filter(Objects::nonNull)
+                .forEach(term -> said.add(term.toString()));
+        List<String> terms = new ArrayList<>(said.contains(REDUCE_ONLY) ? List.of() : List.of(REDUCE_ONLY));
+        if (Stream.of(TYPES, TRIGGERS).flatMap(List::stream).noneMatch(said::contains)) {
+            if (!said.contains(AT)) {
+                terms.add(MARKET);
+            } else if (TIMES.stream().noneMatch(said::contains)) {
+                terms.add("ioc");
+            }
+        }
+        return terms;
+    }
+
     private boolean has(String term) {
         return first.terms.containsKey(term);
     }
@@ -116,7 +163,7 @@ final class OrderPhrase {
                 .map(word -> OrderTerm.of(word).field())
                 .filter(Objects::nonNull)
                 .mapToInt(FieldDefinition::rules)
-                .reduce(isBracketOfVersion3() ? 3 : 2, Math::max);
+                .reduce(isBracketOfVersion3() || isReduceOnly() ? 3 : 2, Math::max);
     }
 
     /** Whether it asks to prevent self-trades within its account. */
@@ -227,8 +274,10 @@ final class OrderPhrase {
         if (leg.terms.containsKey(MIN_QTY)) {
             order.atLeast(Amounts.quantity(instrument, leg.terms.get(MIN_QTY)));
         }
-        if (leg.terms.containsKey(SHORT)) {
-            order.flags(ExchangeCommands.SHORT_SALE);
+        int flags = (leg.terms.containsKey(SHORT) ? ExchangeCommands.SHORT_SALE : 0)
+                | (leg.terms.containsKey(REDUCE_ONLY) ? ExchangeCommands.REDUCE_ONLY : 0);
+        if (flags != 0) {
+            order.flags(flags);
         }
         leg.terms.forEach((term, value) -> write(term, value, order, instrument, nowNs));
     }
@@ -250,7 +299,7 @@ final class OrderPhrase {
                 order.timeInForce(Wording.value(TimeInForce.class, "time in force", term));
             case "until" -> order.goodTill(expiry(value, nowNs));
             case "id" -> order.text(value);
-            case MIN_QTY, SHORT, TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL -> order;
+            case MIN_QTY, SHORT, REDUCE_ONLY, TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL -> order;
             default -> {
                 FieldDefinition field = OrderTerm.of(term).field();
                 yield order.set(field, valueOf(field, value, instrument, nowNs));

@@ -32,6 +32,7 @@ public final class OrderTerm {
                     "Added to the price of a peg or dark order: ticks (-2) or a price step (-0.02)."),
             plain(DataDictionary.field("displayQty")),
             special("post-only", null, "Refused if it would trade at once."),
+            special("reduce-only", null, "Cut to the opposite position of a derivative. Not for orders that can rest."),
             special("short", null, "Mark a sale as short."),
             special("day", null, "Until the instrument closes; the default."),
             special("gtc", null, "Good till cancelled."),

@@ -79,7 +79,7 @@ final class QuoteCommand extends DeskCommand {
         }
     }
 
-    /** What became of a side; the refusal is null unless it is the first that a limit, a block or a collar refused. */
+    /** What became of a side; the refusal is null unless it is the first that was refused with figures. */
     private record Answer(
             Sent sent, long orderId, long clOrdId, boolean isKept, RejectReason reason, RefusalNews refusal) {
         boolean stands() {
@@ -188,7 +188,7 @@ final class QuoteCommand extends DeskCommand {
         return new Sent(instrument, side, quantity, price, 2 * index + (side == Side.BUY ? 0 : 1));
     }
 
-    private static List<Answer> answers(List<Sent> sides, MassQuoteReportDecoder report) {
+    private List<Answer> answers(List<Sent> sides, MassQuoteReportDecoder report) {
         List<Answer> answers = new ArrayList<>();
         boolean isRefusalTold = false;
         for (MassQuoteReportDecoder.SidesDecoder side : report.sides()) {
@@ -201,7 +201,9 @@ final class QuoteCommand extends DeskCommand {
                     side.clOrdId(),
                     side.clOrdId() != report.quoteId() + sent.idOffset,
                     side.reason(),
-                    hasRefusal ? RefusalNews.of(Refusal.of(report.refusal()), sent.instrument.priceDecimals()) : null));
+                    hasRefusal
+                            ? RefusalNews.of(directory(), Refusal.of(report.refusal()), sent.instrument.id())
+                            : null));
         }
         return answers;
     }

@@ -1,20 +1,17 @@
 package org.tallystick.terminal.reference;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.tallystick.client.market.AccountPosition;
-import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.TextTable;
+import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.money.BalancesCommand;
+import org.tallystick.terminal.money.PositionsCommand;
+import org.tallystick.terminal.money.StatementCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,15 +19,15 @@ import picocli.CommandLine.Parameters;
 /** {@code tally account}. */
 @Command(
         name = "account",
-        description = "Adds and lists accounts, and shows their positions.",
-        subcommands = {AccountCommand.Add.class, AccountCommand.ListAll.class, AccountCommand.ShowPositions.class})
+        description = "Adds and lists accounts, and shows their money and positions.",
+        subcommands = {
+            AccountCommand.Add.class,
+            AccountCommand.ListAll.class,
+            BalancesCommand.class,
+            PositionsCommand.class,
+            StatementCommand.class
+        })
 public final class AccountCommand extends CommandGroup {
-    private static JsonFields json(DeskDirectory.FirmAccount account, String participant) {
-        return new JsonFields()
-                .put("accountId", account.id())
-                .put("participant", participant)
-                .put("account", account.name());
-    }
 
     @Command(
             name = "add",
@@ -66,29 +63,8 @@ public final class AccountCommand extends CommandGroup {
                         RejectReason.DUPLICATE_ID, owner.name() + " has an account " + label + " already.");
             }
             return isJson()
-                    ? print(json(new DeskDirectory.FirmAccount(id, owner.id(), name), owner.name()))
+                    ? print(AboutAccounts.json(new DeskDirectory.FirmAccount(id, owner.id(), name), owner.name()))
                     : print("added the account " + label + " of " + owner.name());
-        }
-    }
-
-    @Command
-    abstract static class AboutAccounts extends DeskCommand {
-        final Map<Integer, String> owners = new HashMap<>();
-
-        @Option(names = "--participant", paramLabel = "PARTICIPANT", description = "Only its accounts.")
-        private String ownerName;
-
-        final List<DeskDirectory.FirmAccount> accounts() {
-            return orNone(() -> {
-                int ownerId = ownerName == null
-                        ? 0
-                        : directory().participant(ownerName).id();
-                List<DeskDirectory.FirmAccount> all = directory().accounts();
-                directory().participants().forEach(firm -> owners.put(firm.id(), firm.name()));
-                return all.stream()
-                        .filter(account -> ownerId == 0 || account.participantId() == ownerId)
-                        .toList();
-            });
         }
     }
 
@@ -102,64 +78,11 @@ public final class AccountCommand extends CommandGroup {
             List<DeskDirectory.FirmAccount> all = accounts();
             if (isJson()) {
                 return print(new JsonFields()
-                        .put(
-                                "accounts",
-                                all.stream()
-                                        .map(each -> json(each, owners.get(each.participantId())))
-                                        .toList()));
+                        .put("accounts", all.stream().map(this::json).toList()));
             }
             TextTable table = new TextTable("number", "participant", "account");
-            all.forEach(each -> table.row(Integer.toString(each.id()), owners.get(each.participantId()), each.label()));
+            all.forEach(each -> table.row(Integer.toString(each.id()), owner(each), each.label()));
             return print(table, "no accounts", "participant", "account");
-        }
-    }
-
-    @Command(
-            name = "positions",
-            description = {
-                "Shows positions and profit.",
-                "They come from all trades of the event stream, by average cost. What is open is valued at the last trade price."
-            },
-            footer = "  tally account positions --as ALICE")
-    static final class ShowPositions extends AboutAccounts {
-        @Override
-        protected int run() {
-            List<DeskDirectory.FirmAccount> accounts = accounts();
-            List<JsonFields> rows = new ArrayList<>();
-            TextTable table = new TextTable("account", "symbol", "position", "average", "realized", "unrealized");
-            try (MarketFeed feed = new MarketFeed()) {
-                if (!accounts.isEmpty()) {
-                    desk().read(feed, err());
-                }
-                for (DeskDirectory.FirmAccount account : accounts) {
-                    String owner = owners.get(account.participantId());
-                    for (AccountPosition it : feed.positions().of(account.id())) {
-                        rows.add(json(account, owner)
-                                .put("symbol", it.book().symbol())
-                                .put("quantity", it.quantity())
-                                .put("averagePrice", it.averagePrice())
-                                .put("realizedProfit", it.realizedProfit())
-                                .put("unrealizedProfit", it.unrealizedProfit()));
-                        int decimals = it.book().priceDecimals();
-                        table.row(
-                                account.name().equals(owner) ? owner : owner + "/" + account.label(),
-                                it.book().symbol(),
-                                it.quantity().toPlainString(),
-                                rounded(it.averagePrice(), decimals + 2),
-                                rounded(it.realizedProfit(), Math.max(2, decimals)),
-                                rounded(it.unrealizedProfit(), Math.max(2, decimals)));
-                    }
-                }
-            }
-            return isJson()
-                    ? print(new JsonFields().put("positions", rows))
-                    : print(table, "no positions", "account", "symbol");
-        }
-
-        private static String rounded(BigDecimal value, int decimals) {
-            return value == null
-                    ? "-"
-                    : value.setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
         }
     }
 }

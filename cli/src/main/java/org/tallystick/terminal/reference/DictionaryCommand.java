@@ -26,6 +26,9 @@ public final class DictionaryCommand extends DeskCommand {
     /** The label of an account of any participant. */
     public static final String ANY_ACCOUNT = "OWNER/ACCOUNT";
 
+    /** The label of an instrument or an asset. */
+    public static final String ANY_SYMBOL = "SYMBOL|ASSET";
+
     private static final int BEFORE_OTHER_OPTIONS = -2;
 
     private final CommandDefinition definition;
@@ -73,9 +76,7 @@ public final class DictionaryCommand extends DeskCommand {
                 KeyRole.of(definition.roles()).stream().map(KeyRole::toString).collect(Collectors.joining(" or "));
         spec.usageMessage().description(definition.description() + ".", "A key needs the role " + roles + ".");
         for (CommandParameter parameter : definition.parameters()) {
-            String label = parameter.kind() == FieldKind.ACCOUNT
-                    ? ANY_ACCOUNT
-                    : parameter.terminal().toUpperCase(Locale.ROOT).replace('-', '_');
+            String label = label(parameter);
             List<String> words = Wording.words(parameter);
             String help = parameter.description().replace("%", "%%")
                     + (words.isEmpty() ? "" : ": " + String.join(", ", words)) + ".";
@@ -102,6 +103,15 @@ public final class DictionaryCommand extends DeskCommand {
         return spec;
     }
 
+    private String label(CommandParameter parameter) {
+        if (parameter.kind() == FieldKind.ACCOUNT) {
+            return ANY_ACCOUNT;
+        }
+        return OperatorRequest.takesAnySymbol(definition, parameter)
+                ? ANY_SYMBOL
+                : parameter.terminal().toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
     @Override
     protected int run() {
         OperatorRequest request = new OperatorRequest(definition);
@@ -111,14 +121,21 @@ public final class DictionaryCommand extends DeskCommand {
         List<String> parts = new ArrayList<>();
         for (CommandParameter parameter : definition.parameters()) {
             String value = request.understood(parameter);
-            json.put(parameter.kind() == FieldKind.INSTRUMENT ? "symbol" : parameter.http(), value);
+            json.put(parameter.kind() == FieldKind.INSTRUMENT ? parameter.terminal() : parameter.http(), value);
             if (value == null) {
                 parts.add("no " + parameter.terminal());
             } else {
                 parts.add(parameter.terminal() + " " + (parameter.words().isEmpty() ? value : Wording.word(value)));
             }
         }
-        return isJson() ? print(json) : print(parts.isEmpty() ? "done" : "done: " + String.join(", ", parts));
+        if (isJson()) {
+            return print(
+                    definition.first(FieldKind.AMOUNT) == null
+                            ? json
+                            : json.put("alreadyBooked", request.isRepeated()));
+        }
+        String result = request.isRepeated() ? "already booked" : "done";
+        return print(parts.isEmpty() ? result : result + ": " + String.join(", ", parts));
     }
 
     /** A group that only the dictionary names. */

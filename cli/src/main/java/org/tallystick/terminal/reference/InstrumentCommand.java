@@ -1,11 +1,17 @@
 package org.tallystick.terminal.reference;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -20,6 +26,7 @@ import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,7 +48,7 @@ import picocli.CommandLine.Parameters;
             OverrideCommands.Step.class
         })
 public final class InstrumentCommand extends CommandGroup {
-    private static JsonFields json(Tradable instrument) {
+    private static JsonFields json(Tradable instrument, ClearedInstrument cleared) {
         return new JsonFields()
                 .put("instrumentId", instrument.id())
                 .put("symbol", instrument.symbol())
@@ -54,19 +61,22 @@ public final class InstrumentCommand extends CommandGroup {
                 .put("lot", instrument.quantityText(instrument.lotSize()))
                 .put("minQuantity", instrument.quantityText(instrument.minQty()))
                 .put("maxQuantity", instrument.quantityText(instrument.maxQty()))
-                .put("lastPrice", Amounts.priceOrNull(instrument, instrument.lastPrice()));
+                .put("lastPrice", Amounts.priceOrNull(instrument, instrument.lastPrice()))
+                .optional("clearing", ClearingView.json(cleared));
     }
 
     @Command(
             name = "add",
             description = {
                 "Adds an instrument, and opens it for trading.",
-                "Prices have the decimals of the tick, and quantities those of the lot. None of this can be changed later."
+                "Prices have the decimals of the tick, and quantities those of the lot. With --quote, its trades move money. None of this can be changed later."
             },
             footer = {
                 "  tally instrument add ABC",
                 "  tally instrument add ABC --protect --reference 10.00 --calendar equities",
-                "  tally instrument add BTC-USD --tick 0.50 --lot 0.0001 --phase pre-open"
+                "  tally instrument add BTC-USD --tick 0.50 --lot 0.0001 --phase pre-open",
+                "  tally instrument add ETH-USD --base ETH --quote USD --taker-fee 0.25",
+                "  tally instrument add GOLD --future --quote USD --margin 10/5 --mark 2400"
             })
     static final class Add extends DeskCommand {
         private static final long MOST_UNITS = 1_000_000_000;
@@ -113,6 +123,9 @@ public final class InstrumentCommand extends CommandGroup {
                 description = "A loaded calendar, which sets its phases.")
         private String calendar;
 
+        @Mixin
+        private ClearingOptions clearing;
+
         @Override
         protected boolean givesGenesis() {
             return true;
@@ -122,6 +135,7 @@ public final class InstrumentCommand extends CommandGroup {
         protected int run() {
             checkName("symbol", symbol);
             checkText("--description", description, MessageLimits.MAX_DESCRIPTION_LENGTH);
+            clearing.check(isSpread);
             TradingPhase phase = firstPhase();
             int priceDecimals = decimals(tickText);
             int qtyDecimals = decimals(lotText);
@@ -151,30 +165,44 @@ public final class InstrumentCommand extends CommandGroup {
                     phase,
                     ExchangeCommands.ABSENT);
             checkControls(planned.apply(0));
-            int id = directory()
-                    .add(
-                            "instrument",
-                            directory()::instruments,
-                            Tradable::id,
-                            each -> each.symbol().equals(symbol),
-                            free -> desk().session()
-                                    .defineInstrument(
-                                            free,
-                                            symbol,
-                                            description,
-                                            kind,
-                                            priceDecimals,
-                                            tick,
-                                            qtyDecimals,
-                                            lot,
-                                            min,
-                                            max));
+            ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned.apply(0)) : null;
+            int id = directory().addInstrument(symbol, free -> define(planned.apply(free), terms));
             if (id == 0) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID,
-                        symbol + " exists already. See 'tally instrument show " + symbol + "'.");
+                        directory().assets().stream()
+                                        .anyMatch(each -> each.symbol().equals(symbol))
+                                ? symbol + " is an asset, and no instrument may have its symbol."
+                                : symbol + " exists already. See 'tally instrument show " + symbol + "'.");
             }
             return open(planned.apply(id));
+        }
+
+        private long define(Tradable it, ClearingTerms terms) {
+            ExchangeSession session = desk().session();
+            return terms == null
+                    ? session.defineInstrument(
+                            it.id(),
+                            symbol,
+                            description,
+                            it.kind(),
+                            it.priceDecimals(),
+                            it.tickSize(),
+                            it.qtyDecimals(),
+                            it.lotSize(),
+                            it.minQty(),
+                            it.maxQty())
+                    : session.defineClearedInstrument(
+                            it.id(),
+                            symbol,
+                            description,
+                            it.priceDecimals(),
+                            it.tickSize(),
+                            it.qtyDecimals(),
+                            it.lotSize(),
+                            it.minQty(),
+                            it.maxQty(),
+                            terms);
         }
 
         private TradingPhase firstPhase() {
@@ -194,7 +222,7 @@ public final class InstrumentCommand extends CommandGroup {
                         Amounts.price(planned, reference) > 0 || isSpread,
                         "--reference " + reference + ": expected a price above 0");
             }
-            if (protects || calendar != null) {
+            if (protects || calendar != null || clearing.isCleared()) {
                 desk().requireRules(OperatorRequest.CONTROL_RULES);
             }
         }
@@ -213,15 +241,33 @@ public final class InstrumentCommand extends CommandGroup {
             } else if (added.phase() != TradingPhase.CLOSED) {
                 PhaseCommand.set(desk(), added, added.phase());
             }
+            if (clearing.mark() != null) {
+                new OperatorRequest("MarkRequest", added)
+                        .set("price", clearing.mark())
+                        .send(
+                                desk(),
+                                symbol + " was added, and takes no orders until 'tally money mark' gives it a mark.");
+            }
+            return tell(added);
+        }
+
+        private int tell(Tradable added) {
+            ClearedInstrument cleared =
+                    clearing.isCleared() ? directory().cleared().get(added.id()) : null;
             Tradable now = calendar == null ? added : directory().instrument(symbol);
             ProtectionView view = ProtectionView.of(desk(), now);
             if (isJson()) {
-                return print(view.addTo(json(now)));
+                return print(view.addTo(json(now, cleared)));
             }
             print("added " + symbol + ": tick " + now.priceText(now.tickSize()) + ", lot "
                     + now.quantityText(now.lotSize()) + ", phase " + Wording.word(now.phase()));
-            if (protects || calendar != null) {
-                view.addTo(new TextTable("", "")).lines("").stream().skip(1).forEach(line -> say("  %s", line));
+            TextTable terms = new TextTable("", "");
+            if (cleared != null) {
+                new ClearingView(cleared).addTo(terms.row("kind", new ClearingView(cleared).kind()));
+            }
+            view.addTo(terms).lines("").stream().skip(1).forEach(line -> say("  %s", line));
+            if (clearing.isDerivative() && clearing.mark() == null) {
+                warn(symbol + " takes no orders until it has a mark: tally money mark " + symbol + " PRICE");
             }
             if (!protects) {
                 warn(symbol + " is unprotected: no collar, no price bands. See 'tally instrument protect --help'.");
@@ -250,26 +296,46 @@ public final class InstrumentCommand extends CommandGroup {
         @Override
         protected int run() {
             List<Tradable> all = orNone(() -> directory().instruments());
+            Map<Integer, ClearedInstrument> cleared =
+                    all.isEmpty() ? Map.of() : directory().cleared();
             if (isJson()) {
                 return print(new JsonFields()
                         .put(
                                 "instruments",
-                                all.stream().map(InstrumentCommand::json).toList()));
+                                all.stream()
+                                        .map(each -> json(each, cleared.get(each.id())))
+                                        .toList()));
             }
-            TextTable table = new TextTable("symbol", "phase", "last", "tick", "lot");
-            all.forEach(each -> table.row(
-                    each.symbol(),
-                    Wording.word(each.phase()),
-                    each.priceText(each.lastPrice()),
-                    each.priceText(each.tickSize()),
-                    each.quantityText(each.lotSize())));
-            return print(table, "no instruments; add one with 'tally instrument add ABC'", "symbol", "phase");
+            TextTable table = new TextTable(Stream.concat(
+                            Stream.of("symbol", "phase", "last", "tick", "lot"),
+                            cleared.isEmpty() ? Stream.empty() : ClearingView.HEADINGS.stream())
+                    .toArray(String[]::new));
+            for (Tradable each : all) {
+                List<String> cells = new ArrayList<>(List.of(
+                        each.symbol(),
+                        Wording.word(each.phase()),
+                        each.priceText(each.lastPrice()),
+                        each.priceText(each.tickSize()),
+                        each.quantityText(each.lotSize())));
+                if (!cleared.isEmpty()) {
+                    cells.addAll(ClearingView.cells(cleared.get(each.id())));
+                }
+                table.row(cells.toArray());
+            }
+            return print(
+                    table,
+                    "no instruments; add one with 'tally instrument add ABC'",
+                    "symbol",
+                    "phase",
+                    "kind",
+                    "asset");
         }
     }
 
     @Command(
             name = "show",
-            description = "Shows an instrument, its protection, its next phase, and what an uncross would do.",
+            description =
+                    "Shows an instrument, its clearing, its protection, its next phase, and what an uncross would do.",
             footer = "  tally instrument show ABC")
     static final class Show extends DeskCommand {
         @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
@@ -281,15 +347,17 @@ public final class InstrumentCommand extends CommandGroup {
             Inbox.Indication auction = Inbox.Indication.of(
                     desk().ask(() -> desk().session().indicative(it.id())).first(AuctionIndicativeDecoder::new));
             ProtectionView view = ProtectionView.of(desk(), it);
+            ClearedInstrument cleared = directory().cleared().get(it.id());
             if (isJson()) {
-                return print(view.addTo(json(it).put("indicative", auction == null ? null : auction.json(it))));
+                return print(
+                        view.addTo(json(it, cleared).put("indicative", auction == null ? null : auction.json(it))));
             }
             TextTable table = new TextTable("symbol", symbol);
             if (!it.description().isEmpty()) {
                 table.row("description", it.description());
             }
             table.row("number", Integer.toString(it.id()))
-                    .row("kind", Wording.word(it.kind()))
+                    .row("kind", cleared == null ? Wording.word(it.kind()) : new ClearingView(cleared).kind())
                     .row("phase", Wording.word(it.phase()))
                     .row("tick", it.priceText(it.tickSize()))
                     .row("lot", it.quantityText(it.lotSize()))
@@ -297,6 +365,9 @@ public final class InstrumentCommand extends CommandGroup {
                     .row("last price", it.priceText(it.lastPrice()));
             if (auction != null && auction.volume() > 0) {
                 table.row("indicative", auction.text(it));
+            }
+            if (cleared != null) {
+                new ClearingView(cleared).addTo(table);
             }
             if (!view.isProtected()) {
                 table.row("protection", "none");

@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.schema.CommandDefinition;
@@ -17,30 +19,33 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.ReasonFacts;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 
 /** An operator command as it was typed. Words and numbers are checked at once, names and amounts when it is sent. */
-final class OperatorRequest {
+public final class OperatorRequest {
     /** The version of the rules that brought limits, protection and schedules. */
     static final int CONTROL_RULES = 3;
 
     private final OperatorCommand command;
     private final Map<CommandParameter, String> namesAndAmounts = new HashMap<>();
     private Tradable instrument;
+    private Asset asset;
     private String ownerName;
+    private boolean isRepeated;
 
     OperatorRequest(CommandDefinition definition) {
         command = new OperatorCommand(definition);
     }
 
-    OperatorRequest(String message) {
+    public OperatorRequest(String message) {
         this(DataDictionary.operatorCommand(message));
     }
 
     /** A request about an instrument that was already looked up. */
-    OperatorRequest(String message, Tradable instrument) {
+    public OperatorRequest(String message, Tradable instrument) {
         this(message);
         this.instrument = instrument;
         command.set("instrumentId", instrument.id());
@@ -55,7 +60,7 @@ final class OperatorRequest {
         return this;
     }
 
-    OperatorRequest set(String field, String typed) {
+    public OperatorRequest set(String field, String typed) {
         return set(command.definition().parameter(field), typed);
     }
 
@@ -64,7 +69,8 @@ final class OperatorRequest {
         if (typed != null) {
             switch (parameter.kind()) {
                 case INSTRUMENT, PARTICIPANT, ACCOUNT -> namesAndAmounts.put(parameter, typed);
-                case PRICE, QUANTITY -> namesAndAmounts.put(parameter, Amounts.number(parameter.terminal(), typed));
+                case PRICE, QUANTITY, AMOUNT ->
+                    namesAndAmounts.put(parameter, Amounts.number(parameter.terminal(), typed));
                 case ENUM ->
                     command.set(parameter, Wording.valueName(Wording.words(parameter), parameter.terminal(), typed));
                 default -> command.set(parameter, typed);
@@ -74,7 +80,7 @@ final class OperatorRequest {
     }
 
     /** Sends it and waits. A refusal ends the command, with {@code lead} before its reason. */
-    void send(TerminalSession desk, String lead) {
+    public void send(TerminalSession desk, String lead) {
         if (command.definition().rules() >= CONTROL_RULES) {
             desk.requireRules(command.definition().rules());
         }
@@ -89,7 +95,32 @@ final class OperatorRequest {
         }
         long firstSeq = desk.eventSeq() + 1;
         RequestOutcome answer = desk.request(() -> desk.session().command(command), () -> findOut(firstSeq));
-        check(instrument == null ? facts : facts.of(instrument), command.definition(), answer, lead);
+        isRepeated =
+                answer.status() == RequestOutcome.Status.REPEATED || answer.reason() == RejectReason.DUPLICATE_REQUEST;
+        if (!isRepeated) {
+            checkWithBound(instrument == null ? facts : facts.of(instrument), answer, lead);
+        }
+    }
+
+    /** Whether the exchange had booked it before, under the same reference. */
+    boolean isRepeated() {
+        return isRepeated;
+    }
+
+    private void checkWithBound(ReasonFacts facts, RequestOutcome answer, String lead) {
+        long units = answer.badFieldBound();
+        String bound = null;
+        if (units != OperatorCommand.ABSENT) {
+            bound = asset == null
+                    ? instrument.priceText(units)
+                    : asset.amount(units).toPlainString();
+            facts.with("event.badFieldBound", asset == null ? bound : bound + " " + asset.symbol());
+        }
+        try {
+            check(facts, command.definition(), answer, lead);
+        } catch (CommandFailure e) {
+            throw bound == null ? e : e.bounded(answer.badField(), bound);
+        }
     }
 
     /** Ends the command if the exchange refused it, with the cause and the field that is to blame. */
@@ -120,19 +151,19 @@ final class OperatorRequest {
                 && command.definition()
                         .terminal()
                         .matches("instrument (phase|end-auction|halt|resume|protect|reference|schedule|step)");
-        return isShown ? "instrument show " + instrument.symbol() : "watch --topic all --once --from-seq " + firstSeq;
+        return isShown
+                ? "instrument show " + instrument.symbol()
+                : "watch --topic " + (asset == null ? "all" : "money") + " --once --from-seq " + firstSeq;
     }
 
     private long lookUp(TerminalSession desk, CommandParameter parameter, String typed) {
-        if (parameter.isAmount() && instrument == null) {
+        if (parameter.isAmount() && instrument == null && asset == null) {
             throw new IllegalArgumentException(
                     "The " + parameter.terminal() + " needs --symbol, which gives its decimals");
         }
         return switch (parameter.kind()) {
-            case INSTRUMENT -> {
-                instrument = desk.directory().instrument(typed);
-                yield instrument.id();
-            }
+            case INSTRUMENT -> lookUpSymbol(desk.directory(), parameter, typed);
+            case AMOUNT -> Amounts.money(asset, typed);
             case PARTICIPANT -> desk.directory().participant(typed).id();
             case ACCOUNT -> desk.directory().anyAccount(typed).id();
             case PRICE -> Amounts.price(instrument, typed);
@@ -140,11 +171,46 @@ final class OperatorRequest {
         };
     }
 
+    /** Whether a parameter takes an asset as well as an instrument: it names a pool. */
+    static boolean takesAnySymbol(CommandDefinition definition, CommandParameter parameter) {
+        return parameter.kind() == FieldKind.INSTRUMENT
+                && !isAsset(parameter)
+                && definition.first(FieldKind.AMOUNT) != null;
+    }
+
+    static boolean isAsset(CommandParameter parameter) {
+        return "assetId".equals(parameter.wire().name());
+    }
+
+    private int lookUpSymbol(DeskDirectory directory, CommandParameter parameter, String symbol) {
+        boolean isPool = takesAnySymbol(command.definition(), parameter);
+        if (isAsset(parameter)
+                || isPool
+                        && directory.assets().stream()
+                                .anyMatch(each -> each.symbol().equals(symbol))) {
+            asset = directory.asset(symbol);
+            return asset.id();
+        }
+        instrument = directory.instrument(symbol);
+        if (isPool) {
+            ClearedInstrument cleared = directory.cleared(instrument.id());
+            if (cleared == null) {
+                throw new CommandFailure(RejectReason.UNSUPPORTED, symbol + " is not cleared, so it has no pool.");
+            }
+            asset = cleared.quote();
+        }
+        return instrument.id();
+    }
+
     /** A value as it was sent; null where it was left out. */
     String understood(CommandParameter parameter) {
         long number = command.number(parameter);
         if (parameter.isAmount() && number != OperatorCommand.ABSENT) {
-            return parameter.kind() == FieldKind.PRICE ? instrument.priceText(number) : instrument.quantityText(number);
+            return switch (parameter.kind()) {
+                case PRICE -> instrument.priceText(number);
+                case AMOUNT -> asset.amount(number).toPlainString();
+                default -> instrument.quantityText(number);
+            };
         }
         return namesAndAmounts.getOrDefault(parameter, command.text(parameter));
     }

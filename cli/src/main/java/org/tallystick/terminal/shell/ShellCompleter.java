@@ -9,6 +9,7 @@ import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
+import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -19,6 +20,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.StepAction;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.ReportFormatter;
@@ -83,7 +85,7 @@ final class ShellCompleter implements Completer {
         String label = next.paramLabel();
         int as = arguments.indexOf("--as");
         return values(
-                label.equals("WORDS") ? labelInOrder(words, command.name().endsWith("new")) : label,
+                label.equals("WORDS") ? labelInOrder(words, command.name()) : label,
                 as >= 0 && as + 1 < arguments.size() ? arguments.subList(as, as + 2) : List.of(),
                 word);
     }
@@ -112,8 +114,12 @@ final class ShellCompleter implements Completer {
                 .orElse(null);
     }
 
-    private static String labelInOrder(List<String> words, boolean hasSide) {
-        int place = (int) words.stream().filter(word -> !word.equals("short")).count() + (hasSide ? 0 : 1);
+    private static String labelInOrder(List<String> words, String command) {
+        boolean lacksQuantity =
+                command.endsWith("close") && (words.isEmpty() || !words.get(0).matches("[0-9.]+"));
+        int place = (int) words.stream().filter(word -> !word.equals("short")).count()
+                + (command.endsWith("new") ? 0 : 1)
+                + (lacksQuantity ? 1 : 0);
         List<String> head = List.of("SIDE", "QUANTITY", "SYMBOL");
         if (place < head.size()) {
             return head.get(place);
@@ -124,12 +130,12 @@ final class ShellCompleter implements Completer {
 
     private List<Candidate> values(String label, List<String> options, String word) {
         return switch (label) {
-            case "SYMBOL" ->
+            case "SYMBOL" -> ask(options, desk -> plain(symbols(desk).toList()));
+            case "ASSET" -> ask(options, desk -> plain(assets(desk).toList()));
+            case DictionaryCommand.ANY_SYMBOL ->
                 ask(
                         options,
-                        desk -> plain(desk.directory().instruments().stream()
-                                .map(Tradable::symbol)
-                                .toList()));
+                        desk -> plain(Stream.concat(symbols(desk), assets(desk)).toList()));
             case "PARTICIPANT" ->
                 ask(
                         options,
@@ -156,6 +162,8 @@ final class ShellCompleter implements Completer {
             case "PHASE" -> plain(Wording.words(TradingPhase.class));
             case "LIMIT" -> plain(Wording.words(LimitKind.class));
             case "ACTION" -> plain(Wording.words(StepAction.class));
+            case "KIND" -> plain(Wording.words(TransferKind.class));
+            case "WHAT" -> plain(List.of("index", "mark"));
             case "TOPIC" -> plain(Wording.words(Topic.class));
             case "TO" -> plain(Wording.words(PegType.class));
             case "CONDITION" -> plain(List.of("at", "above", "below"));
@@ -163,6 +171,14 @@ final class ShellCompleter implements Completer {
             case "CHANGES" -> plain(List.of("at", "qty", "open", "stop", "id"));
             default -> List.of();
         };
+    }
+
+    private static Stream<String> symbols(TerminalSession desk) {
+        return desk.directory().instruments().stream().map(Tradable::symbol);
+    }
+
+    private static Stream<String> assets(TerminalSession desk) {
+        return desk.directory().assets().stream().map(Asset::symbol);
     }
 
     /** A key press waits only a moment for an exchange that is gone. */

@@ -59,7 +59,7 @@ final class TradingShell implements AutoCloseable {
 
     /** Commands of {@code order} that need not name it. */
     static final List<String> SHORT =
-            List.of("buy", "sell", "quote", "replace", "reduce", "cancel", "mass-cancel", "status", "open");
+            List.of("buy", "sell", "close", "quote", "replace", "reduce", "cancel", "mass-cancel", "status", "open");
 
     static final List<String> FIRST_WORDS = Stream.of(COMMANDS, SHORT, List.of("as", "help", "exit", "quit"))
             .flatMap(List::stream)
@@ -75,7 +75,8 @@ final class TradingShell implements AutoCloseable {
             open                         status 17                    mass-cancel ABC
             book ABC                     watch                        alert add|list|cancel
             instrument add|list|show     participant add|list
-            account add|list|positions   keys ...
+            account add|list|balances|positions|statement
+            close GOLD                   money assets|books|feed      keys ...
             instrument protections       participant limits           calendar check|load|show
             %s
             as ALICE                     act for another participant from now on

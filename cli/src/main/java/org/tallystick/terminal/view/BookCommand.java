@@ -121,6 +121,7 @@ public final class BookCommand extends DeskCommand {
         return BookPicture.of(
                 instrument,
                 feed.book(symbol),
+                feed.ledger().instrument(instrument.id()),
                 levels,
                 this::isOwn,
                 trades.stream().limit(lastTrades).toList());

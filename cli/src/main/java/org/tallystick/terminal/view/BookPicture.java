@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
@@ -19,7 +20,7 @@ import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
 
-/** What a participant sees of a book at one moment. Levels begin with the best, trades with the newest. The last three may be null. */
+/** What a participant sees of a book at one moment. Levels begin with the best, trades with the newest. The last five may be null. */
 record BookPicture(
         Tradable instrument,
         TradingPhase phase,
@@ -32,7 +33,9 @@ record BookPicture(
         List<Long> ownOutside,
         Range bands,
         Range collar,
-        NextPhase next) {
+        NextPhase next,
+        BigDecimal mark,
+        BigDecimal index) {
     /** A level: what it displays, and the participant's orders with all that they have open. */
     record Rung(long price, BigInteger quantity, int orders, BigInteger own, List<Long> ownOrders) {}
 
@@ -57,8 +60,14 @@ record BookPicture(
         }
     }
 
+    /** {@code cleared} is null for an instrument without money. */
     static BookPicture of(
-            Tradable instrument, ReplicaBook book, int depth, IntPredicate isOwnAccount, Collection<Print> trades) {
+            Tradable instrument,
+            ReplicaBook book,
+            ClearedInstrument cleared,
+            int depth,
+            IntPredicate isOwnAccount,
+            Collection<Print> trades) {
         return new BookPicture(
                 instrument,
                 book.phase(),
@@ -74,7 +83,9 @@ record BookPicture(
                         .toList(),
                 Range.of(book.lowerBand(), book.upperBand()),
                 Range.of(book.lowerCollar(), book.upperCollar()),
-                book.nextPhase());
+                book.nextPhase(),
+                cleared == null ? null : cleared.mark(),
+                cleared == null ? null : cleared.index());
     }
 
     private static List<Rung> rungs(ReplicaLevel best, int depth, IntPredicate isOwnAccount) {
@@ -120,6 +131,8 @@ record BookPicture(
                 .put(
                         "ownOrdersOutside",
                         ownOutside.stream().map(ReportFormatter::number).toList())
+                .optional("mark", mark)
+                .optional("index", index)
                 .optional("bands", json(bands))
                 .optional("collar", json(collar))
                 .optional("nextPhase", JsonFields.of(next));

@@ -148,11 +148,20 @@ final class Ladder {
                 + instrument.priceText(book.lastPrice()) + "  volume " + book.quantityText(book.volume());
     }
 
-    /** The next phase, the bands and the collar; empty without any of them. */
+    /** Mark, index, the next phase, the bands and the collar; empty without any of them. */
     private String protection(long nowNs) {
-        return Stream.of(nextPhase(book.next(), nowNs), range("bands", book.bands()), range("collar", book.collar()))
+        return Stream.of(
+                        price("mark", book.mark()),
+                        price("index", book.index()),
+                        nextPhase(book.next(), nowNs),
+                        range("bands", book.bands()),
+                        range("collar", book.collar()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("  "));
+    }
+
+    private static String price(String name, BigDecimal price) {
+        return price == null ? null : name + " " + price.toPlainString();
     }
 
     private String range(String name, BookPicture.Range range) {

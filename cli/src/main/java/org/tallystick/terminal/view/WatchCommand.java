@@ -10,10 +10,12 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.agrona.DirectBuffer;
 import org.tallystick.archive.dump.DumpFilter;
 import org.tallystick.archive.dump.DumpFormat;
 import org.tallystick.archive.dump.EventTail;
 import org.tallystick.archive.dump.RowOutput;
+import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
@@ -25,6 +27,8 @@ import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.terminal.console.ExitCodes;
@@ -44,7 +48,7 @@ import picocli.CommandLine.Option;
         name = "watch",
         description = {
             "Follows your reports, or the event stream by topic.",
-            "Reports are those of all your sessions, alerts included. Events read as in 'tally log tail'.",
+            "Reports are those of all your sessions, alerts and close-outs included. Events read as in 'tally log tail'.",
             "When a node is lost it goes on with another, without a gap or a duplicate."
         },
         footer = {
@@ -58,7 +62,7 @@ public final class WatchCommand extends DeskCommand {
             paramLabel = "TOPIC",
             split = ",",
             description =
-                    "Events instead of reports: orders, trades, books, accounts, sessions, instruments, controls, blocks or all.")
+                    "Events instead of reports: orders, trades, books, accounts, sessions, instruments, controls, blocks, money or all.")
     private List<String> topics = new ArrayList<>();
 
     @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only what concerns this instrument.")
@@ -109,7 +113,7 @@ public final class WatchCommand extends DeskCommand {
     private void watchReports() {
         try (MarketFeed feed = new MarketFeed()) {
             Reports reports = new Reports(feed);
-            feed.dropCopy().subscribe(desk().participant(), reports);
+            feed.tap(reports).dropCopy().subscribe(desk().participant(), reports);
             feed.connect(desk().exchange().eventStreamConfig());
             follow(feed::poll, feed::seq, () -> reports.count >= limit);
         }
@@ -145,8 +149,9 @@ public final class WatchCommand extends DeskCommand {
         }
     }
 
-    private final class Reports implements DropCopyListener {
+    private final class Reports implements DropCopyListener, EventHandler {
         private final MarketFeed feed;
+        private final int ownId = directory().self().id();
         private long count;
 
         Reports(MarketFeed feed) {
@@ -171,6 +176,21 @@ public final class WatchCommand extends DeskCommand {
                 // In a pipe a report is one line, for grep.
                 String text = Wording.clock(feed.timeNs()) + " " + line.get();
                 sayAll(Wording.isTerminal() ? Wording.wrapped(text) : List.of(text));
+            }
+        }
+
+        /** A close-out is no trade, so no report tells it. */
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+            if (templateId == ClosedOutDecoder.TEMPLATE_ID) {
+                ClosedOutDecoder event =
+                        new ClosedOutDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+                if (isWanted(event.instrumentId())
+                        && feed.names().account(event.accountId()).participantId() == ownId) {
+                    directory().learn(feed, event.instrumentId(), event.accountId());
+                    CloseOutNews news = CloseOutNews.of(directory(), event);
+                    tell("CLOSE_OUT", news::line, json -> json.put("closeOut", news.json()));
+                }
             }
         }
 
@@ -207,12 +227,8 @@ public final class WatchCommand extends DeskCommand {
                         : reject.origClOrdId() > 0
                                 ? "cl=" + reject.origClOrdId()
                                 : "id=" + reject.origClOrdText().replaceAll("[^ -~]", "?");
-                Refusal details = Refusal.of(reject.refusal());
-                RefusalNews refusal = details == null
-                        ? null
-                        : new RefusalNews(
-                                details,
-                                feed.market().book(reject.instrumentId()).priceDecimals());
+                directory().learn(feed, reject.instrumentId());
+                RefusalNews refusal = RefusalNews.of(directory(), Refusal.of(reject.refusal()), reject.instrumentId());
                 tell(
                         reject.responseTo() + "_REJECTED",
                         () -> "order " + order + ": " + Wording.word(reject.responseTo()) + " rejected ("

@@ -48,6 +48,8 @@ final class LadderTest {
                 List.of(9L),
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 
@@ -67,7 +69,9 @@ final class LadderTest {
                 List.of(),
                 new BookPicture.Range(9_50, 10_50),
                 null,
-                next);
+                next,
+                null,
+                null);
         return new Ladder(book, nowNs, 80, false).screen(24, 100, STATUS).get(1).toString();
     }
 

@@ -1,0 +1,113 @@
+package org.tallystick.terminal.money;
+
+import java.math.BigDecimal;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.Balance;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.clearing.LedgerListing;
+import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.clearing.Position;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.TextTable;
+import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.DeskDirectory;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.TerminalSession;
+import picocli.CommandLine.Command;
+
+/** {@code tally money books}. */
+@Command(
+        name = "books",
+        description = {
+            "Shows where the money of each asset is, and the positions of the house.",
+            "It is for operators, auditors and consumers. While the market trades, the rows need not be of one moment."
+        },
+        footer = "  tally money books")
+final class BooksCommand extends DeskCommand {
+    private static final List<DeskDirectory.FirmRole> READERS =
+            List.of(DeskDirectory.FirmRole.OPERATOR, DeskDirectory.FirmRole.AUDITOR, DeskDirectory.FirmRole.CONSUMER);
+
+    @Override
+    protected int run() {
+        desk().requireRules(TerminalSession.CLEARING_RULES);
+        if (READERS.stream().noneMatch(directory().self()::has)) {
+            throw new CommandFailure(
+                    RejectReason.NOT_AUTHORIZED,
+                    "Only operators, auditors and consumers see the books. " + desk().participant()
+                            + " sees its own money with 'tally account balances'.");
+        }
+        LedgerView ledger = desk().ledger(LedgerListing::ofAll);
+        TextTable assetTable = new TextTable("asset", "accounts", "on hold", "fees", "common pool", "pools", "total");
+        Map<Asset, List<Balance>> byAsset = ledger.balances().stream().collect(Collectors.groupingBy(Balance::asset));
+        List<JsonFields> assets = ledger.assets().stream()
+                .map(asset -> addAsset(assetTable, asset, byAsset.getOrDefault(asset, List.of())))
+                .toList();
+        TextTable derivativeTable =
+                new TextTable("derivative", "asset", "mark", "pool", "house position", "house unsettled");
+        List<JsonFields> derivatives = ledger.instruments().stream()
+                .filter(each -> each.isDerivative() && !each.isExpired())
+                .map(each -> addDerivative(derivativeTable, each, ledger.position(Contract.HOUSE, each.id())))
+                .toList();
+        if (isJson()) {
+            return print(new JsonFields().put("assets", assets).put("derivatives", derivatives));
+        }
+        print(assetTable, "no assets", "asset");
+        if (!derivatives.isEmpty()) {
+            say("");
+            sayAll(derivativeTable.lines("derivative", "asset"));
+        }
+        return ExitCodes.DONE;
+    }
+
+    private static JsonFields addAsset(TextTable table, Asset asset, List<Balance> balances) {
+        Map<LedgerAccount, BigDecimal> sums = new EnumMap<>(LedgerAccount.class);
+        BigDecimal zero = asset.amount(0);
+        for (Balance each : balances) {
+            sums.merge(each.kind(), each.balance(), BigDecimal::add);
+        }
+        BigDecimal accounts = sums.getOrDefault(LedgerAccount.CASH, zero);
+        BigDecimal hold = balances.stream().map(Balance::hold).reduce(zero, BigDecimal::add);
+        BigDecimal fees = sums.getOrDefault(LedgerAccount.FEES, zero);
+        BigDecimal commonPool = sums.getOrDefault(LedgerAccount.COMMON_POOL, zero);
+        BigDecimal pools = sums.getOrDefault(LedgerAccount.POOL, zero);
+        BigDecimal total = sums.values().stream().reduce(zero, BigDecimal::add);
+        table.row(asset.symbol(), accounts, hold, fees, commonPool, pools, total);
+        return new JsonFields()
+                .put("asset", asset.symbol())
+                .put("accounts", accounts)
+                .put("hold", hold)
+                .put("fees", fees)
+                .put("commonPool", commonPool)
+                .put("pools", pools)
+                .put("total", total);
+    }
+
+    private static JsonFields addDerivative(TextTable table, ClearedInstrument instrument, Position house) {
+        BigDecimal quantity = house == null ? instrument.quantity(new ExactNumber()) : house.quantity();
+        BigDecimal unsettled = house == null ? instrument.quote().amount(0) : house.unsettled();
+        table.row(
+                instrument.symbol(),
+                instrument.quote().symbol(),
+                Amounts.text(instrument.mark()),
+                instrument.pool(),
+                quantity,
+                unsettled);
+        return new JsonFields()
+                .put("symbol", instrument.symbol())
+                .put("asset", instrument.quote().symbol())
+                .put("mark", instrument.mark())
+                .put("pool", instrument.pool())
+                .put("housePosition", quantity)
+                .put("houseUnsettled", unsettled);
+    }
+}

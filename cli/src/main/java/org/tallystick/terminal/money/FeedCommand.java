@@ -1,0 +1,227 @@
+package org.tallystick.terminal.money;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.TerminalSession;
+import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.reference.OperatorRequest;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tally money feed}. */
+@Command(
+        name = "feed",
+        description = {
+            "Sends index prices or marks from a file or a pipe, as the lines arrive.",
+            "A line is SYMBOL,PRICE, or a price alone with --symbol. A bad line is named and passed over,"
+                    + " and makes the exit code 1. A key needs the role money."
+        },
+        footer = {
+            "  tally money feed prices.csv",
+            "  tally money feed - --symbol BTC-PERP --round --funding-every 8h",
+            "  tally money feed prices.csv --set mark,index"
+        })
+final class FeedCommand extends DeskCommand {
+    private static final String STANDARD_INPUT = "-";
+    private static final String MARK = "mark";
+    private static final String INDEX = "index";
+
+    /** After these, no later line can succeed. */
+    private static final List<RejectReason> FINAL_REFUSALS =
+            List.of(RejectReason.NOT_AUTHORIZED, RejectReason.MISSING_ROLE, RejectReason.KEY_REVOKED);
+
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "Default: standard input, which is also -.")
+    private String file = STANDARD_INPUT;
+
+    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "The instrument of lines that name none.")
+    private String symbol;
+
+    @Option(
+            names = "--set",
+            paramLabel = "WHAT",
+            split = ",",
+            description = "index, mark, or both with a comma; default: index.")
+    private List<String> targets = List.of(INDEX);
+
+    @Option(names = "--round", description = "Take the nearest tick for a price that is off the tick.")
+    private boolean rounds;
+
+    @Option(
+            names = "--funding-every",
+            paramLabel = "INTERVAL",
+            description =
+                    "Start computed funding of the perpetuals that were fed, at each multiple of this time since 1970 in UTC.")
+    private Duration fundingInterval;
+
+    private final Map<String, Tradable> instruments = new HashMap<>();
+    private final Set<Tradable> perpetuals = new LinkedHashSet<>();
+    private long sent;
+    private long rounded;
+    private long badLines;
+    private long fundings;
+    private long refusedFundings;
+    private long lastLine;
+
+    @Override
+    protected int run() throws IOException {
+        targets.forEach(each -> Wording.valueName(List.of(INDEX, MARK), "price to set", each));
+        check(!STANDARD_INPUT.equals(file) || !isInShell(), "A shell reads standard input itself: name a file");
+        check(fundingInterval == null || fundingInterval.toSeconds() > 0, "--funding-every: expected 1s or more");
+        Path path = STANDARD_INPUT.equals(file) ? null : Path.of(file);
+        if (path != null && (!Files.isReadable(path) || Files.isDirectory(path))) {
+            throw new IOException(file + ": no file that can be read");
+        }
+        desk().requireRules(TerminalSession.CLEARING_RULES);
+        if (symbol != null) {
+            instrument(symbol);
+        }
+        try (PriceLines lines = path == null
+                ? new PriceLines(() -> System.in, true)
+                : new PriceLines(() -> Files.newInputStream(path), !Files.isRegularFile(path))) {
+            feed(lines);
+        } catch (CommandFailure e) {
+            warn("the feed ends " + (lastLine == 0 ? "before its first line" : "after line " + lastLine));
+            return end(e);
+        }
+        return end(
+                badLines + refusedFundings == 0
+                        ? null
+                        : new CommandFailure(RejectReason.BAD_VALUE, "Not everything was taken: see the lines above."));
+    }
+
+    private void feed(PriceLines lines) throws IOException {
+        long period = fundingPeriod();
+        while (!lines.isOver()) {
+            PriceLines.Line line = lines.poll();
+            if (line != null) {
+                take(line);
+                lastLine = line.number();
+            }
+            if (fundingPeriod() > period) {
+                period = fundingPeriod();
+                perpetuals.forEach(this::fund);
+            }
+            desk().idle(line == null ? 0 : 1);
+        }
+    }
+
+    /** Periods follow the clock and not the start, so that a feed that is started again keeps the times. */
+    private long fundingPeriod() {
+        return fundingInterval == null ? 0 : System.currentTimeMillis() / fundingInterval.toMillis();
+    }
+
+    private void take(PriceLines.Line line) {
+        String problem = line.problem();
+        if (problem == null && line.symbol() == null && symbol == null) {
+            problem = "It names no instrument: write SYMBOL,PRICE, or give --symbol.";
+        }
+        if (problem == null) {
+            problem = refusalOf(() -> send(instrument(line.symbol() == null ? symbol : line.symbol()), line.price()));
+        }
+        if (problem != null) {
+            badLines++;
+            warn("line " + line.number() + ": " + problem);
+        }
+    }
+
+    private Tradable instrument(String name) {
+        return instruments.computeIfAbsent(name, directory()::instrument);
+    }
+
+    /** The mark comes first, because an index needs one. */
+    private void send(Tradable instrument, BigDecimal price) {
+        BigDecimal tick = BigDecimal.valueOf(instrument.tickSize(), instrument.priceDecimals());
+        BigDecimal onTick =
+                rounds ? price.divide(tick, 0, RoundingMode.HALF_EVEN).multiply(tick) : price;
+        if (isSet(MARK)) {
+            request("MarkRequest", instrument, onTick, "The mark is unchanged.");
+        }
+        if (isSet(INDEX) && (!isSet(MARK) || isPerpetual(instrument))) {
+            request(
+                    "IndexRequest",
+                    instrument,
+                    onTick,
+                    isSet(MARK) ? "Only the mark was set." : "The index is unchanged.");
+        }
+        if (isPerpetual(instrument)) {
+            perpetuals.add(instrument);
+        }
+        sent++;
+        rounded += onTick.compareTo(price) == 0 ? 0 : 1;
+    }
+
+    private boolean isSet(String target) {
+        return targets.stream().anyMatch(target::equalsIgnoreCase);
+    }
+
+    private boolean isPerpetual(Tradable instrument) {
+        return directory().cleared(instrument.id()).terms().kind() == ClearingKind.PERPETUAL;
+    }
+
+    private void request(String message, Tradable instrument, BigDecimal price, String lead) {
+        new OperatorRequest(message, instrument)
+                .set("price", price.toPlainString())
+                .send(desk(), lead);
+    }
+
+    private void fund(Tradable perpetual) {
+        String problem = refusalOf(() -> new OperatorRequest("FundingRequest", perpetual)
+                .send(desk(), "No funding of " + perpetual.symbol() + " this time."));
+        if (problem == null) {
+            fundings++;
+        } else {
+            refusedFundings++;
+            warn(problem);
+        }
+    }
+
+    /** Why a request was refused, or null. What ends the feed is thrown. */
+    private static String refusalOf(Runnable request) {
+        try {
+            request.run();
+            return null;
+        } catch (CommandFailure e) {
+            if (Stream.of(RejectReason.values()).noneMatch(e::is)
+                    || FINAL_REFUSALS.stream().anyMatch(e::is)) {
+                throw e;
+            }
+            return e.getMessage().replace('\n', ' ');
+        }
+    }
+
+    private int end(CommandFailure failure) {
+        JsonFields summary = new JsonFields()
+                .put("sent", sent)
+                .put("rounded", rounded)
+                .put("badLines", badLines)
+                .put("fundings", fundings)
+                .put("refusedFundings", refusedFundings);
+        if (!isJson()) {
+            print(Wording.count(sent, "price") + " sent" + (rounds ? ", " + rounded + " rounded" : "") + ", "
+                    + Wording.count(badLines, "bad line")
+                    + (fundingInterval == null ? "" : ", " + Wording.count(fundings, "funding")));
+        }
+        if (failure != null) {
+            return fail(summary, failure);
+        }
+        return isJson() ? print(summary) : ExitCodes.DONE;
+    }
+}

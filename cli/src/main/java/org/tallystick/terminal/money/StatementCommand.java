@@ -1,0 +1,265 @@
+package org.tallystick.terminal.money;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.client.clearing.StatementEntry;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.CsvText;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.terminal.console.EngineTimeConverter;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.TextTable;
+import org.tallystick.terminal.desk.AboutAccounts;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskDirectory;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.TerminalSession;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code tally account statement}. */
+@Command(
+        name = "statement",
+        description = {
+            "Lists the movements of money in accounts, oldest first.",
+            "It reads the event stream, so a key needs the role view."
+        },
+        footer = {
+            "  tally account statement --as ALICE",
+            "  tally account statement --asset USD --kind fee,rebate --last 10",
+            "  tally account statement --from 2030-01-01T00:00:00Z --csv"
+        })
+public final class StatementCommand extends AboutAccounts {
+    private static final int USUAL_ROWS = 100;
+    private static final int MOST_ROWS = 100_000;
+    private static final String CSV_HEADER =
+            "seq,time,participant,account,asset,kind,amount,balance,cash,symbol,cause_id,other_account";
+
+    @Option(names = "--asset", paramLabel = "ASSET", description = "Only this asset.")
+    private String assetSymbol;
+
+    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only what this instrument caused.")
+    private String symbol;
+
+    @Option(
+            names = "--kind",
+            paramLabel = "KIND",
+            split = ",",
+            description =
+                    "Only these: deposit, withdrawal, transfer, trade, fee, rebate, bust, settlement, funding, close-out,"
+                            + " hold or release. Default: all but the last two, which leave the balance as it is.")
+    private List<String> kindWords = new ArrayList<>();
+
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            converter = EngineTimeConverter.class,
+            description = "Only from this time on.")
+    private long fromNs = Long.MIN_VALUE;
+
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            converter = EngineTimeConverter.class,
+            description = "Only before this time.")
+    private long toNs = Long.MAX_VALUE;
+
+    @Option(names = "--last", paramLabel = "N", description = "Only the newest rows; default: 100, and all with --csv.")
+    private Integer last;
+
+    @Option(names = "--csv", description = "Write CSV.")
+    private boolean isCsv;
+
+    private final Map<Integer, DeskDirectory.FirmAccount> accounts = new HashMap<>();
+    private final Map<List<Integer>, BigDecimal> holds = new HashMap<>();
+    private final Deque<Row> newest = new ArrayDeque<>();
+    private Predicate<StatementEntry> isWanted;
+    private long earlierRows;
+
+    /** An entry with the account's balance after it. The names are null where it has no instrument or other account. */
+    private record Row(
+            StatementEntry entry,
+            DeskDirectory.FirmAccount account,
+            BigDecimal balance,
+            String symbol,
+            String otherAccount) {
+        String causeId() {
+            return entry.causeId() == Long.MIN_VALUE ? null : Long.toString(entry.causeId());
+        }
+
+        String cause() {
+            String cause = switch (entry.kind()) {
+                case HOLD, RELEASE -> "order ";
+                case TRADE, FEE, REBATE, BUST -> "trade ";
+                default -> "reference ";
+            };
+            return Stream.of(
+                            symbol,
+                            otherAccount == null
+                                    ? null
+                                    : (entry.amount().signum() < 0 ? "to " : "from ") + otherAccount,
+                            causeId() == null ? null : cause + causeId())
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining(", "));
+        }
+    }
+
+    @Override
+    protected int run() {
+        check(!isCsv || !isJson(), "--csv and --json do not go together");
+        check(
+                last == null || last > 0 && last <= MOST_ROWS,
+                "--last " + last + ": expected 1 to " + MOST_ROWS + "; --csv writes all rows");
+        List<TransferKind> kinds = kindWords.stream()
+                .map(word -> Wording.value(TransferKind.class, "kind", word))
+                .toList();
+        accounts().forEach(account -> accounts.put(account.id(), account));
+        desk().requireRules(TerminalSession.CLEARING_RULES);
+        int assetId = assetSymbol == null ? 0 : directory().asset(assetSymbol).id();
+        int instrumentId = symbol == null ? 0 : directory().instrument(symbol).id();
+        isWanted = entry -> (kinds.isEmpty() ? !entry.isHold() : kinds.contains(entry.kind()))
+                && (assetId == 0 || entry.asset().id() == assetId)
+                && (instrumentId == 0 || entry.instrumentId() == instrumentId)
+                && entry.timeNs() >= fromNs
+                && entry.timeNs() < toNs;
+        if (isCsv) {
+            out().println(CSV_HEADER);
+        }
+        readEvents();
+        if (isCsv) {
+            sayAll(newest.stream().map(this::csv).toList());
+            return ExitCodes.DONE;
+        }
+        return isJson()
+                ? print(new JsonFields()
+                        .put("entries", newest.stream().map(this::json).toList())
+                        .put("earlierEntries", earlierRows))
+                : printTable();
+    }
+
+    private void readEvents() {
+        TransferBookedDecoder transfer = new TransferBookedDecoder();
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        try (MarketFeed feed = new MarketFeed()) {
+            feed.tap((seq, topic, templateId, buffer, offset, length) -> {
+                if (templateId == TransferBookedDecoder.TEMPLATE_ID) {
+                    transfer.wrapAndApplyHeader(buffer, offset, header);
+                    StatementEntry.of(transfer, feed.ledger().asset(transfer.assetId()), seq, feed.timeNs()).stream()
+                            .filter(entry -> accounts.containsKey(entry.accountId()))
+                            .forEach(entry -> take(entry, feed.names()));
+                }
+            });
+            desk().read(feed, err());
+        } catch (CommandFailure e) {
+            throw e.is(RejectReason.MISSING_ROLE)
+                    ? new CommandFailure(
+                            RejectReason.MISSING_ROLE,
+                            "A statement comes from the event stream, and this key lacks the role view. 'tally account balances' needs no role.")
+                    : e;
+        }
+    }
+
+    private void take(StatementEntry entry, Names names) {
+        BigDecimal hold = holds.merge(
+                List.of(entry.accountId(), entry.asset().id()),
+                entry.isHold() ? entry.amount().negate() : BigDecimal.ZERO,
+                BigDecimal::add);
+        if (!isWanted.test(entry)) {
+            return;
+        }
+        Row row = new Row(
+                entry,
+                accounts.get(entry.accountId()),
+                entry.cash().add(hold),
+                entry.instrumentId() == 0
+                        ? null
+                        : names.instrument(entry.instrumentId()).text(),
+                entry.otherAccountId() == 0
+                        ? null
+                        : new DeskDirectory.FirmAccount(
+                                        entry.otherAccountId(), 0, names.accountName(entry.otherAccountId()))
+                                .label());
+        if (isCsv && last == null) {
+            out().println(csv(row));
+            return;
+        }
+        newest.add(row);
+        if (newest.size() > Objects.requireNonNullElse(last, USUAL_ROWS)) {
+            newest.remove();
+            earlierRows++;
+        }
+    }
+
+    private int printTable() {
+        TextTable table = new TextTable("time", "account", "asset", "kind", "amount", "balance", "cause");
+        for (Row row : newest) {
+            StatementEntry entry = row.entry;
+            table.row(
+                    Instant.ofEpochSecond(Math.floorDiv(entry.timeNs(), TimeUnit.SECONDS.toNanos(1))),
+                    label(row.account),
+                    entry.asset().symbol(),
+                    Wording.word(entry.kind()),
+                    entry.amount(),
+                    row.balance,
+                    row.cause());
+        }
+        if (earlierRows > 0 && last == null) {
+            warn(Wording.count(earlierRows, "earlier row") + " left out; see --last and --csv");
+        }
+        return print(table, "no movements", "time", "account", "asset", "kind", "cause");
+    }
+
+    private JsonFields json(Row row) {
+        StatementEntry entry = row.entry;
+        return json(row.account)
+                .put("seq", entry.seq())
+                .put("time", EngineTime.text(entry.timeNs()))
+                .put("asset", entry.asset().symbol())
+                .put("kind", entry.kind())
+                .put("amount", entry.amount())
+                .put("balance", row.balance)
+                .put("cash", entry.cash())
+                .put("symbol", row.symbol)
+                .put("causeId", row.causeId())
+                .put("otherAccount", row.otherAccount);
+    }
+
+    private String csv(Row row) {
+        StatementEntry entry = row.entry;
+        return String.join(
+                ",",
+                Long.toString(entry.seq()),
+                EngineTime.text(entry.timeNs()),
+                field(owner(row.account)),
+                field(row.account.name()),
+                field(entry.asset().symbol()),
+                entry.kind().name(),
+                entry.amount().toPlainString(),
+                row.balance.toPlainString(),
+                entry.cash().toPlainString(),
+                field(row.symbol),
+                Objects.requireNonNullElse(row.causeId(), ""),
+                field(row.otherAccount));
+    }
+
+    private static String field(String text) {
+        return text == null ? "" : CsvText.field(text);
+    }
+}
