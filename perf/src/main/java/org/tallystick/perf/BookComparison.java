@@ -37,6 +37,7 @@ final class BookComparison {
     private final int count;
     private final int rounds;
     private final boolean isProtected;
+    private final List<Contender> contenders;
     private final List<Subject> subjects;
 
     /** What can be compared. */
@@ -44,9 +45,14 @@ final class BookComparison {
         BOOK("book", "our book"),
         MARKET("market", "our market"),
         ENGINE("engine", "the whole engine"),
-        PEER("exchange-core", "exchange-core's book");
+        PEER("exchange-core", "exchange-core's book"),
+        CLEARED_MARKET("cleared-market", "our market with cleared spot"),
+        CLEARED_ENGINE("cleared-engine", "the whole engine with cleared spot");
 
-        static final List<Contender> ALL = List.of(values());
+        static final List<Contender> ALL = List.of(BOOK, MARKET, ENGINE, PEER);
+
+        /** Those that tell what clearing costs. Their orders are of many accounts. */
+        static final List<Contender> CLEARING = List.of(MARKET, CLEARED_MARKET, ENGINE, CLEARED_ENGINE);
         /** Those that tell what the depth of a book costs. */
         static final List<Contender> BOOKS = List.of(BOOK, MARKET, PEER);
         /** Those that have several instruments. */
@@ -58,6 +64,11 @@ final class BookComparison {
         Contender(String label, String title) {
             this.label = label;
             this.title = title;
+        }
+
+        /** The one that its ratio is to. */
+        private Contender base() {
+            return this == CLEARED_MARKET ? MARKET : this == CLEARED_ENGINE ? ENGINE : PEER;
         }
     }
 
@@ -89,6 +100,7 @@ final class BookComparison {
             List<Contender> contenders,
             boolean isProtected) {
         this.isProtected = isProtected;
+        this.contenders = contenders;
         this.name = name;
         this.instruments = instruments;
         this.operations = operations;
@@ -102,25 +114,34 @@ final class BookComparison {
     private Supplier<BenchedBook> factory(Contender contender) {
         return switch (contender) {
             case BOOK -> () -> new OurBook(instruments.get(0).tickSize());
-            case MARKET -> this::market;
-            case ENGINE -> {
-                WholeEngine.CommandTape tape = new WholeEngine.CommandTape(instruments, operations, isProtected);
+            case MARKET, CLEARED_MARKET -> () -> market(contender);
+            case ENGINE, CLEARED_ENGINE -> {
+                WholeEngine.CommandTape tape =
+                        new WholeEngine.CommandTape(instruments, operations, isProtected, funding(contender));
                 yield () -> new WholeEngine(tape);
             }
             case PEER -> ExchangeCoreBook::new;
         };
     }
 
-    private MarketBook market() {
+    private BenchFunding funding(Contender contender) {
+        if (!contenders.equals(Contender.CLEARING)) {
+            return BenchFunding.ONE_ACCOUNT;
+        }
+        return contender.base() == Contender.PEER ? BenchFunding.MANY_ACCOUNTS : BenchFunding.CLEARED;
+    }
+
+    private MarketBook market(Contender contender) {
         InstrumentSpec each = instruments.get(0);
-        return new MarketBook(instruments.count(), each.tickSize(), each.lotSize());
+        return new MarketBook(instruments.count(), each.tickSize(), each.lotSize(), funding(contender));
     }
 
     /** Measures, notes the figures, and returns them with whether all made the same trades in the same order. */
     ObjectNode run(BenchNotes notes) {
         List<Subject> order = new ArrayList<>(subjects);
         // Series come behind a profile, which has warmed the code up.
-        int warmUpRounds = isOnProfile() ? Math.min(WARM_UP_ROUNDS, rounds) : 1;
+        int warmUpRounds =
+                isOnProfile() || contenders.equals(Contender.CLEARING) ? Math.min(WARM_UP_ROUNDS, rounds) : 1;
         for (int i = -warmUpRounds; i < rounds; i++) {
             measure(order, i);
             Collections.reverse(order);
@@ -147,7 +168,7 @@ final class BookComparison {
 
     /** Series leave somebody out, and have no figures whose names targets are for. */
     private boolean isOnProfile() {
-        return subjects.size() == Contender.ALL.size();
+        return contenders.equals(Contender.ALL);
     }
 
     private void note(BenchNotes notes, Subject subject, ObjectNode details) {
@@ -158,7 +179,7 @@ final class BookComparison {
         List<Double> ratios = ratios(subject);
         double ratio = Spread.of(ratios).median();
         if (!ratios.isEmpty() && subject.contender != Contender.PEER) {
-            details.put(label + "_ratio", EngineBenchmark.decimal(ratio));
+            details.put(label.replace('-', '_') + "_ratio", EngineBenchmark.decimal(ratio));
         }
         if (isOnProfile()) {
             if (subject.contender != Contender.PEER) {
@@ -170,6 +191,9 @@ final class BookComparison {
                 notes.figure("heap that a command takes, whole engine, " + name, "bytes")
                         .add(cost.bytes());
             }
+        }
+        if (subject.contender.base() != Contender.PEER) {
+            ratios.forEach(notes.figure(title + " to the same without, " + name, "ratio")::add);
         }
         cost.cpuNs.forEach(notes.figure("an operation of " + title + ", " + name, "ns")::add);
         subject.details
@@ -199,10 +223,10 @@ final class BookComparison {
                 times.getValueAtPercentile(99.9));
     }
 
-    /** How many times as fast as the peer a subject was in each round; empty without the peer. */
+    /** How many times as fast as its base a subject was in each round; empty without the base. */
     private List<Double> ratios(Subject subject) {
         return subjects.stream()
-                .filter(peer -> peer.contender == Contender.PEER)
+                .filter(peer -> peer.contender == subject.contender.base())
                 .flatMap(peer ->
                         IntStream.range(0, rounds).mapToObj(i -> peer.cost.cpuNs.get(i) / subject.cost.cpuNs.get(i)))
                 .toList();
@@ -244,7 +268,7 @@ final class BookComparison {
     }
 
     private int resting() {
-        MarketBook last = market();
+        MarketBook last = market(Contender.MARKET);
         last.apply(operations, 0, operations.count());
         return last.exchange.openOrders();
     }

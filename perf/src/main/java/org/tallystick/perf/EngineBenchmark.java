@@ -24,7 +24,8 @@ public record EngineBenchmark(
         int operations,
         int rounds,
         long seed,
-        boolean isProtected)
+        boolean isProtected,
+        boolean isCleared)
         implements Benchmark {
     /** With it, both series have as many orders in all: one in a single book, the other in many. */
     private static final int RESTING_IN_EACH = 1_000;
@@ -39,7 +40,7 @@ public record EngineBenchmark(
             int operations,
             int rounds,
             long seed) {
-        this(profiles, resting, instruments, operations, rounds, seed, false);
+        this(profiles, resting, instruments, operations, rounds, seed, false, false);
     }
 
     @Override
@@ -78,14 +79,37 @@ public record EngineBenchmark(
             String name = size == 1 ? "%d instrument" : "%,d instruments";
             byInstruments.set("" + size, series(name, size, size, RESTING_IN_EACH, Contender.MARKETS, notes));
         }
+        ObjectNode cleared = details.putObject("cleared");
+        if (isCleared) {
+            compareClearing(cleared, notes, listener);
+        }
         List<String> doubts = new ArrayList<>();
-        for (ObjectNode group : List.of(byProfile, byResting, byInstruments)) {
+        for (ObjectNode group : List.of(byProfile, byResting, byInstruments, cleared)) {
             group.properties().stream()
                     .filter(each -> !each.getValue().path("same_trades").asBoolean())
                     .forEach(each -> doubts.add(each.getKey() + ": the books made different trades"));
         }
         details.put("same_trades", doubts.isEmpty());
         notes.doubt(doubts);
+    }
+
+    /** It comes last, so that the code of the other rows is compiled without having seen money. */
+    private void compareClearing(ObjectNode byProfile, BenchNotes notes, Listener listener) {
+        notes.remark(
+                "a cleared row's ratio is to the row above it; both have %,d accounts", BenchFunding.CLEARED.accounts);
+        for (FlowProfile profile : profiles) {
+            listener.onProgress("clearing", "profiles", byProfile.size(), profiles.size());
+            FlowGenerator flow = new FlowGenerator(profile, Long.MAX_VALUE, seed);
+            byProfile.set(
+                    profile.label(),
+                    compare(
+                            profile.label() + ", many accounts",
+                            flow,
+                            StreamMaker.resting(profile),
+                            rounds,
+                            Contender.CLEARING,
+                            notes));
+        }
     }
 
     private ObjectNode series(

@@ -1,6 +1,7 @@
 package org.tallystick.perf;
 
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -11,11 +12,13 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.market.Clearing;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.market.MarketEvents;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
+import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.risk.AccountOwners;
 
 /**
@@ -33,27 +36,37 @@ final class MarketBook implements BenchedBook, AccountOwners {
     final Exchange exchange = new Exchange(orders, INDEX_SEED, tape);
     private final NewOrder[] bySide = NewOrder.bySide();
     private final OrderChange change = new OrderChange();
+    private final BenchFunding funding;
 
     MarketBook(long tickSize, long lotSize) {
         this(1, tickSize, lotSize);
     }
 
-    /** Lists equal instruments with the numbers from 1. */
     MarketBook(int instruments, long tickSize, long lotSize) {
+        this(instruments, tickSize, lotSize, BenchFunding.ONE_ACCOUNT);
+    }
+
+    /** Lists equal instruments with the numbers from 1. */
+    MarketBook(int instruments, long tickSize, long lotSize, BenchFunding funding) {
+        this.funding = funding;
         exchange.begin(
                 0,
                 ClockMode.FLOW,
-                instruments,
+                instruments + 2,
                 MessageLimits.MAX_OPEN_ORDERS,
                 MessageLimits.MAX_FILLS_PER_COMMAND,
                 MessageLimits.MAX_WORK_PER_STEP);
         exchange.follow(MessageLimits.MAX_RULES_VERSION, this);
+        ClearingTerms terms = funding == BenchFunding.CLEARED ? BenchFunding.terms(instruments) : null;
+        if (terms != null) {
+            fund(terms.baseAssetId(), "BASE", 0);
+            fund(terms.quoteAssetId(), "QUOTE", 2);
+        }
         for (int i = 1; i <= instruments; i++) {
-            define(i, tickSize, lotSize);
+            define(i, tickSize, lotSize, terms);
         }
         for (NewOrder newOrder : bySide) {
             newOrder.sessionId = SESSION;
-            newOrder.accountId = ACCOUNT;
         }
         change.sessionId = SESSION;
         change.accountId = ACCOUNT;
@@ -64,8 +77,18 @@ final class MarketBook implements BenchedBook, AccountOwners {
         instrument(1);
     }
 
-    private void define(int instrument, long tickSize, long lotSize) {
-        RejectReason reason = exchange.defineInstrument(new InstrumentDefinition(
+    private void fund(int assetId, String symbol, int decimals) {
+        Clearing clearing = exchange.clearing();
+        clearing.defineAsset(assetId, symbol, decimals);
+        for (int account = 1; account <= funding.accounts; account++) {
+            clearing.payments()
+                    .deposit(clearing.ledger().assets().get(assetId), account, BenchFunding.DEPOSIT, NewOrder.ABSENT);
+        }
+    }
+
+    /** The terms are null for an instrument without clearing. */
+    private void define(int instrument, long tickSize, long lotSize, ClearingTerms terms) {
+        InstrumentDefinition definition = new InstrumentDefinition(
                 instrument,
                 "BENCH" + instrument,
                 "",
@@ -75,9 +98,12 @@ final class MarketBook implements BenchedBook, AccountOwners {
                 tickSize,
                 lotSize,
                 lotSize,
-                Long.MAX_VALUE / lotSize * lotSize));
-        if (reason != RejectReason.NONE || exchange.changePhase(instrument, TradingPhase.CONTINUOUS) != reason) {
-            throw new IllegalStateException("no continuous trading: " + reason);
+                Long.MAX_VALUE / lotSize * lotSize);
+        Problem problem = terms == null
+                ? Problem.of(exchange.defineInstrument(definition))
+                : exchange.clearing().defineInstrument(definition, terms);
+        if (problem != null || exchange.changePhase(instrument, TradingPhase.CONTINUOUS) != RejectReason.NONE) {
+            throw new IllegalStateException("no continuous trading: " + problem);
         }
     }
 
@@ -91,6 +117,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
         for (int i = from; i < to; i++) {
             long id = operations.id(i);
             change.origClOrdId = id;
+            change.accountId = funding.accountOf(id);
             byte kind = operations.kind(i);
             instrument(operations.instrument(i));
             exchange.advance(i);
@@ -119,6 +146,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
     private RejectReason place(NewOrder newOrder, long id, TimeInForce timeInForce, long price, long quantity) {
         newOrder.instrumentId = change.instrumentId;
         newOrder.clOrdId = id;
+        newOrder.accountId = change.accountId;
         newOrder.kind(OrdType.LIMIT, timeInForce);
         newOrder.price = price;
         newOrder.quantity = quantity;

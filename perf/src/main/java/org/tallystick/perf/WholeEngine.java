@@ -14,6 +14,7 @@ import org.tallystick.client.FrameReader;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
@@ -28,6 +29,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.run.EngineSession;
 import org.tallystick.flow.run.RowSender;
@@ -132,11 +134,26 @@ final class WholeEngine implements BenchedBook {
         /** Messages before the operations. */
         private final int definitions;
 
-        CommandTape(Instruments instruments, BookOperations operations, boolean isProtected) {
+        private final BenchFunding funding;
+
+        CommandTape(Instruments instruments, BookOperations operations, boolean isProtected, BenchFunding funding) {
+            this.funding = funding;
             RowSender sender = new RowSender(this);
-            sender.defineAccount(ACCOUNT, "");
+            for (int account = 1; account <= funding.accounts; account++) {
+                sender.defineAccount(account, account == ACCOUNT ? "" : "a" + account);
+            }
+            if (funding.accounts > 1) {
+                command(OperatorCommand.of("SelfTradeDefaultRequest")
+                        .set("participantId", 1)
+                        .set("selfTradePrevention", "none"));
+            }
+            if (funding == BenchFunding.CLEARED) {
+                clear(instruments);
+            }
             for (int i = 0; i < instruments.count(); i++) {
-                sender.define(instruments, i);
+                if (funding != BenchFunding.CLEARED) {
+                    sender.define(instruments, i);
+                }
                 tradingPhase(i + 1, TradingPhase.CONTINUOUS);
             }
             if (isProtected) {
@@ -145,6 +162,28 @@ final class WholeEngine implements BenchedBook {
             definitions = count;
             for (int i = 0; i < operations.count(); i++) {
                 add(operations, i);
+            }
+        }
+
+        private void clear(Instruments instruments) {
+            ClearingTerms terms = BenchFunding.terms(instruments.count());
+            for (int asset = terms.baseAssetId(); asset <= terms.quoteAssetId(); asset++) {
+                command(OperatorCommand.of("AssetDefinition")
+                        .set("newId", asset)
+                        .set("symbol", "ASSET" + asset)
+                        .set("decimals", 0));
+                for (int account = 1; account <= funding.accounts; account++) {
+                    command(OperatorCommand.of("DepositRequest")
+                            .set("assetId", asset)
+                            .set("accountId", account)
+                            .set("amount", BenchFunding.DEPOSIT));
+                }
+            }
+            for (int i = 0; i < instruments.count(); i++) {
+                InstrumentSpec each = instruments.get(i);
+                long lot = each.lotSize();
+                defineClearedInstrument(
+                        i + 1, each.symbol(), "", 0, each.tickSize(), 0, lot, lot, Long.MAX_VALUE / lot * lot, terms);
             }
         }
 
@@ -186,18 +225,19 @@ final class WholeEngine implements BenchedBook {
             byte kind = operations.kind(i);
             long id = operations.id(i);
             int instrument = operations.instrument(i);
+            int account = funding.accountOf(id);
             if (BookOperations.isPlace(kind)) {
                 Side side = BookOperations.isBuy(kind) ? Side.BUY : Side.SELL;
                 TimeInForce timeInForce = BookOperations.isImmediate(kind) ? TimeInForce.IOC : TimeInForce.GTC;
                 long price = operations.price(i);
-                newOrder(ACCOUNT, id, instrument, side, OrdType.LIMIT, timeInForce, price, operations.quantity(i), 0);
+                newOrder(account, id, instrument, side, OrdType.LIMIT, timeInForce, price, operations.quantity(i), 0);
             } else if (kind == BookOperations.CANCEL) {
-                cancel(ACCOUNT, id, ABSENT, instrument);
+                cancel(account, id, ABSENT, instrument);
             } else if (kind == BookOperations.MOVE) {
                 long price = operations.price(i);
-                replace(ACCOUNT, id, ABSENT, ABSENT, instrument, price, ABSENT, QuantityMeaning.OPEN, ABSENT);
+                replace(account, id, ABSENT, ABSENT, instrument, price, ABSENT, QuantityMeaning.OPEN, ABSENT);
             } else {
-                reduce(ACCOUNT, id, ABSENT, instrument, operations.quantity(i));
+                reduce(account, id, ABSENT, instrument, operations.quantity(i));
             }
         }
 

@@ -30,7 +30,7 @@ final class EngineBenchmarkTest {
         List<FlowProfile> profiles = List.of(FlowProfile.EQUITY, FlowProfile.CRASH);
         BenchNotes notes = BenchNotes.begin("engine", null);
 
-        new EngineBenchmark(profiles, List.of(), List.of(), OPERATIONS, 1, 3, true)
+        new EngineBenchmark(profiles, List.of(), List.of(), OPERATIONS, 1, 3, true, true)
                 .run(null, notes, (stage, unit, done, total) -> {});
 
         BenchRun run = notes.finish();
@@ -45,7 +45,13 @@ final class EngineBenchmarkTest {
         }
         assertTrue(details.at("/engine/events").asLong() > OPERATIONS, details::toPrettyString);
         assertTrue(details.at("/engine/bytes_per_command").asDouble() < 1, details::toPrettyString);
-        assertEquals(1 + 4 * profiles.size(), notes.table().size());
+        assertTrue(
+                details.at("/cleared/equity/cleared_engine/bytes_per_operation").asDouble() < 1,
+                details::toPrettyString);
+        assertTrue(
+                details.at("/cleared/equity/cleared_engine/events").asLong() > 2 * OPERATIONS,
+                "each order moves money");
+        assertEquals(1 + 8 * profiles.size(), notes.table().size());
     }
 
     @Test

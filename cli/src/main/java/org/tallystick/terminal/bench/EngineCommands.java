@@ -81,6 +81,12 @@ final class EngineCommands {
                         "Gives the whole engine every limit on participant, account and session, and collar, bands and a schedule.")
         private boolean isProtected;
 
+        @Option(
+                names = "--clear",
+                description =
+                        "Also compares market and whole engine with and without cleared spot, on the orders of many accounts.")
+        private boolean isCleared;
+
         @Override
         Benchmark benchmark() {
             checkPositive("--rounds", rounds);
@@ -93,7 +99,8 @@ final class EngineCommands {
                     count,
                     rounds,
                     seed,
-                    isProtected);
+                    isProtected,
+                    isCleared);
         }
 
         private List<Long> series(String option, List<Long> sizes, long most) {

@@ -70,6 +70,19 @@ public final class MemoryNeed {
     private static final long CANCEL_JOB_BYTES = 160;
     private static final long STEP_BYTES = 56;
 
+    // Money. A number beyond 63 bits takes about 100 bytes more, which only an operator's choice of units can bring
+    // about.
+    /** With the sums over its positions. */
+    private static final long BALANCE_BYTES = 256;
+
+    private static final long POSITION_BYTES = 432;
+    /** What each order is counted with. */
+    private static final long COUNTED_BYTES = 16;
+    /** Contract, tiers, house and pool of an instrument, or an asset's own balances. */
+    private static final long CLEARED_BYTES = 4 << 10;
+    /** A page of balances or positions, for 64 account ids. */
+    private static final long PAGE_BYTES = 560;
+
     private MemoryNeed() {}
 
     /** Bytes of live objects. A collector needs room beside them. */
@@ -82,6 +95,7 @@ public final class MemoryNeed {
                 + ofSessions(Sessions.ROOM_FOR_OPERATORS, RingBudget.MIN_CAPACITY, Long.MAX_VALUE)
                 + ofConnections(genesis.maxConnections(), genesis.maxSessions())
                 + ofControls(genesis)
+                + ofClearing(genesis)
                 + ofKeys(MessageLimits.MAX_KEYS)
                 + ofAlerts(Math.min(
                         MessageLimits.MAX_ALERTS,
@@ -100,6 +114,26 @@ public final class MemoryNeed {
                 + (owners + massCancels) * CANCEL_JOB_BYTES
                 + ofSteps(MessageLimits.MAX_CALENDAR_STEPS)
                 + (long) MessageLimits.MAX_RECENT_TRADES * RecentTrades.ROW_LENGTH;
+    }
+
+    private static long ofClearing(Genesis genesis) {
+        long pairs = (long) genesis.maxAccounts() * genesis.maxInstruments();
+        return ofBalances(Math.min(pairs, MessageLimits.MAX_BALANCES))
+                + ofPositions(Math.min(pairs, MessageLimits.MAX_POSITIONS))
+                + ofCleared(genesis.maxInstruments(), genesis.maxAccounts())
+                + powerOfTwo(genesis.maxOpenOrders()) * COUNTED_BYTES;
+    }
+
+    static long ofBalances(long count) {
+        return count * BALANCE_BYTES;
+    }
+
+    static long ofPositions(long count) {
+        return count * POSITION_BYTES;
+    }
+
+    static long ofCleared(long instruments, long accounts) {
+        return instruments * (CLEARED_BYTES + (accounts / Long.SIZE + 1) * PAGE_BYTES);
     }
 
     static long ofLimitSets(long count) {

@@ -13,9 +13,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.PriceCondition;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
@@ -88,6 +90,14 @@ class EngineAllocationTest {
                 .cancel(1, 1, 2003)
                 .cancel(1, 1, 1001)
                 .cancel(1, 1, 1002)
+                .order(2, 3, 1, Side.BUY, 1000, 10, TimeInForce.GTC)
+                .replace(2, 3, 1, ABSENT, 1001, 12)
+                .order(3, 3, 1, Side.SELL, ABSENT, 5, TimeInForce.IOC)
+                .cancel(2, 3, 1)
+                .order(2, 4, 2, Side.SELL, 1000, 10, TimeInForce.GTC)
+                .order(3, 4, 2, Side.BUY, ABSENT, 10, TimeInForce.IOC)
+                .order(2, 4, 3, Side.BUY, 1001, 10, TimeInForce.GTC)
+                .order(3, 4, 3, Side.SELL, 1001, 10, TimeInForce.IOC)
                 .sequence(5);
         return new ArrayList<>(log.messages.subList(first, log.messages.size()).stream()
                 .map(UnsafeBuffer::new)
@@ -115,6 +125,11 @@ class EngineAllocationTest {
                 "limitValue",
                 1_000_000);
         log.command("ProtectionRequest", "instrumentId", 1, "collar", 50, "dynamicBand", 50);
+        log.asset(10, "USD").asset(11, "BTC").cleared(3, "BTC-USD", ClearingTerms.spot(11, 10, 100, 200));
+        log.cleared(4, "PERP", ClearingTest.PERPETUAL.withMarkInterval(1)).mark(4, 1000);
+        for (int account = 2; account <= 3; account++) {
+            log.account(account, "a" + account).deposit(10, account, 1L << 40).deposit(11, account, 1L << 40);
+        }
         for (int i = 0; i < 50; i++) {
             log.order(1, 1, 1 + i, Side.BUY, 900 - i, 10, TimeInForce.GTC);
         }
@@ -132,6 +147,8 @@ class EngineAllocationTest {
         }
         assertEquals(0, least);
         assertEquals(orders, engine.venue().exchange().openOrders());
+        assertTrue(engine.venue().exchange().clearing().runs().count() > ROUNDS, "timed marks ran");
+        assertEquals(0, engine.counts().rejects(RejectReason.INSUFFICIENT_FUNDS));
         assertTrue(sink.frames > (long) ROUNDS * CYCLES * 10, "commands were applied");
         assertTrue(sink.reports > (long) ROUNDS * CYCLES * 10, "and reported");
     }

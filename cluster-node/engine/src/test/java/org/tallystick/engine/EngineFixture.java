@@ -9,11 +9,13 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AlertCancelRequestEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
 import org.tallystick.codecs.entry.BlockHashEncoder;
 import org.tallystick.codecs.entry.CalendarRequestEncoder;
+import org.tallystick.codecs.entry.ClearedInstrumentDefinitionEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
@@ -324,6 +326,42 @@ final class EngineFixture {
         return send(message.encodedLength());
     }
 
+    /** A cleared instrument with whole prices and quantities, in continuous trading. */
+    EngineFixture cleared(int id, String symbol, ClearingTerms terms) {
+        ClearedInstrumentDefinitionEncoder message =
+                new ClearedInstrumentDefinitionEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        message.instrumentId(id)
+                .tickSize(1)
+                .lotSize(1)
+                .minQty(1)
+                .maxQty(Long.MAX_VALUE)
+                .priceDecimals((short) 0)
+                .qtyDecimals((short) 0)
+                .symbol(symbol)
+                .description("");
+        return send(terms.write(message.clearing(), message.limit()) - MessageHeaderEncoder.ENCODED_LENGTH)
+                .phase(id, TradingPhase.CONTINUOUS);
+    }
+
+    EngineFixture asset(int id, String symbol) {
+        return command("AssetDefinition", "newId", id, "symbol", symbol, "decimals", 0);
+    }
+
+    EngineFixture deposit(int asset, int account, long amount) {
+        return command("DepositRequest", "assetId", asset, "accountId", account, "amount", amount);
+    }
+
+    EngineFixture mark(int instrument, long price) {
+        return command("MarkRequest", "instrumentId", instrument, "price", price);
+    }
+
+    /** Gives the next message this request key. */
+    EngineFixture keyed(long keyHigh, long key, long bodyHash) {
+        nextKey = new long[] {key, bodyHash, keyHigh};
+        return this;
+    }
+
     EngineFixture phase(int instrument, TradingPhase phase) {
         TradingPhaseRequestEncoder message = new TradingPhaseRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
@@ -502,8 +540,7 @@ final class EngineFixture {
 
     /** Gives the next message a request key. */
     EngineFixture keyed(long key, long bodyHash) {
-        nextKey = new long[] {key, bodyHash};
-        return this;
+        return keyed(ABSENT, key, bodyHash);
     }
 
     EngineFixture alert(int account, int instrument, PriceCondition condition, long price) {
@@ -636,7 +673,7 @@ final class EngineFixture {
         if (nextKey != null) {
             int end = new RequestKeyEncoder()
                     .wrapAndApplyHeader(buffer, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength, header)
-                    .keyHigh(ABSENT)
+                    .keyHigh(nextKey[2])
                     .keyLow(nextKey[0])
                     .bodyHash(nextKey[1])
                     .limit();

@@ -8,6 +8,7 @@ import static org.tallystick.engine.EngineFixture.INSTRUMENT;
 import static org.tallystick.engine.EngineFixture.TOKEN;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.PriceCondition;
@@ -159,6 +162,39 @@ class MemoryNeedTest {
         }
         bytes += OTHERS * HeapSize.of(ring);
         assertEstimate("sessions", bytes, OTHERS, count -> MemoryNeed.ofSessions(count, capacity, Long.MAX_VALUE));
+    }
+
+    @Test
+    void shouldCoverMoney() {
+        int count = 640;
+        List<ClearingTerms.Tier> tiers = IntStream.range(0, MessageLimits.MAX_TIERS)
+                .mapToObj(i -> new ClearingTerms.Tier(i, 2, 1))
+                .toList();
+        log.asset(OTHERS, "USD");
+        growth(count, i -> log.account(i + 2, name(i)));
+        long bytes = growth(
+                count,
+                i -> log.cleared(
+                                count + i + 2,
+                                "c" + i,
+                                ClearingTerms.derivative(ClearingKind.FUTURE, OTHERS, 0, 0, tiers))
+                        .mark(count + i + 2, 1));
+        assertEstimate(
+                "derivatives", bytes, count, each -> MemoryNeed.ofInstruments(each) + MemoryNeed.ofCleared(each, 0));
+        log.deposit(OTHERS, ACCOUNT, 1_000)
+                .order(ACCOUNT, count + 2, 1, Side.SELL, 1, count + 2, TimeInForce.GTC)
+                .account(OTHERS, "first")
+                .deposit(OTHERS, OTHERS, 1)
+                .order(OTHERS, count + 2, 1, Side.BUY, 1, 1, TimeInForce.IOC);
+        apply();
+        bytes = growth(
+                count, i -> log.deposit(OTHERS, i + 2, 1).order(i + 2, count + 2, 1, Side.BUY, 1, 1, TimeInForce.IOC));
+        assertEquals(count + 2, engine.venue().exchange().clearing().ledger().positionCount());
+        assertEstimate(
+                "positions",
+                bytes,
+                count,
+                each -> MemoryNeed.ofBalances(each) + MemoryNeed.ofPositions(each) + MemoryNeed.ofCleared(1, each));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.tallystick.engine.ledger;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.LedgerAccount;
@@ -8,6 +10,9 @@ import org.tallystick.codecs.types.LedgerAccount;
 public final class Asset {
     final Balance outside;
     final Balance settlement;
+
+    /** The same as {@link #pools}, for a walk that allocates nothing. */
+    final List<Balance> poolList = new ArrayList<>();
 
     private final int id;
     private final String symbol;

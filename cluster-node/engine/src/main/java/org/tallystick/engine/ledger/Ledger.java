@@ -28,7 +28,7 @@ public final class Ledger {
     private final NavigableMap<Integer, ClearedInstrument> instruments = new TreeMap<>();
     private final DueHeap timedMarks = new DueHeap(new DueHeap.Places());
     private final Deque<Position> freePositions = new ArrayDeque<>();
-    private final TrialBalance trialBalance = new TrialBalance(assets);
+    private final TrialBalance trialBalance = new TrialBalance();
     private int balanceCount;
     private int positionCount;
 
@@ -73,6 +73,7 @@ public final class Ledger {
         Asset asset = new Asset(id, symbol, decimals);
         assets.put(id, asset);
         symbols.add(symbol);
+        trialBalance.add(asset);
         return asset;
     }
 
@@ -85,6 +86,7 @@ public final class Ledger {
         instruments.put(definition.id(), instrument);
         if (terms.isDerivative()) {
             quote.pools().put(definition.id(), instrument.pool());
+            quote.poolList.add(instrument.pool());
         }
         return instrument;
     }

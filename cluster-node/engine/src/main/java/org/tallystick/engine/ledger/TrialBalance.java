@@ -1,8 +1,7 @@
 package org.tallystick.engine.ledger;
 
-import java.math.BigInteger;
-import java.util.Map;
-import java.util.NavigableMap;
+import java.util.ArrayList;
+import java.util.List;
 import org.tallystick.codecs.clearing.ExactNumber;
 
 /**
@@ -11,26 +10,27 @@ import org.tallystick.codecs.clearing.ExactNumber;
  * of the state.
  */
 public final class TrialBalance {
-    private final NavigableMap<Integer, Asset> assets;
+    private final List<Asset> assets = new ArrayList<>();
     private final ExactNumber sum = new ExactNumber();
 
     /** Null between two assets. */
     private Asset asset;
 
     private int assetId;
+    private int turn;
 
     /** The accounts up to this id are in the sum. */
     private int seenId;
 
-    TrialBalance(NavigableMap<Integer, Asset> assets) {
-        this.assets = assets;
+    void add(Asset defined) {
+        assets.add(defined);
     }
 
     /** Goes on by so many balances at most, and not beyond the end of an asset. */
     public void step(int balances) {
         if (asset == null && !assets.isEmpty()) {
-            Map.Entry<Integer, Asset> next = assets.higherEntry(assetId);
-            begin((next == null ? assets.firstEntry() : next).getValue());
+            turn = (turn + 1) % assets.size();
+            begin(assets.get(turn));
         }
         for (int left = balances; left > 0 && asset != null; left--) {
             Balance balance = asset.balances().after(seenId);
@@ -45,7 +45,7 @@ public final class TrialBalance {
 
     /** Adds up all balances of all assets at once. */
     public void checkAll() {
-        for (Asset each : assets.values()) {
+        for (Asset each : assets) {
             begin(each);
             step(Integer.MAX_VALUE);
         }
@@ -69,8 +69,10 @@ public final class TrialBalance {
     private void finish() {
         add(asset.fees());
         add(asset.commonPool());
-        asset.pools().values().forEach(this::add);
-        if (asset.settlement.cash != 0 || !sum.toBigInteger().equals(BigInteger.valueOf(asset.total()))) {
+        for (int i = 0; i < asset.poolList.size(); i++) {
+            add(asset.poolList.get(i));
+        }
+        if (asset.settlement.cash != 0 || sum.isAbove(asset.total()) || sum.saturated() != asset.total()) {
             throw broken("has " + sum + " in its balances and " + asset.settlement.cash + " in settlement, but "
                     + asset.total() + " came in");
         }
