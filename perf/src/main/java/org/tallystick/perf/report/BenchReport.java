@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.tallystick.flow.report.Block;
 import org.tallystick.node.storage.WholeFile;
 import org.tallystick.perf.rig.BenchRun;
 
@@ -41,16 +42,6 @@ public final class BenchReport {
             "idle",
             "engine");
 
-    private static final String STYLE = """
-            <style>
-            :root { color-scheme: light dark; font-family: sans-serif }
-            body { max-width: 75em; margin: auto; padding: 1em }
-            table { border-collapse: collapse; font-size: 85%; margin-bottom: 1em }
-            td, th { border: 1px solid #999; padding: 0.2em 0.5em; text-align: right }
-            td:first-child, th:first-child { text-align: left }
-            </style>
-            """;
-
     private final Suite suite;
     private final Verdicts verdicts;
 
@@ -72,12 +63,8 @@ public final class BenchReport {
 
     /** Writes the page, {@code report.md} and its charts; the folder is made where it is missing. */
     public void writeTo(Path folder) throws IOException {
-        String title = "Tallystick benchmarks";
         String html = sections("plots").stream().map(Section::html).collect(Collectors.joining());
-        WholeFile.write(
-                folder.resolve(PAGE),
-                "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\"/>\n<title>" + title + "</title>\n"
-                        + STYLE + "</head>\n<body>\n<h1>" + title + "</h1>\n" + html + "</body>\n</html>\n");
+        WholeFile.write(folder.resolve(PAGE), Block.page("Tallystick benchmarks", html));
         writeMarkdown(folder.resolve("report.md"), whole("plots"), "plots");
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.flow.report.Chart;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Spread;
 
@@ -24,13 +25,13 @@ final class Charts {
             case "throughput" -> throughput(runs);
             case "failover" -> silence(runs);
             case "engine" -> depth(runs);
-            default -> new Chart("", "", false);
+            default -> chart("", "", false);
         };
         return chart.isEmpty() ? Optional.empty() : Optional.of(chart);
     }
 
     private static Chart roundTrips(List<Suite.Measured> runs) {
-        Chart chart = new Chart("Round trips by percentile, medians of the rounds", "ns", true);
+        Chart chart = chart("Round trips by percentile, medians of the rounds", "ns", true);
         for (int i = 0; i < RunTables.PERCENTILES.size(); i++) {
             String percentile = RunTables.PERCENTILES.get(i);
             chart.tick(i, percentile.equals("100") ? "greatest" : "p" + percentile);
@@ -47,10 +48,13 @@ final class Charts {
     }
 
     private static Chart throughput(List<Suite.Measured> runs) {
-        Chart chart = new Chart("Most messages a second, with the range of the rounds", "1/s", false);
+        Chart chart = chart("Most messages a second, with the range of the rounds", "1/s", false);
         for (Suite.Measured run : runs) {
             for (Rounds rounds : Rounds.of(run.run())) {
-                chart.bar(rounds.name() + ", " + run.id(), rounds.achievedPerSecond());
+                Spread spread = rounds.achievedPerSecond();
+                if (spread.isKnown()) {
+                    chart.bar(rounds.name() + ", " + run.id(), spread.min(), spread.median(), spread.max());
+                }
             }
         }
         return chart;
@@ -58,7 +62,7 @@ final class Charts {
 
     /** Each power of ten has the same width, as a book's size may have any. */
     private static Chart depth(List<Suite.Measured> runs) {
-        Chart chart = new Chart("Processor time of an operation by resting orders of the book", "ns", false);
+        Chart chart = chart("Processor time of an operation by resting orders of the book", "ns", false);
         for (Suite.Measured run : runs) {
             for (BenchRun.Value value : run.run().figures()) {
                 Matcher name = DEPTH.matcher(value.name());
@@ -74,7 +78,7 @@ final class Charts {
 
     /** Reads {@code ms_from_kill,answered,silence} of each kill; a file that is missing or no such table is left out. */
     private static Chart silence(List<Suite.Measured> runs) {
-        Chart chart = new Chart("Time without an answer around each kill of the leader", "s", false);
+        Chart chart = chart("Time without an answer around each kill of the leader", "s", false);
         for (Suite.Measured run : runs) {
             for (BenchRun.Series kill : run.run().series()) {
                 try {
@@ -95,5 +99,9 @@ final class Charts {
             chart.tick(second, second == 0 ? "kill" : second + " s");
         }
         return chart;
+    }
+
+    private static Chart chart(String title, String unit, boolean isLogarithmic) {
+        return new Chart(title, value -> Units.value(value, unit), isLogarithmic);
     }
 }

@@ -14,6 +14,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.flow.report.Block;
 import org.xml.sax.InputSource;
 
 /** The report of a suite in which some runs are good, some have failed rounds, and one cannot be read. */

@@ -1,10 +1,10 @@
-package org.tallystick.perf.report;
+package org.tallystick.flow.report;
 
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** A part of a report that can be written as Markdown and as HTML. */
-interface Block {
+public interface Block {
     String markdown();
 
     String html();
@@ -103,5 +103,34 @@ interface Block {
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;");
+    }
+
+    /** A whole HTML page that needs no other file. It follows the reader's choice of light or dark, charts included. */
+    static String page(String title, String bodyHtml) {
+        return """
+                <!DOCTYPE html>
+                <html lang="en">
+                <head>
+                <meta charset="utf-8"/>
+                <meta name="viewport" content="width=device-width"/>
+                <title>%1$s</title>
+                <style>
+                :root { color-scheme: light dark; font-family: sans-serif }
+                body { max-width: 75em; margin: auto; padding: 1em }
+                table { border-collapse: collapse; font-size: 85%%; margin-bottom: 1em }
+                td, th { border: 1px solid #999; padding: 0.2em 0.5em; text-align: right }
+                td:first-child, th:first-child { text-align: left }
+                svg { display: block; max-width: 60em }
+                svg [fill=white] { fill: Canvas }
+                svg text, svg [fill="#000000"] { fill: CanvasText }
+                svg [stroke=black], svg [stroke="#000000"] { stroke: CanvasText }
+                svg [stroke="#dddddd"] { stroke: #8885 }
+                </style>
+                </head>
+                <body>
+                <h1>%1$s</h1>
+                %2$s</body>
+                </html>
+                """.formatted(escaped(title), bodyHtml);
     }
 }

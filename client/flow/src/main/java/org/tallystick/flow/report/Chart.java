@@ -1,14 +1,14 @@
-package org.tallystick.perf.report;
+package org.tallystick.flow.report;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.tallystick.perf.rig.Spread;
+import java.util.function.DoubleFunction;
 
 /** Draws lines or bars as SVG, over an upright axis that is linear or logarithmic. */
-final class Chart {
+public final class Chart {
     private static final int WIDTH = 900;
     private static final int LEFT = 80;
     private static final int RIGHT = WIDTH - 20;
@@ -19,50 +19,57 @@ final class Chart {
             List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#56b4e9", "#e69f00", "#7f7f7f", "#000000");
 
     final String title;
-    private final String unit;
+    private final DoubleFunction<String> label;
     private final boolean isLogarithmic;
     private final Map<Double, String> ticks = new LinkedHashMap<>();
     private final Map<String, List<double[]>> lines = new LinkedHashMap<>();
-    private final Map<String, Spread> bars = new LinkedHashMap<>();
+    private final Map<String, Bar> bars = new LinkedHashMap<>();
     private final StringBuilder svg = new StringBuilder();
+    private boolean isFromZero = true;
     private int top;
     private double leastX;
     private double greatestX;
     private double leastY;
     private double greatestY;
 
-    /** A chart of figures in a unit, see {@link Units#value}. */
-    Chart(String title, String unit, boolean isLogarithmic) {
+    private record Bar(double least, double value, double greatest) {}
+
+    /** A chart whose figures become text by {@code label}. */
+    public Chart(String title, DoubleFunction<String> label, boolean isLogarithmic) {
         this.title = title;
-        this.unit = unit;
+        this.label = label;
         this.isLogarithmic = isLogarithmic;
     }
 
-    boolean isEmpty() {
+    /** Lets a linear axis begin near the least figure, where it would include 0. */
+    public Chart withoutZero() {
+        isFromZero = false;
+        return this;
+    }
+
+    public boolean isEmpty() {
         return lines.isEmpty() && bars.isEmpty();
     }
 
     /** Labels a place on the horizontal axis. */
-    void tick(double x, String label) {
-        ticks.put(x, label);
+    public void tick(double x, String text) {
+        ticks.put(x, text);
     }
 
     /** Adds a point to the line of this name. */
-    void point(String line, double x, double y) {
+    public void point(String line, double x, double y) {
         if (!isLogarithmic || y > 0) {
             lines.computeIfAbsent(line, name -> new ArrayList<>()).add(new double[] {x, y});
         }
     }
 
-    /** Adds a bar that ends at the median, with a whisker over the range. */
-    void bar(String name, Spread spread) {
-        if (spread.isKnown()) {
-            ticks.put((double) bars.size(), Integer.toString(bars.size() + 1));
-            bars.put((bars.size() + 1) + ": " + name + ", " + Units.value(spread.median(), unit), spread);
-        }
+    /** Adds a bar that ends at a value, with a whisker over a range. */
+    public void bar(String name, double least, double value, double greatest) {
+        ticks.put((double) bars.size(), Integer.toString(bars.size() + 1));
+        bars.put((bars.size() + 1) + ": " + name + ", " + label.apply(value), new Bar(least, value, greatest));
     }
 
-    String svg() {
+    public String svg() {
         measure();
         List<String> names = new ArrayList<>(bars.isEmpty() ? lines.keySet() : bars.keySet());
         int legendRows = (names.size() + LEGEND_COLUMNS - 1) / LEGEND_COLUMNS;
@@ -93,7 +100,7 @@ final class Chart {
     private void measure() {
         leastX = bars.isEmpty() ? Double.MAX_VALUE : -0.5;
         greatestX = bars.size() - 0.5;
-        leastY = isLogarithmic ? Double.MAX_VALUE : 0;
+        leastY = isLogarithmic || !isFromZero ? Double.MAX_VALUE : 0;
         greatestY = 0;
         for (List<double[]> points : lines.values()) {
             for (double[] point : points) {
@@ -109,10 +116,12 @@ final class Chart {
                 greatestX = Math.max(greatestX, x);
             }
         }
-        greatestY = bars.values().stream().mapToDouble(Spread::max).reduce(greatestY, Math::max);
+        greatestY = bars.values().stream().mapToDouble(Bar::greatest).reduce(greatestY, Math::max);
         if (isLogarithmic) {
             leastY = Math.pow(10, Math.floor(Math.log10(leastY)));
             greatestY = Math.pow(10, Math.ceil(Math.log10(greatestY)));
+        } else if (leastY == greatestY) {
+            greatestY++;
         }
     }
 
@@ -127,18 +136,18 @@ final class Chart {
     private double y(double value) {
         double share = isLogarithmic
                 ? Math.log(value / leastY) / Math.max(1e-9, Math.log(greatestY / leastY))
-                : value / Math.max(1e-9, greatestY);
+                : (value - leastY) / (greatestY - leastY);
         return top + PLOT_HEIGHT * (1 - share);
     }
 
     private void drawAxes() {
         for (double value : values()) {
             line(LEFT, y(value), RIGHT, y(value), "#dddddd");
-            text(LEFT - 6, y(value) + 4, "end", Units.value(value, unit));
+            text(LEFT - 6, y(value) + 4, "end", label.apply(value));
         }
-        ticks.forEach((x, label) -> {
+        ticks.forEach((x, name) -> {
             line(x(x), top + PLOT_HEIGHT, x(x), top + PLOT_HEIGHT + 5, "black");
-            text(x(x), top + PLOT_HEIGHT + 20, "middle", label);
+            text(x(x), top + PLOT_HEIGHT + 20, "middle", name);
         });
     }
 
@@ -151,11 +160,12 @@ final class Chart {
             }
             return values;
         }
-        double power = Math.pow(10, Math.floor(Math.log10(Math.max(1e-9, greatestY) / 4)));
-        double steps = greatestY / 4 / power;
+        double power = Math.pow(10, Math.floor(Math.log10((greatestY - leastY) / 4)));
+        double steps = (greatestY - leastY) / 4 / power;
         double step = power * (steps < 2 ? 1 : steps < 5 ? 2 : 5);
-        for (double value = 0; value <= greatestY; value += step) {
-            values.add(value);
+        long last = (long) Math.floor(greatestY / step);
+        for (long i = (long) Math.ceil(leastY / step); i <= last; i++) {
+            values.add(i * step);
         }
         return values;
     }
@@ -175,16 +185,11 @@ final class Chart {
 
     private void drawBars() {
         int index = 0;
-        for (Spread spread : bars.values()) {
+        for (Bar bar : bars.values()) {
             double middle = x(index);
             double half = (x(1) - x(0)) * 0.35;
-            rectangle(
-                    middle - half,
-                    y(spread.median()),
-                    2 * half,
-                    top + PLOT_HEIGHT - y(spread.median()),
-                    colour(index++));
-            line(middle, y(spread.min()), middle, y(spread.max()), "black");
+            rectangle(middle - half, y(bar.value), 2 * half, top + PLOT_HEIGHT - y(bar.value), colour(index++));
+            line(middle, y(bar.least), middle, y(bar.greatest), "black");
         }
     }
 

@@ -1,0 +1,306 @@
+package org.tallystick.flow.report;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.schema.Name;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.LedgerAccount;
+
+/** Lays out the page of a {@link ClearingReport}. Tables are exact, and charts are rounded. */
+final class ClearingPage {
+    private static final int MOST_DERIVATIVES = 8;
+    private static final int MOST_ASSETS = 16;
+    private static final int MOST_ACCOUNTS = 10;
+    private static final int TICKS = 6;
+    private static final List<LedgerAccount> INSIDE = List.of(
+            LedgerAccount.CASH,
+            LedgerAccount.HOLD,
+            LedgerAccount.FEES,
+            LedgerAccount.POOL,
+            LedgerAccount.COMMON_POOL,
+            LedgerAccount.SETTLEMENT);
+
+    private final StringBuilder body = new StringBuilder();
+    private final Names names;
+    private final long endNs;
+
+    ClearingPage(Names names, long endNs) {
+        this.names = names;
+        this.endNs = endNs;
+    }
+
+    String html(List<DerivativeHistory> derivatives, List<AssetBooks> assets) {
+        List<DerivativeHistory> shown = derivatives.stream()
+                .sorted(Comparator.comparingLong((DerivativeHistory each) -> -each.closeOuts)
+                        .thenComparingInt(each -> each.instrumentId))
+                .limit(MOST_DERIVATIVES)
+                .toList();
+        long unbalanced =
+                assets.stream().filter(books -> difference(books).signum() != 0).count()
+                        + derivatives.stream()
+                                .filter(each -> !each.openInterest(1).equals(each.openInterest(-1)))
+                                .count();
+        paragraph(
+                unbalanced == 0
+                        ? "The books balance to the last unit, and each derivative's long positions equal its short ones."
+                        : "THE BOOKS DO NOT BALANCE in " + unbalanced + " of the assets and derivatives.");
+        if (shown.size() < derivatives.size()) {
+            paragraph("Of " + derivatives.size() + " derivatives, the page shows the " + shown.size()
+                    + " with the most close-outs.");
+        }
+        shown.forEach(this::derivative);
+        shown.stream().map(each -> each.books).distinct().forEach(this::accounts);
+        books(assets);
+        return Block.page("Clearing report", body.toString());
+    }
+
+    private void derivative(DerivativeHistory history) {
+        Name instrument = names.instrument(history.instrumentId);
+        int prices = instrument.priceDecimals();
+        int quantities = instrument.qtyDecimals();
+        heading(instrument.text());
+        add(new Block.Table(List.of(
+                List.of(
+                        "runs",
+                        "highest mark",
+                        "lowest mark",
+                        "last mark",
+                        "close-outs",
+                        "house trades",
+                        "house's position",
+                        "all longs",
+                        "all shorts"),
+                List.of(
+                        exact(history.runs, 0),
+                        exact(history.highestMark, prices),
+                        exact(history.lowestMark, prices),
+                        exact(history.lastMark, prices),
+                        exact(history.closeOuts, 0),
+                        exact(history.houseTrades, 0),
+                        exact(history.housePosition.toBigInteger(), quantities),
+                        exact(history.openInterest(1), quantities),
+                        exact(history.openInterest(-1), quantities)))));
+        String asset = names.symbol(history.books.assetId);
+        int amounts = decimals(history.books);
+        long fromNs = history.firstRunNs;
+        new Plot("Mark", prices, fromNs)
+                .steps("mark", history.mark)
+                .steps("index", history.index)
+                .withoutZero()
+                .draw();
+        new Plot("Close-outs of each run", 0, fromNs)
+                .spikes("positions closed out", history.closeOutsOfRun)
+                .draw();
+        new Plot("Position of the house", quantities, fromNs)
+                .steps("house", history.house)
+                .draw();
+        new Plot("Pools, in " + asset, amounts, fromNs)
+                .steps("pool of " + instrument.text(), history.pool)
+                .steps("common pool", history.books.commonPool)
+                .draw();
+        new Plot("Paid so far beside the losers, in " + asset, amounts, fromNs)
+                .steps("by the pool", history.fromPool.series)
+                .steps("by the common pool", history.fromCommonPool.series)
+                .steps("by haircuts of winners", history.haircuts.series)
+                .steps("backing forfeited to the pool", history.forfeited.series)
+                .draw();
+        whoPaid(history, asset, amounts);
+    }
+
+    private void whoPaid(DerivativeHistory history, String asset, int decimals) {
+        add(new Block.Heading("Who paid"));
+        BiFunction<String, ExactNumber, List<String>> row =
+                (what, sum) -> List.of(what, exact(sum.toBigInteger(), decimals));
+        add(new Block.Table(List.of(
+                List.of("in all runs", asset),
+                row.apply("losers paid", history.collected),
+                row.apply("+ the pool paid", history.fromPool.sum),
+                row.apply("+ the common pool paid", history.fromCommonPool.sum),
+                row.apply("+ winners went without (haircuts)", history.haircuts.sum),
+                row.apply("− left over, to the pool", history.surplus),
+                row.apply("= winners were due", history.due),
+                row.apply("backing that closed-out accounts forfeited to the pool", history.forfeited.sum),
+                row.apply("losses that losers could not pay", history.unpaid))));
+    }
+
+    private void accounts(AssetBooks books) {
+        heading("Accounts, in " + names.symbol(books.assetId));
+        most("Paid most: losses less gains, and forfeited backing", books, AssetBooks.Payments::paid);
+        most("Lost most to haircuts", books, payments -> payments.haircuts.toBigInteger());
+    }
+
+    private void most(String title, AssetBooks books, Function<AssetBooks.Payments, BigInteger> figure) {
+        int decimals = decimals(books);
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("account", "lost in runs", "forfeited", "paid in all", "haircuts", "close-outs"));
+        Comparator<Integer> byFigure = Comparator.comparing(id -> figure.apply(books.paymentsOf(id)));
+        books.payments.keySet().stream()
+                .filter(id -> figure.apply(books.paymentsOf(id)).signum() > 0)
+                .sorted(byFigure.reversed().thenComparing(Comparator.naturalOrder()))
+                .limit(MOST_ACCOUNTS)
+                .forEach(id -> {
+                    AssetBooks.Payments payments = books.paymentsOf(id);
+                    rows.add(List.of(
+                            names.ownedAccount(id),
+                            exact(payments.lost.toBigInteger(), decimals),
+                            exact(payments.forfeited.toBigInteger(), decimals),
+                            exact(payments.paid(), decimals),
+                            exact(payments.haircuts.toBigInteger(), decimals),
+                            exact(payments.closeOuts, 0)));
+                });
+        add(new Block.Heading(title));
+        if (rows.size() > 1) {
+            add(new Block.Table(rows));
+        } else {
+            paragraph("No account.");
+        }
+    }
+
+    private void books(List<AssetBooks> assets) {
+        heading("The books");
+        paragraph(
+                "What came in and went out is added up from the amounts of all transfers. The balances are the last that the"
+                        + " exchange stated. The difference is what came in, less all other columns.");
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                "asset",
+                "came in",
+                "went out",
+                "cash",
+                "holds",
+                "fees",
+                "pools",
+                "common pool",
+                "settlement",
+                "difference"));
+        assets.stream()
+                .sorted(Comparator.comparing(
+                                (AssetBooks books) -> difference(books).signum() == 0)
+                        .thenComparing(books -> names.symbol(books.assetId)))
+                .limit(MOST_ASSETS)
+                .forEach(books -> {
+                    List<String> row = new ArrayList<>(List.of(names.symbol(books.assetId)));
+                    row.add(exact(books.cameIn.toBigInteger(), decimals(books)));
+                    row.add(exact(books.wentOut.toBigInteger(), decimals(books)));
+                    INSIDE.forEach(ledger -> row.add(exact(books.total(ledger), decimals(books))));
+                    row.add(exact(difference(books), decimals(books)));
+                    rows.add(row);
+                });
+        add(new Block.Table(rows));
+        if (assets.size() > MOST_ASSETS) {
+            paragraph("Assets that were checked and are not shown: " + (assets.size() - MOST_ASSETS) + ".");
+        }
+    }
+
+    private static BigInteger difference(AssetBooks books) {
+        BigInteger net = books.cameIn.toBigInteger().subtract(books.wentOut.toBigInteger());
+        return INSIDE.stream().map(books::total).reduce(net, BigInteger::subtract);
+    }
+
+    private int decimals(AssetBooks books) {
+        return names.instrument(books.assetId).qtyDecimals();
+    }
+
+    private static String exact(long units, int decimals) {
+        return exact(BigInteger.valueOf(units), decimals);
+    }
+
+    private static String exact(BigInteger units, int decimals) {
+        return String.format(Locale.ROOT, "%,." + decimals + "f", new BigDecimal(units, decimals));
+    }
+
+    private void heading(String text) {
+        body.append("<h2>").append(Block.escaped(text)).append("</h2>\n");
+    }
+
+    private void paragraph(String text) {
+        body.append("<p>").append(Block.escaped(text)).append("</p>\n");
+    }
+
+    private void add(Block block) {
+        body.append(block.html());
+    }
+
+    /** A chart over the time from a derivative's first run to the last event. */
+    private final class Plot {
+        private static final int LABEL_DIGITS = 9;
+        private static final int LONGEST_LABEL = 11;
+
+        private final Chart chart;
+        private final long fromNs;
+
+        Plot(String title, int decimals, long fromNs) {
+            this.fromNs = fromNs;
+            chart = new Chart(title, units -> label(units, decimals), false);
+            long spanNs = endNs - fromNs;
+            String pattern = spanNs > TimeUnit.DAYS.toNanos(1)
+                    ? "MM-dd HH:mm"
+                    : spanNs > TimeUnit.SECONDS.toNanos(TICKS) ? "HH:mm:ss" : "ss.SSSSSSSSS";
+            DateTimeFormatter format =
+                    DateTimeFormatter.ofPattern(pattern, Locale.ROOT).withZone(ZoneOffset.UTC);
+            for (int i = 0; i < TICKS; i++) {
+                long offsetNs = spanNs / TICKS * i;
+                chart.tick(
+                        offsetNs, format.format(Instant.ofEpochSecond(0, fromNs + offsetNs)) + (i == 0 ? " UTC" : ""));
+            }
+            chart.tick(Math.max(1, spanNs), "");
+        }
+
+        /** Short enough for the room beside the axis. */
+        private static String label(double units, int decimals) {
+            BigDecimal value = BigDecimal.valueOf(units)
+                    .round(new MathContext(LABEL_DIGITS))
+                    .movePointLeft(decimals)
+                    .stripTrailingZeros();
+            String plain = String.format(Locale.ROOT, "%,." + Math.max(0, value.scale()) + "f", value);
+            return plain.length() <= LONGEST_LABEL ? plain : value.toString();
+        }
+
+        Plot withoutZero() {
+            chart.withoutZero();
+            return this;
+        }
+
+        /** Each figure holds until the next. */
+        Plot steps(String name, Series series) {
+            List<Series.Point> points = series.points();
+            for (int i = 0; i < points.size(); i++) {
+                long untilNs = i + 1 < points.size() ? points.get(i + 1).timeNs() : endNs;
+                chart.point(
+                        name,
+                        Math.max(0, points.get(i).timeNs() - fromNs),
+                        points.get(i).value());
+                chart.point(name, Math.max(0, untilNs - fromNs), points.get(i).value());
+            }
+            return this;
+        }
+
+        /** Each figure belongs to its instant alone. */
+        Plot spikes(String name, Series series) {
+            for (Series.Point point : series.points()) {
+                for (double value : new double[] {0, point.value(), 0}) {
+                    chart.point(name, point.timeNs() - fromNs, value);
+                }
+            }
+            return this;
+        }
+
+        void draw() {
+            if (!chart.isEmpty()) {
+                body.append(chart.svg());
+            }
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package org.tallystick.flow.report;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.HaircutAppliedDecoder;
+import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.MarkSetDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.RunSettledDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.ClearingKind;
+
+/**
+ * Follows an exchange's events from the first, and writes a page on its derivatives: marks, close-outs, the house, the
+ * pools, who paid, and the books. Its memory follows the number of accounts and derivatives, not that of events.
+ */
+public final class ClearingReport implements EventHandler {
+    /** Name of the page in the folder of a run. */
+    public static final String FILE = "report.html";
+
+    private final Names names = new Names();
+    private final Int2ObjectHashMap<AssetBooks> assets = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<DerivativeHistory> derivatives = new Int2ObjectHashMap<>();
+    private final List<DerivativeHistory> running = new ArrayList<>();
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+    private final PositionChangedDecoder position = new PositionChangedDecoder();
+    private final HaircutAppliedDecoder haircut = new HaircutAppliedDecoder();
+    private final ClosedOutDecoder closedOut = new ClosedOutDecoder();
+    private final RunSettledDecoder settled = new RunSettledDecoder();
+    private final MarkSetDecoder mark = new MarkSetDecoder();
+    private final IndexSetDecoder index = new IndexSetDecoder();
+    private long timeNs;
+    private long lastMarkSeq;
+
+    @Override
+    public void onBegin(FrameHeaderDecoder frame) {
+        timeNs = frame.engineTime();
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        switch (templateId) {
+            case TransferBookedDecoder.TEMPLATE_ID -> onTransfer(transfer.wrapAndApplyHeader(buffer, offset, header));
+            case PositionChangedDecoder.TEMPLATE_ID ->
+                derivatives
+                        .get(position.wrapAndApplyHeader(buffer, offset, header).instrumentId())
+                        .onPosition(position, timeNs);
+            case HaircutAppliedDecoder.TEMPLATE_ID ->
+                derivatives
+                        .get(haircut.wrapAndApplyHeader(buffer, offset, header).instrumentId())
+                        .onHaircut(haircut);
+            case ClosedOutDecoder.TEMPLATE_ID ->
+                derivatives
+                        .get(closedOut
+                                .wrapAndApplyHeader(buffer, offset, header)
+                                .instrumentId())
+                        .onClosedOut(closedOut.accountId());
+            case RunSettledDecoder.TEMPLATE_ID ->
+                derivatives
+                        .get(settled.wrapAndApplyHeader(buffer, offset, header).instrumentId())
+                        .onSettled(settled);
+            case IndexSetDecoder.TEMPLATE_ID ->
+                derivatives
+                        .get(index.wrapAndApplyHeader(buffer, offset, header).instrumentId())
+                        .index
+                        .add(timeNs, index.price());
+            case MarkSetDecoder.TEMPLATE_ID -> onMark(mark.wrapAndApplyHeader(buffer, offset, header), seq);
+            case ClearingSetDecoder.TEMPLATE_ID ->
+                onTerms(new ClearingSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            default -> names.follow(templateId, buffer, offset);
+        }
+    }
+
+    private void onTerms(ClearingSetDecoder terms) {
+        if (terms.clearing().clearingKind() != ClearingKind.SPOT) {
+            derivatives.put(
+                    terms.instrumentId(),
+                    new DerivativeHistory(
+                            terms.instrumentId(), books(terms.clearing().quoteAssetId())));
+        }
+    }
+
+    private AssetBooks books(int assetId) {
+        return assets.computeIfAbsent(assetId, AssetBooks::new);
+    }
+
+    private void onTransfer(TransferBookedDecoder event) {
+        books(event.assetId()).onTransfer(event, timeNs);
+        DerivativeHistory derivative = derivatives.get(event.instrumentId());
+        if (derivative != null) {
+            derivative.onTransfer(event, timeNs);
+        }
+    }
+
+    private void onMark(MarkSetDecoder event, long seq) {
+        DerivativeHistory derivative = derivatives.get(event.instrumentId());
+        derivative.onMark(event.price(), timeNs);
+        running.add(derivative);
+        lastMarkSeq = seq;
+    }
+
+    @Override
+    public void onCommit(FrameHeaderDecoder frame) {
+        if (!running.isEmpty()) {
+            running.forEach(derivative -> derivative.afterRun(timeNs));
+            running.clear();
+        }
+    }
+
+    /** Whether a derivative has had a run since this event. */
+    public boolean hasRunAfter(long seq) {
+        return lastMarkSeq > seq;
+    }
+
+    /** Writes the page into a folder. */
+    public void writeTo(Path folder) throws IOException {
+        List<DerivativeHistory> marked =
+                derivatives.values().stream().filter(each -> each.runs > 0).toList();
+        Files.writeString(
+                folder.resolve(FILE), new ClearingPage(names, timeNs).html(marked, List.copyOf(assets.values())));
+    }
+}

@@ -1,0 +1,137 @@
+package org.tallystick.flow.report;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.events.HaircutAppliedDecoder;
+import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.RunSettledDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.TransferKind;
+
+/** What the runs of one derivative did: exact totals, and series to plot. */
+final class DerivativeHistory {
+    final int instrumentId;
+    final AssetBooks books;
+
+    final Series mark = new Series();
+    final Series index = new Series();
+    final Series pool = new Series();
+    final Series house = new Series();
+    final Series closeOutsOfRun = new Series();
+
+    final Total forfeited = new Total();
+    final Total fromPool = new Total();
+    final Total fromCommonPool = new Total();
+    final Total haircuts = new Total();
+    final ExactNumber due = new ExactNumber();
+    final ExactNumber collected = new ExactNumber();
+    final ExactNumber surplus = new ExactNumber();
+    final ExactNumber unpaid = new ExactNumber();
+    final ExactNumber housePosition = new ExactNumber();
+
+    long runs;
+    long closeOuts;
+    long houseTrades;
+    long lowestMark = Long.MAX_VALUE;
+    long highestMark;
+    long lastMark;
+    long firstRunNs;
+
+    /** The positions other than 0, by account. */
+    private final Map<Integer, BigInteger> positions = new Int2ObjectHashMap<>();
+
+    private final ExactNumber number = new ExactNumber();
+    private long closeOutsBefore;
+
+    /** A sum, and how it grew. */
+    static final class Total {
+        final ExactNumber sum = new ExactNumber();
+        final Series series = new Series();
+    }
+
+    DerivativeHistory(int instrumentId, AssetBooks books) {
+        this.instrumentId = instrumentId;
+        this.books = books;
+    }
+
+    void onMark(long price, long timeNs) {
+        if (runs++ == 0) {
+            firstRunNs = timeNs;
+            house.add(timeNs, 0);
+        }
+        lowestMark = Math.min(lowestMark, price);
+        highestMark = Math.max(highestMark, price);
+        lastMark = price;
+        mark.add(timeNs, price);
+    }
+
+    void onTransfer(TransferBookedDecoder transfer, long timeNs) {
+        if (transfer.fromLedger() == LedgerAccount.POOL) {
+            pool.add(timeNs, transfer.fromBalance());
+        } else if (transfer.toLedger() == LedgerAccount.POOL) {
+            pool.add(timeNs, transfer.toBalance());
+        }
+        if (transfer.transferKind() == TransferKind.CLOSE_OUT) {
+            forfeited.sum.add(transfer.amount());
+        } else if (transfer.transferKind() == TransferKind.SURPLUS) {
+            surplus.add(transfer.amount());
+        }
+    }
+
+    void onSettled(RunSettledDecoder run) {
+        due.add(number.read(run.buffer(), run.offset() + RunSettledDecoder.gainsEncodingOffset()));
+        unpaid.add(number.read(run.buffer(), run.offset() + RunSettledDecoder.lossesEncodingOffset()))
+                .add(-run.collected());
+        collected.add(run.collected());
+        fromPool.sum.add(run.fromPool());
+        fromCommonPool.sum.add(run.fromCommonPool());
+    }
+
+    void onHaircut(HaircutAppliedDecoder haircut) {
+        number.read(haircut.buffer(), haircut.offset() + HaircutAppliedDecoder.dueEncodingOffset())
+                .add(-haircut.paid());
+        haircuts.sum.add(number);
+        books.paymentsOf(haircut.accountId()).haircuts.add(number);
+    }
+
+    void onClosedOut(int accountId) {
+        closeOuts++;
+        books.paymentsOf(accountId).closeOuts++;
+    }
+
+    void onPosition(PositionChangedDecoder change, long timeNs) {
+        number.read(change.buffer(), change.offset() + PositionChangedDecoder.positionEncodingOffset());
+        if (number.signum() == 0) {
+            positions.remove(change.accountId());
+        } else {
+            positions.put(change.accountId(), number.toBigInteger());
+        }
+        if (change.accountId() == Contract.HOUSE) {
+            house.add(timeNs, housePosition.set(number).toBigInteger().doubleValue());
+            houseTrades += change.positionCause() == PositionCause.TRADE ? 1 : 0;
+        }
+    }
+
+    /** The transaction of a run has ended. */
+    void afterRun(long timeNs) {
+        closeOutsOfRun.add(timeNs, closeOuts - closeOutsBefore);
+        closeOutsBefore = closeOuts;
+        for (Total total : List.of(forfeited, fromPool, fromCommonPool, haircuts)) {
+            total.series.add(timeNs, total.sum.toBigInteger().doubleValue());
+        }
+    }
+
+    /** The sum of the long positions for 1, and of the short ones for -1, without its sign. */
+    BigInteger openInterest(int sign) {
+        return positions.values().stream()
+                .filter(position -> position.signum() == sign)
+                .reduce(BigInteger.ZERO, BigInteger::add)
+                .abs();
+    }
+}
