@@ -14,14 +14,16 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.testing.TestNode;
 
-/** What a node counts of blocks, bands, busts, calendars and the common bounds. */
+/** What a node counts of blocks, bands, busts, runs, calendars and the common bounds. */
 @Timeout(120)
 class ProtectionMetricsTest {
     private static final long DAY_SECONDS = 86_400;
@@ -116,5 +118,30 @@ class ProtectionMetricsTest {
 
         send(ofAccount("ReleaseRequest"));
         await(NodeCounter.OWNERS_KILLED, 0);
+    }
+
+    @Test
+    void shouldCountRunsAndCloseOuts() {
+        ClearingTerms terms = ClearingTerms.derivative(
+                ClearingKind.FUTURE, 100, 0, 0, List.of(new ClearingTerms.Tier(0, 100_000, 50_000)));
+        exchange.send(() -> session.defineAsset(100, "USD", 0));
+        exchange.send(() -> session.defineClearedInstrument(101, "FUT", "", 0, 1, 0, 1, 1, 10, terms));
+        exchange.send(() -> session.tradingPhase(101, TradingPhase.CONTINUOUS));
+        OperatorCommand mark = OperatorCommand.of("MarkRequest").set("instrumentId", 101);
+        send(mark.set("price", 100));
+        for (int account : new int[] {101, 102}) {
+            exchange.send(() -> session.defineAccount(account, 1, "A" + account));
+            send(OperatorCommand.of("DepositRequest")
+                    .set("assetId", 100)
+                    .set("accountId", account)
+                    .set("amount", 100));
+        }
+        exchange.send(() -> session.order(101).account(101).buy(10).limit(100).send());
+        exchange.send(() -> session.order(101).account(102).sell(10).limit(100).send());
+
+        send(mark.set("price", 94));
+
+        await(NodeCounter.CLOSE_OUTS, 1);
+        assertEquals(2, exchange.count(NodeCounter.RUNS));
     }
 }

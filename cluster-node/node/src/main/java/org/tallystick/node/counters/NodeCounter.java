@@ -54,6 +54,8 @@ public enum NodeCounter {
             87,
             "calendar_left_seconds",
             "Time to the last step of the calendar that ends first, among those that instruments follow."),
+    RUNS(88, "runs_total", "Runs of derivatives: marks, fundings and final prices."),
+    CLOSE_OUTS(89, "close_outs_total", "Positions that were closed out."),
     BOUND_ORDERS(90, "bound_orders_ratio", "Use of the bound on live orders and their earlier ids.", 4),
     BOUND_SESSIONS(91, "bound_sessions_ratio", "Use of the bound on sessions.", 4),
     BOUND_CONNECTIONS(92, "bound_connections_ratio", "Use of the genesis's bound on connections.", 4),

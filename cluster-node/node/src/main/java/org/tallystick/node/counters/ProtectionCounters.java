@@ -43,6 +43,8 @@ final class ProtectionCounters {
         counters.accept(NodeCounter.KILLS_UNFINISHED, exchange.cancelJobs().kills());
         counters.accept(NodeCounter.VOLATILITY_AUCTIONS, exchange.volatilityAuctions());
         counters.accept(NodeCounter.TRADE_BUSTS, exchange.controls().busts());
+        counters.accept(NodeCounter.RUNS, exchange.clearing().runs().count());
+        counters.accept(NodeCounter.CLOSE_OUTS, exchange.clearing().runs().closeOuts());
         use(NodeCounter.BOUND_ORDERS, exchange.openOrders() + exchange.oldNames(), bounds.maxOpenOrders());
         use(NodeCounter.BOUND_SESSIONS, venue.sessions().count(), bounds.maxSessions());
         use(NodeCounter.BOUND_CONNECTIONS, engine.connections().clientCount(), bounds.maxConnections());
