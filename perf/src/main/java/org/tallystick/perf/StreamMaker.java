@@ -64,8 +64,8 @@ final class StreamMaker {
             case REPRICE -> 1_000;
             case DEEP -> 200_000;
             case EQUITY, RANDOM_IDS, CRASH -> 5_000;
-            case AUCTION_DAY, ALL_TYPES ->
-                throw new IllegalArgumentException("an auction day is not for a single book");
+            case AUCTION_DAY, ALL_TYPES, LIQUIDATION ->
+                throw new IllegalArgumentException(profile + " is not for a single book");
         };
     }
 

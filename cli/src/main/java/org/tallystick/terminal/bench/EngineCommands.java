@@ -91,7 +91,7 @@ final class EngineCommands {
         Benchmark benchmark() {
             checkPositive("--rounds", rounds);
             checkPositive("--count", count);
-            profiles.forEach(each -> check(!each.isWholeDay(), each + " is not for a book in continuous trading"));
+            profiles.forEach(each -> check(each.isPlainBook(), each + " is not for a book in continuous trading"));
             return new EngineBenchmark(
                     profiles,
                     series("--resting", resting, MOST_RESTING),

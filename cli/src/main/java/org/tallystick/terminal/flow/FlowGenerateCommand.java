@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
 import org.tallystick.flow.generate.FlowGenerator;
@@ -44,6 +45,13 @@ public final class FlowGenerateCommand extends TallyCommand {
     private long seed = 1;
 
     @Option(
+            names = "--accounts",
+            paramLabel = "N",
+            description =
+                    "Profile liquidation: margined accounts, 2 to 100,000; default: one for 20 rows, at most 10,000.")
+    private Integer accounts;
+
+    @Option(
             names = "--out",
             paramLabel = "FILE",
             required = true,
@@ -55,7 +63,12 @@ public final class FlowGenerateCommand extends TallyCommand {
 
     @Override
     public Integer call() throws IOException {
-        FlowGenerator generator = checked("", () -> new FlowGenerator(profile, count, seed));
+        check(accounts == null || profile == FlowProfile.LIQUIDATION, "--accounts is for --profile liquidation");
+        FlowGenerator generator = checked(
+                "",
+                () -> accounts == null
+                        ? new FlowGenerator(profile, count, seed)
+                        : FlowGenerator.ofLiquidation(accounts, count, seed));
         Path instruments = checked("", () -> InstrumentsFile.beside(out));
         Files.createDirectories(out.toAbsolutePath().getParent());
         Map<FlowAction, Long> actions = new EnumMap<>(FlowAction.class);
@@ -72,7 +85,12 @@ public final class FlowGenerateCommand extends TallyCommand {
         long wallNs = System.nanoTime() - beganNs;
         long bytes = Files.size(out);
         say("%s: %,d rows, %,d bytes", out, count, bytes);
-        say("%s: %d instruments", instruments, generator.instruments().count());
+        long assets = generator.instruments().all().stream()
+                .filter(InstrumentSpec::isAsset)
+                .count();
+        say(
+                "%s: %d instruments%s",
+                instruments, generator.instruments().count() - assets, assets == 0 ? "" : ", with the asset");
         say("%s", Figures.time(wallNs, count, "rows"));
         if (json != null) {
             Map<String, Object> figures = new LinkedHashMap<>();

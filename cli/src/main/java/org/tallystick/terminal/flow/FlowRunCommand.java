@@ -1,6 +1,7 @@
 package org.tallystick.terminal.flow;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
+import org.tallystick.flow.report.ClearingReport;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.EmbeddedAccess;
 import org.tallystick.flow.run.EngineRunner;
@@ -239,6 +241,10 @@ public final class FlowRunCommand extends TallyCommand {
                 depth > 0 ? "depth.csv, " : "",
                 summary.bustedTrades() > 0 ? "busts.csv, " : "",
                 hasAssets ? "balances.csv, positions.csv, refusals.csv, " : "");
+        Path page = out.resolve(ClearingReport.FILE);
+        if (Files.exists(page)) {
+            say("marks, close-outs, pools and who paid: %s", page);
+        }
     }
 
     private void report(RunSummary.Earlier found) {

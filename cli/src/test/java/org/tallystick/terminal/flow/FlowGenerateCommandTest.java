@@ -67,6 +67,16 @@ final class FlowGenerateCommandTest {
         assertWrongUsage("ends in neither .csv nor .csv.gz", "--out", folder.resolve("a.txt"));
         assertWrongUsage("needs at least 1 rows, not 0", "--count", "0", "--out", folder.resolve("a.csv"));
         assertWrongUsage("'many' is not a long", "--count", "many", "--out", folder.resolve("a.csv"));
+        assertWrongUsage(
+                "--accounts is for --profile liquidation", "--accounts", "9", "--out", folder.resolve("a.csv"));
+        assertWrongUsage(
+                "accounts must be 2 to 100000 but were 0",
+                "--profile",
+                "liquidation",
+                "--accounts",
+                "0",
+                "--out",
+                folder.resolve("a.csv"));
         assertWrongUsage("Missing required option: '--out=FILE'");
         assertEquals(ExitCodes.WRONG_USAGE, tally.execute("flow"));
     }

@@ -27,7 +27,7 @@ public record MixChoice(String name) {
     }
 
     private static Stream<FlowProfile> profiles() {
-        return Stream.of(FlowProfile.values()).filter(profile -> !profile.isWholeDay());
+        return Stream.of(FlowProfile.values()).filter(FlowProfile::isPlainBook);
     }
 
     private static List<String> names() {

@@ -1,9 +1,8 @@
 package org.tallystick.flow.generate;
 
 import java.util.Arrays;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.agrona.DirectBuffer;
+import org.tallystick.client.market.MarketReplica;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.flow.FlowAction;
@@ -71,15 +70,7 @@ final class AllTypesDay {
         market.run(row);
     }
 
-    long liveOrders() {
-        return market.replica().openOrders();
-    }
-
-    long levels() {
-        return market.replica().books().stream()
-                .flatMap(book -> Stream.of(book.bidsFromBest(), book.asksFromBest()))
-                .mapToLong(
-                        side -> StreamSupport.stream(side.spliterator(), false).count())
-                .sum();
+    MarketReplica replica() {
+        return market.replica();
     }
 }

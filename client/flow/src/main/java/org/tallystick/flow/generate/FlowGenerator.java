@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.tallystick.client.market.MarketReplica;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
@@ -23,7 +25,8 @@ import org.tallystick.flow.NameTable;
  *
  * <p>A flow sets the phase of every instrument first. About one row in a hundred is refused by the exchange: a price
  * off its tick, a quantity of nothing or off its lot, an id that is taken, an order that has ended or never was. All
- * other cancels, replaces and reduces mean an order that is live. {@link FlowProfile#ALL_TYPES} has no such mistakes.
+ * other cancels, replaces and reduces mean an order that is live. {@link FlowProfile#ALL_TYPES} and {@link
+ * FlowProfile#LIQUIDATION} have no such mistakes.
  */
 public final class FlowGenerator {
     /** 2026-01-05 08:00 UTC. */
@@ -43,6 +46,9 @@ public final class FlowGenerator {
     /** Makes the rows of {@link FlowProfile#ALL_TYPES} in place of the traders; else null. */
     private final AllTypesDay allTypes;
 
+    /** Makes all rows of {@link FlowProfile#LIQUIDATION}; else null. */
+    private final CrashScript crash;
+
     private final SplitMix64 random;
     private final DaySchedule schedule;
     private final long clockNs;
@@ -51,10 +57,10 @@ public final class FlowGenerator {
     private long timeNs = OPEN_NS;
 
     public FlowGenerator(FlowProfile profile, long count, long seed) {
-        this(profile, profile.shapes, count, seed);
+        this(profile, profile.shapes, count, seed, CrashScript.usualTraders(count));
     }
 
-    private FlowGenerator(FlowProfile profile, MarketShape[] shapes, long count, long seed) {
+    private FlowGenerator(FlowProfile profile, MarketShape[] shapes, long count, long seed, int accounts) {
         if (count < profile.minCount()) {
             throw new IllegalArgumentException(
                     "profile " + profile.label() + " needs at least " + profile.minCount() + " rows, not " + count);
@@ -62,8 +68,11 @@ public final class FlowGenerator {
         this.count = count;
         this.random = new SplitMix64(seed);
         SimulatedTrader.IdSource ids = new SimulatedTrader.IdSource(random, profile == FlowProfile.RANDOM_IDS);
-        this.instruments = new Instruments(
-                Arrays.stream(shapes).map(MarketShape::instrument).toList());
+        this.crash = profile == FlowProfile.LIQUIDATION ? new CrashScript(count, accounts, OPEN_NS, random) : null;
+        this.instruments = crash != null
+                ? crash.market.instruments
+                : new Instruments(
+                        Arrays.stream(shapes).map(MarketShape::instrument).toList());
         this.traders = new SimulatedTrader[profile == FlowProfile.ALL_TYPES ? 0 : shapes.length];
         for (int i = 0; i < traders.length; i++) {
             traders[i] = new SimulatedTrader(shapes[i], i, count, random, ids);
@@ -86,7 +95,12 @@ public final class FlowGenerator {
         MarketShape[] shapes = IntStream.range(0, markets)
                 .mapToObj(i -> MarketShape.equity("MARKET" + i, restingInEach))
                 .toArray(MarketShape[]::new);
-        return new FlowGenerator(FlowProfile.EQUITY, shapes, Long.MAX_VALUE, seed);
+        return new FlowGenerator(FlowProfile.EQUITY, shapes, Long.MAX_VALUE, seed, 0);
+    }
+
+    /** Makes a flow of {@link FlowProfile#LIQUIDATION} with so many margined accounts beside those of the market makers. */
+    public static FlowGenerator ofLiquidation(int accounts, long count, long seed) {
+        return new FlowGenerator(FlowProfile.LIQUIDATION, FlowProfile.LIQUIDATION.shapes, count, seed, accounts);
     }
 
     public Instruments instruments() {
@@ -94,10 +108,16 @@ public final class FlowGenerator {
     }
 
     public NameTable accounts() {
+        if (crash != null) {
+            return crash.accounts;
+        }
         return allTypes == null ? NameTable.ofAccounts() : allTypes.accounts;
     }
 
     public FlowColumn[] columns() {
+        if (crash != null) {
+            return new FlowColumn[] {FlowColumn.ACCOUNT, FlowColumn.TIF, FlowColumn.STOP_PRICE, FlowColumn.FLAGS};
+        }
         return allTypes == null
                 ? new FlowColumn[] {FlowColumn.TIF}
                 : Stream.of(FlowColumn.values())
@@ -112,6 +132,11 @@ public final class FlowGenerator {
             return false;
         }
         row.clear();
+        if (crash != null) {
+            crash.next(row, number);
+            row.number = ++number;
+            return true;
+        }
         DaySchedule.Entry scripted = schedule.next(number);
         if (scripted == null && (allTypes == null || !allTypes.isInMessage())) {
             timeNs += random.oneIn(BURST) ? 0 : random.below(greatestGap) * clockNs;
@@ -152,15 +177,27 @@ public final class FlowGenerator {
         return beside;
     }
 
+    /** The market of a profile that runs in an engine while it is made; else null. */
+    private MarketReplica replica() {
+        if (crash != null) {
+            return crash.market.replica();
+        }
+        return allTypes == null ? null : allTypes.replica();
+    }
+
     public long liveOrders() {
-        return allTypes != null
-                ? allTypes.liveOrders()
+        return replica() != null
+                ? replica().openOrders()
                 : Arrays.stream(traders).mapToLong(trader -> trader.book.live()).sum();
     }
 
     public long levels() {
-        return allTypes != null
-                ? allTypes.levels()
+        return replica() != null
+                ? replica().books().stream()
+                        .flatMap(book -> Stream.of(book.bidsFromBest(), book.asksFromBest()))
+                        .mapToLong(side ->
+                                StreamSupport.stream(side.spliterator(), false).count())
+                        .sum()
                 : Arrays.stream(traders)
                         .mapToLong(trader -> trader.book.levels())
                         .sum();

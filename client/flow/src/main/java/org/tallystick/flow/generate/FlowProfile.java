@@ -34,7 +34,10 @@ public enum FlowProfile {
     ALL_TYPES(
             "a whole day of two instruments and named accounts, with every order type",
             shape(new InstrumentSpec("ELM", 2, 1, 0, 1), 5000, 400, 5, 64),
-            shape(new InstrumentSpec("FIR", 3, 5, 2, 10), 8000, 200, 4, 32));
+            shape(new InstrumentSpec("FIR", 3, 5, 2, 10), 8000, 200, 4, 32)),
+
+    /** A crash in a perpetual with margined accounts: close-outs, pools that run dry, haircuts, and a recovery. */
+    LIQUIDATION("a crash in a perpetual: close-outs, pools that run dry, haircuts, and a recovery");
 
     final MarketShape[] shapes;
     private final String description;
@@ -66,7 +69,15 @@ public enum FlowProfile {
         return this == AUCTION_DAY || this == ALL_TYPES;
     }
 
+    /** Whether it has only orders for a book in continuous trading, without money. */
+    public boolean isPlainBook() {
+        return !isWholeDay() && this != LIQUIDATION;
+    }
+
     public long minCount() {
+        if (this == LIQUIDATION) {
+            return 1000;
+        }
         return isWholeDay() ? 100 : 1;
     }
 }

@@ -26,6 +26,8 @@ public final class Chart {
     private final Map<String, Bar> bars = new LinkedHashMap<>();
     private final StringBuilder svg = new StringBuilder();
     private boolean isFromZero = true;
+    private double fromX = Double.MAX_VALUE;
+    private double toX = -0.5;
     private int top;
     private double leastX;
     private double greatestX;
@@ -44,6 +46,13 @@ public final class Chart {
     /** Lets a linear axis begin near the least figure, where it would include 0. */
     public Chart withoutZero() {
         isFromZero = false;
+        return this;
+    }
+
+    /** Lets the horizontal axis cover at least this range. */
+    public Chart over(double from, double to) {
+        fromX = from;
+        toX = to;
         return this;
     }
 
@@ -98,8 +107,8 @@ public final class Chart {
     }
 
     private void measure() {
-        leastX = bars.isEmpty() ? Double.MAX_VALUE : -0.5;
-        greatestX = bars.size() - 0.5;
+        leastX = bars.isEmpty() ? fromX : -0.5;
+        greatestX = Math.max(toX, bars.size() - 0.5);
         leastY = isLogarithmic || !isFromZero ? Double.MAX_VALUE : 0;
         greatestY = 0;
         for (List<double[]> points : lines.values()) {

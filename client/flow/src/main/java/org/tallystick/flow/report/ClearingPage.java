@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
@@ -23,7 +24,11 @@ final class ClearingPage {
     private static final int MOST_DERIVATIVES = 8;
     private static final int MOST_ASSETS = 16;
     private static final int MOST_ACCOUNTS = 10;
-    private static final int TICKS = 6;
+    private static final int TICKS = 8;
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+    private static final long[] ROUND_SECONDS = {1, 2, 5, 15, 30, 60, 120, 300, 900, 1800, 3600, 10_800, 21_600, 43_200
+    };
     private static final List<LedgerAccount> INSIDE = List.of(
             LedgerAccount.CASH,
             LedgerAccount.HOLD,
@@ -243,19 +248,35 @@ final class ClearingPage {
 
         Plot(String title, int decimals, long fromNs) {
             this.fromNs = fromNs;
-            chart = new Chart(title, units -> label(units, decimals), false);
+            chart = new Chart(title, units -> label(units, decimals), false).over(0, endNs - fromNs);
             long spanNs = endNs - fromNs;
-            String pattern = spanNs > TimeUnit.DAYS.toNanos(1)
-                    ? "MM-dd HH:mm"
-                    : spanNs > TimeUnit.SECONDS.toNanos(TICKS) ? "HH:mm:ss" : "ss.SSSSSSSSS";
+            long stepNs = tickStepNs(spanNs / TICKS);
+            String pattern = stepNs >= DAY_NS
+                    ? "yyyy-MM-dd"
+                    : spanNs >= DAY_NS ? "MM-dd HH:mm" : stepNs >= SECOND_NS ? "HH:mm:ss" : "ss.SSSSSSSSS";
             DateTimeFormatter format =
                     DateTimeFormatter.ofPattern(pattern, Locale.ROOT).withZone(ZoneOffset.UTC);
-            for (int i = 0; i < TICKS; i++) {
-                long offsetNs = spanNs / TICKS * i;
+            long firstNs = Math.floorMod(-fromNs, stepNs);
+            // A label at the very end would be cut off.
+            for (long offsetNs = firstNs; offsetNs >= 0 && offsetNs <= spanNs - spanNs / 30; offsetNs += stepNs) {
                 chart.tick(
-                        offsetNs, format.format(Instant.ofEpochSecond(0, fromNs + offsetNs)) + (i == 0 ? " UTC" : ""));
+                        offsetNs,
+                        format.format(Instant.ofEpochSecond(0, fromNs + offsetNs))
+                                + (offsetNs == firstNs ? " UTC" : ""));
             }
-            chart.tick(Math.max(1, spanNs), "");
+        }
+
+        /** The first round length of time that is at least so long. */
+        private static long tickStepNs(long leastNs) {
+            if (leastNs > DAY_NS) {
+                return (leastNs / DAY_NS + 1) * DAY_NS;
+            }
+            LongStream belowASecond = LongStream.iterate(1, ns -> ns < SECOND_NS, ns -> ns * 10)
+                    .flatMap(ns -> LongStream.of(ns, 2 * ns, 5 * ns));
+            return LongStream.concat(belowASecond, LongStream.of(ROUND_SECONDS).map(seconds -> seconds * SECOND_NS))
+                    .filter(ns -> ns >= leastNs)
+                    .findFirst()
+                    .orElse(DAY_NS);
         }
 
         /** Short enough for the room beside the axis. */

@@ -43,6 +43,7 @@ import org.tallystick.flow.CsvFile;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.JsonFile;
+import org.tallystick.flow.report.ClearingReport;
 
 /**
  * Makes the files of a run from the event stream alone: trades and depth as they come, the book at the end. The cause of a
@@ -56,6 +57,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     private final MarketReplica market;
     private final CsvFile trades;
     private final DepthFile depth;
+    private final ClearingReport report = new ClearingReport();
 
     /** Null unless the flow has assets. */
     private final RefusalsFile refusals;
@@ -130,7 +132,8 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 "summary.json",
                 MoneyFiles.BALANCES,
                 MoneyFiles.POSITIONS,
-                RefusalsFile.NAME)) {
+                RefusalsFile.NAME,
+                ClearingReport.FILE)) {
             Files.deleteIfExists(folder.resolve(name));
         }
     }
@@ -138,6 +141,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     @Override
     public void onBegin(FrameHeaderDecoder frame) {
         timeNs = frame.engineTime();
+        report.onBegin(frame);
         isOurs = frame.causeSessionId() == sessionId;
         row = isOurs ? ledger.row(frame.causeClientSeq()) : RowLedger.NONE;
 
@@ -156,6 +160,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
                             book.symbol(), new Traded(book.trades(), book.tradedQty(), book.tradedNotional())));
         }
         market.onEvent(templateId, buffer, offset);
+        report.onEvent(seq, topic, templateId, buffer, offset, length);
         if (refusals != null) {
             refusals.learn(templateId, buffer, offset);
         }
@@ -312,6 +317,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     @Override
     public void onCommit(FrameHeaderDecoder frame) {
         market.onCommit();
+        report.onCommit(frame);
         refusedQuotes.clear();
         if (depth != null && row != RowLedger.NONE) {
             for (ReplicaBook book : market.books()) {
@@ -328,6 +334,9 @@ final class RunFiles implements EventHandler, AutoCloseable {
                     + ", the exchange says " + hex(marketHash));
         }
         writeBook();
+        if (report.hasRunAfter(lastSeqBefore)) {
+            report.writeTo(folder);
+        }
         feed.refused().forEach((reason, count) -> rejected.merge(reason, count, Long::sum));
         long refused = rejected.values().stream().mapToLong(Long::longValue).sum();
         RunSummary summary = new RunSummary(

@@ -127,7 +127,10 @@ final class FlowGeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = FlowProfile.class, names = "ALL_TYPES", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            value = FlowProfile.class,
+            names = {"ALL_TYPES", "LIQUIDATION"},
+            mode = EnumSource.Mode.EXCLUDE)
     @Tag("slow")
     void shouldKnowWhichOrdersAreLive(final FlowProfile profile) {
         final int count = 100_000;
@@ -217,7 +220,7 @@ final class FlowGeneratorTest {
     @ValueSource(longs = {1, 2, 3, 10, 1000})
     void shouldGiveExactlyTheRowsAskedFor(final long count) {
         for (final FlowProfile profile : FlowProfile.values()) {
-            if (count >= profile.minCount() && profile != FlowProfile.ALL_TYPES) {
+            if (count >= profile.minCount() && profile != FlowProfile.ALL_TYPES && profile != FlowProfile.LIQUIDATION) {
                 assertEquals(count, observe(profile, count).rows);
             }
         }
