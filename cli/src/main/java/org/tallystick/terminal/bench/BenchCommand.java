@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
             EngineCommands.Engine.class,
             EngineCommands.Memory.class,
             EngineCommands.Steps.class,
+            RunsCommand.class,
             EngineCommands.Jmh.class,
             RigCommands.Rtt.class,
             RigCommands.Throughput.class,

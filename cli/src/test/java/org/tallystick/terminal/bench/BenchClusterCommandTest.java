@@ -42,6 +42,16 @@ final class BenchClusterCommandTest {
         assertTrue(out.toString().contains(expected), () -> expected + " in\n" + out);
     }
 
+    /** The run that closes out writes more than a term of the event stream. */
+    @Test
+    @Tag("process")
+    void shouldTimeRunsWhoseEventsAReaderGetsWhole() {
+        assertDone("bench", "runs", "--nodes=1", "--positions=20000", "--rounds=1");
+
+        assertTrue(out.toString().matches("(?s).*closes out half +20,000 +60,004 +10,000 .*"), out::toString);
+        assertSaid("pause of a snapshot, 20,000 positions");
+    }
+
     @Test
     @Tag("process")
     void shouldTellHowLongAFailoverTakesAndThatNothingWasLost() throws Exception {

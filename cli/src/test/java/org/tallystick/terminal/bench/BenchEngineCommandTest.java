@@ -51,11 +51,23 @@ final class BenchEngineCommandTest {
         assertEquals(0, figures.path("by_instruments").size());
     }
 
+    @Test
+    void shouldTimeTheThreeRunsInEachRound() {
+        assertEquals(ExitCodes.DONE, tally("bench runs --positions 200 --rounds 2"), () -> out + "\n" + err);
+
+        String rounds =
+                "(?s).*(\nmark +200 +202 +0 .*\nmark that closes out half +200 +604 +100 .*\nfinal price +200 .*){2}";
+        assertTrue(out.toString().matches(rounds + "verdict: ok\\s+"), out::toString);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',
             value = {
                 "bench engine --resting 10,5        | --resting must rise, from 1 or more",
+                "bench runs --positions 7           | --positions must be even and at most 262144 but was 7",
+                "bench runs --heartbeat 1s          | --durability and --heartbeat need --nodes",
+                "bench engine --profile liquidation | liquidation is not for a book in continuous trading",
                 "bench engine --resting 0,5         | --resting must rise, from 1 or more",
                 "bench engine --instruments 1,1001  | --instruments must be at most 1000",
                 "bench engine --profile auction-day | auction-day is not for a book in continuous trading",

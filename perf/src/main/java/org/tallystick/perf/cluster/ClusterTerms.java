@@ -35,12 +35,12 @@ public record ClusterTerms(
         String timeout = heartbeatTimeout.isEmpty() ? "the default" : heartbeatTimeout;
         String conditions = String.format(
                 Locale.ROOT,
-                "nodes %s, durability %s, profile %s, heartbeat timeout %s, %,d orders a second",
+                "nodes %s, durability %s, profile %s, heartbeat timeout %s%s",
                 topology,
                 durability.name().toLowerCase(Locale.ROOT),
                 profile.name().toLowerCase(Locale.ROOT),
                 timeout,
-                ratePerSecond);
+                ratePerSecond == 0 ? "" : String.format(Locale.ROOT, ", %,d orders a second", ratePerSecond));
         notes.nodes(topology.toString(), durability, profile)
                 .flags(ThisMachine.flagsOf(cluster.glance().nodes().get(0).pid()))
                 .remark(conditions);
