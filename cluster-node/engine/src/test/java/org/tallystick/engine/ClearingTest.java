@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.engine.EngineScenario.values;
 
-import java.lang.reflect.Field;
+import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -194,9 +194,9 @@ class ClearingTest {
                 .get(USD)
                 .balances()
                 .get(BOB);
-        Field cash = Balance.class.getDeclaredField("cash");
-        cash.setAccessible(true);
-        cash.setLong(balance, balance.cash() + 1);
+        MethodHandles.privateLookupIn(Balance.class, MethodHandles.lookup())
+                .findVarHandle(Balance.class, "cash", long.class)
+                .set(balance, balance.cash() + 1);
         assertThrows(SnapshotException.class, () -> scenario.output.restored(1));
         log.timer();
         assertEquals(

@@ -1,7 +1,5 @@
 package org.tallystick.engine.ledger;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.LedgerAccount;
@@ -12,7 +10,7 @@ public final class Asset {
     final Balance settlement;
 
     /** The same as {@link #pools}, for a walk that allocates nothing. */
-    final List<Balance> poolList = new ArrayList<>();
+    Balance[] poolList = {};
 
     private final int id;
     private final String symbol;
@@ -64,5 +62,10 @@ public final class Asset {
     /** By the id of their derivative. */
     public NavigableMap<Integer, Balance> pools() {
         return pools;
+    }
+
+    void addPool(int instrumentId, Balance pool) {
+        pools.put(instrumentId, pool);
+        poolList = pools.values().toArray(poolList);
     }
 }

@@ -85,8 +85,7 @@ public final class Ledger {
         ClearedInstrument instrument = new ClearedInstrument(definition.id(), contract, quote, base, timedMarks, clock);
         instruments.put(definition.id(), instrument);
         if (terms.isDerivative()) {
-            quote.pools().put(definition.id(), instrument.pool());
-            quote.poolList.add(instrument.pool());
+            quote.addPool(definition.id(), instrument.pool());
         }
         return instrument;
     }

@@ -69,8 +69,8 @@ public final class TrialBalance {
     private void finish() {
         add(asset.fees());
         add(asset.commonPool());
-        for (int i = 0; i < asset.poolList.size(); i++) {
-            add(asset.poolList.get(i));
+        for (Balance pool : asset.poolList) {
+            add(pool);
         }
         if (asset.settlement.cash != 0 || sum.isAbove(asset.total()) || sum.saturated() != asset.total()) {
             throw broken("has " + sum + " in its balances and " + asset.settlement.cash + " in settlement, but "
