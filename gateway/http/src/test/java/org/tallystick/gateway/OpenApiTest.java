@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -45,6 +46,19 @@ class OpenApiTest {
             release {'participant':'ALICE'}
             sessionRemoval {'participant':'OPERATOR','session':'cancel-after'}
             shares {'reservePercent':10,'guaranteedPercent':1}
+            previewOrder BID
+            assetDefinition {'symbol':'EUR','decimals':2}
+            defineAsset {'ticker':'NEW','tickSize':1,'lotSize':1,'clearing':{'kind':'spot','currency':'USD','baseCurrency':'GOLD'}}
+            deposit {'currency':'USD','account':'OPERATOR/main','amount':5,'reference':1}
+            withdrawal {'currency':'USD','account':'OPERATOR/main','amount':1}
+            transfer {'currency':'USD','account':'TWO/a','toAccount':'b','amount':1}
+            insurance {'assetID':'PERP','amount':1}
+            payout {'currency':'USD','source':'pool','amount':1}
+            feeRates {'participant':'BOB','makerFeePpm':0}
+            mark {'price':100}
+            index {'price':100}
+            funding {'rate':'0.01'}
+            finalPrice {'price':100}
             """.replace("BID", BID)
             .lines()
             .map(line -> line.split(" ", 2))
@@ -53,6 +67,9 @@ class OpenApiTest {
     /** The phase that a command needs, where that is not continuous trading. */
     private static final Map<String, String> PHASES =
             Map.of("uncross", "closing_auction", "auctionEnd", "closing_auction", "resume", "halted");
+
+    private static final Set<String> OF_DERIVATIVES =
+            Set.of("mark", "index", "funding", "marks", "fundingHistory", "previewOrder", "closePosition");
 
     private final GatewayFixture fixture = new GatewayFixture();
     private final Gateway gateway = fixture.start();
@@ -95,6 +112,7 @@ class OpenApiTest {
                 .ok();
         user.post("/assets/ABC/orders/makeOrder", "{'side':'buy','type':'market','qty':1,'clientOrderID':'mine'}")
                 .ok();
+        addMoney();
         user.post("/admin/calendar", BODIES.get("loadCalendar")).ok();
         user.post("/admin/limit", BODIES.get("limit")).ok();
         user.post("/admin/block", BODIES.get("block")).ok();
@@ -104,14 +122,52 @@ class OpenApiTest {
                 .map(route -> () -> check(route)));
     }
 
+    /** The operator is long in PERP, and has been closed out there before. */
+    private void addMoney() {
+        fixture.setUp(market -> market.participant("TWO", "a", "b"));
+        for (String symbol : List.of("USD", "GOLD")) {
+            user.post("/admin/currency", "{'decimals':2,'symbol':'" + symbol + "'}")
+                    .ok();
+        }
+        for (String ticker : List.of("PERP", "LAST")) {
+            user.post(
+                            "/admin/asset",
+                            "{'ticker':'" + ticker
+                                    + "','tickSize':1,'lotSize':1,'clearing':{'kind':'perpetual','currency':'USD','tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]}}")
+                    .ok();
+        }
+        WebClient two = fixture.user("TWO", gateway);
+        String deposit = "{'currency':'USD','account':'%s','amount':%d}";
+        String order = "{'side':'%s','type':'limit','qty':%d,'limit':100}";
+        String make = "/assets/PERP/orders/makeOrder";
+        Stream.of(
+                        user.post("/assets/PERP/admin/phase", "{'phase':'continuous'}"),
+                        user.post("/assets/PERP/admin/mark", BODIES.get("mark")),
+                        user.post("/admin/deposit", deposit.formatted("TWO/a", 1_000)),
+                        user.post("/admin/deposit", deposit.formatted("OPERATOR/main", 10)),
+                        two.post(make, order.formatted("sell", 2)),
+                        user.post(make, order.formatted("buy", 1)),
+                        user.post("/assets/PERP/admin/mark", "{'price':80}"),
+                        user.post("/admin/deposit", deposit.formatted("OPERATOR/main", 1_000)),
+                        user.post(make, order.formatted("buy", 1)),
+                        two.post(make, order.formatted("buy", 2)),
+                        user.post("/assets/PERP/admin/funding", BODIES.get("funding")),
+                        user.post("/admin/insure", "{'currency':'USD','amount':5}"))
+                .forEach(WebClient.Answer::ok);
+    }
+
     private void check(Route route) {
         JsonNode operation =
                 api.get("paths").get(route.path()).get(route.method().toLowerCase(Locale.ROOT));
         String name = operation.get("operationId").asText();
-        user.post("/assets/ABC/admin/phase", "{'phase':'continuous'}").ok();
+        String asset = OF_DERIVATIVES.contains(name) ? "PERP" : "ABC";
+        Stream.of("ABC", asset)
+                .distinct()
+                .forEach(each -> user.post("/assets/" + each + "/admin/phase", "{'phase':'continuous'}")
+                        .ok());
         String path = route.path()
                 .substring(Routes.PREFIX.length())
-                .replace("{assetID}", "ABC")
+                .replace("{assetID}", "finalPrice".equals(name) ? "LAST" : asset)
                 .replace("{clientOrderID}", "mine")
                 .replace("{calendar}", "all")
                 .replace(

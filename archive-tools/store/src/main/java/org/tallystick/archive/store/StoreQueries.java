@@ -41,6 +41,14 @@ public final class StoreQueries {
     private static final String TIME = "engine_time_ns";
     private static final List<String> SIDES = List.of("buy_", "sell_");
 
+    private static final List<ExportTable> MARGIN_EVENTS =
+            List.of(ExportTable.CLOSE_OUTS, ExportTable.MARGIN_CALLS, ExportTable.HAIRCUTS, ExportTable.UNPAID_LOSSES);
+
+    /** The tables in which a run may have a row for each position. */
+    public static final Set<ExportTable> OF_ACCOUNTS = Stream.concat(
+                    MARGIN_EVENTS.stream(), Stream.of(ExportTable.TRANSFERS, ExportTable.POSITION_CHANGES))
+            .collect(Collectors.toUnmodifiableSet());
+
     private final RowStore store;
 
     /** An order's acceptance, its last event that is no trade, its last event, the event that gave it its place, its trades. */
@@ -73,13 +81,38 @@ public final class StoreQueries {
         return rows(TRADES, own + " AND " + is("instrument_id", instrumentId), range);
     }
 
-    /**
-     * Transfers from or to an account, with or without those between its cash and its hold. It searches from the range's
-     * near end, in growing steps, so that a page of a busy account costs the same however long the history is.
-     */
+    /** Transfers from or to an account, with or without those between its cash and its hold. */
     public List<EventRow> transfers(int accountId, int assetId, boolean withHolds, RowRange range) {
-        String own = "(from_account_id = " + accountId + " OR to_account_id = " + accountId + ") AND "
-                + is("asset_id", assetId) + (withHolds ? "" : " AND kind NOT IN ('HOLD', 'RELEASE')");
+        return transfers("account_id = " + accountId, assetId, withHolds, range);
+    }
+
+    /** The same for all accounts of a participant. */
+    public List<EventRow> transfersOf(int participantId, int assetId, boolean withHolds, RowRange range) {
+        return transfers("participant_id = " + participantId, assetId, withHolds, range);
+    }
+
+    private List<EventRow> transfers(String owner, int assetId, boolean withHolds, RowRange range) {
+        String own = "(from_" + owner + " OR to_" + owner + ") AND " + is("asset_id", assetId)
+                + (withHolds ? "" : " AND kind NOT IN ('HOLD', 'RELEASE')");
+        return inSteps(ExportTable.TRANSFERS, own, range);
+    }
+
+    /** The close-outs, margin calls, haircuts and unpaid losses of a participant. */
+    public List<EventRow> marginEvents(int participantId, int accountId, RowRange range) {
+        String own = "participant_id = " + participantId + " AND " + is("account_id", accountId);
+        return merged(range, MARGIN_EVENTS.stream().map(table -> inSteps(table, own, range)));
+    }
+
+    /** The marks of a derivative, or only those with funding. */
+    public List<EventRow> marks(int instrumentId, boolean isOfFunding, RowRange range) {
+        return inSteps(
+                ExportTable.MARKS,
+                is("instrument_id", instrumentId) + (isOfFunding ? " AND kind = 'FUNDING'" : ""),
+                range);
+    }
+
+    /** Searches from the range's near end, in growing steps, so that a page of many rows costs the same however long the history is. */
+    private List<EventRow> inSteps(ExportTable table, String condition, RowRange range) {
         long stored = select("SELECT next_seq - 1 FROM " + StoreTables.CHECKPOINT, row -> row.getLong(1))
                 .get(0);
         long after = range.afterSeq();
@@ -94,7 +127,7 @@ public final class StoreQueries {
                     range.untilNs(),
                     range.isForward(),
                     range.limit() - found.size());
-            found.addAll(rows(ExportTable.TRANSFERS, own, part));
+            found.addAll(rows(table, condition, part));
             if (range.isForward()) {
                 after = edge;
             } else {
@@ -119,14 +152,18 @@ public final class StoreQueries {
                         rows(REJECTIONS, own + " AND kind = 'NEW_ORDER'" + instrument, range)));
     }
 
-    /** The first events of the transaction with an event. */
+    /** The first events of the transaction with an event, without those {@link #OF_ACCOUNTS}. */
     public List<EventRow> transaction(long seq, int limit) {
         String position = ExportTable.OF_EVENTS.stream()
                 .map(table -> "SELECT log_position FROM " + table.tableName() + " WHERE seq = " + seq)
                 .collect(Collectors.joining(" UNION ALL "));
         String its = in("log_position", select(position, row -> row.getLong(1)));
         RowRange all = RowRange.upTo(Long.MAX_VALUE, true, limit);
-        return merged(all, ExportTable.OF_EVENTS.stream().map(table -> rows(table, its, all)));
+        return merged(
+                all,
+                ExportTable.OF_EVENTS.stream()
+                        .filter(table -> !OF_ACCOUNTS.contains(table))
+                        .map(table -> rows(table, its, all)));
     }
 
     /** The events of an order. */

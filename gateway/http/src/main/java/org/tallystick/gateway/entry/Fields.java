@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.Currency;
 
 /** Reads the fields of a request strictly. Every refusal names its field, and a field that nobody reads is refused. */
 final class Fields {
@@ -40,7 +42,9 @@ final class Fields {
             "requestID",
             "requestId",
             "account",
-            "accountID");
+            "accountID",
+            "toAccount",
+            "toAccountID");
 
     private final ObjectNode values;
     private final String prefix;
@@ -64,6 +68,11 @@ final class Fields {
             values.put(name, value);
         });
         return new Fields(values, "", new TreeMap<>());
+    }
+
+    /** {@return its fields and some that the gateway derives, which must not tell a request from its repetition} */
+    Fields with(ObjectNode derived) {
+        return new Fields(values.deepCopy().setAll(derived), prefix, new TreeMap<>());
     }
 
     /** {@return equal text for requests that differ only in the order and spelling of their fields} */
@@ -149,6 +158,29 @@ final class Fields {
 
     long quantity(String name, Asset asset) {
         return decimal(name, asset.qtyDecimals(), "QUANTITY_OFF_LOT", asset.lotSize());
+    }
+
+    /** A refusal has the smallest unit or the greatest amount as its bound. */
+    long amount(String name, Currency currency) {
+        long value = DecimalText.parse(Objects.requireNonNullElse(text(name), "0"), currency.decimals());
+        if (value != DecimalText.TOO_MANY_DECIMALS && value != DecimalText.TOO_LARGE) {
+            return decimal(name, currency.decimals(), "BAD_VALUE", 1);
+        }
+        boolean isTooLarge = value == DecimalText.TOO_LARGE;
+        String bound = currency.amount(isTooLarge ? Long.MAX_VALUE : 1);
+        ApiException refusal = refusal(
+                isTooLarge ? "BOUND_REACHED" : "TOO_MANY_DECIMALS",
+                name,
+                ApiException.quote(text(name)) + (isTooLarge ? " is more than " : " is no multiple of ") + bound + " "
+                        + currency.symbol());
+        refusal.body().put("bound", bound).put("currency", currency.symbol());
+        throw refusal;
+    }
+
+    /** {@return how many decimals a number has as it is written} */
+    int decimalsOf(String name) {
+        String text = text(name);
+        return text.contains(".") ? Math.min(DecimalText.MAX_DECIMALS, text.length() - text.indexOf('.') - 1) : 0;
     }
 
     long decimal(String name, int decimals, String tooFine, long step) {
@@ -244,7 +276,7 @@ final class Fields {
         if (value(name) instanceof ObjectNode object) {
             return new Fields(object, prefix + name + ".", meaning);
         }
-        throw refusal("BAD_VALUE", name, "must be an object with the fields of an order");
+        throw refusal("BAD_VALUE", name, "must be an object");
     }
 
     /** {@return the objects of an array} */

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.entry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.tallystick.codecs.MessageLimits;
@@ -8,6 +9,7 @@ import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
@@ -16,6 +18,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.CommandApi;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.Currency;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 
@@ -29,6 +32,9 @@ final class OperatorForm {
     private final ObjectNode understood = ApiJson.object();
     private Asset asset;
 
+    /** That of the command's amount. */
+    private Currency currency;
+
     /** {@code fixed} has the values that the route itself gives, by their keys in JSON. */
     OperatorForm(MarketState market, Call call, CommandDefinition definition, Map<String, String> fixed) {
         this.market = market;
@@ -41,6 +47,8 @@ final class OperatorForm {
                 readAsset(parameter, MarketRoutes.asset(market, call.path(name)));
             } else if (fixed.containsKey(name)) {
                 understood.put(name, command.set(parameter, fixed.get(name)).text(parameter));
+            } else if (CommandApi.namesPool(definition, parameter)) {
+                readPool(parameter);
             } else if (fields.has(name)) {
                 read(parameter, fields.text(name));
                 fields.means(name, command.text(parameter));
@@ -48,20 +56,53 @@ final class OperatorForm {
                 fields.require(name);
             }
         }
-        if (CommandApi.roles(definition).contains(RouteRole.TRADE)) {
+        List<RouteRole> roles = CommandApi.roles(definition);
+        if (roles.contains(RouteRole.TRADE) && roles.contains(RouteRole.MONEY)) {
+            owners.requireOwnOrReach(fields.name("account"), RouteRole.MONEY);
+        } else if (roles.contains(RouteRole.TRADE)) {
             owners.requireOwnOrReach(definition.first(FieldKind.PARTICIPANT) == null ? null : "participant");
         }
     }
 
     private void readAsset(CommandParameter parameter, Asset named) {
         asset = named;
+        currency = asset.currency();
         command.set(parameter, asset.id());
         understood.setAll(asset.named());
     }
 
+    private void readCurrency(CommandParameter parameter, String key) {
+        currency = MarketRoutes.currency(market, fields.text(key), key);
+        command.set(parameter, currency.id());
+        understood.put(CommandApi.CURRENCY, currency.symbol());
+    }
+
+    /** A derivative has its own pool, and a currency the fees and the common pool. */
+    private void readPool(CommandParameter parameter) {
+        String key = parameter.http();
+        if (fields.has(CommandApi.CURRENCY)) {
+            fields.forbid(key, "does not go with currency: give one of them");
+            readCurrency(parameter, CommandApi.CURRENCY);
+        } else if (!fields.has(key)) {
+            throw fields.refusal("MISSING_FIELD", key, "of a derivative, or a currency, is missing");
+        } else if (market.currency(fields.text(key)) == null || market.asset(fields.text(key)) != null) {
+            readAsset(parameter, MarketRoutes.asset(market, fields.text(key)));
+        } else {
+            readCurrency(parameter, key);
+        }
+        fields.means(key, command.number(parameter));
+    }
+
     private void read(CommandParameter parameter, String text) {
         switch (parameter.kind()) {
-            case INSTRUMENT -> readAsset(parameter, MarketRoutes.asset(market, text));
+            case INSTRUMENT -> {
+                if (CommandApi.CURRENCY.equals(parameter.http())) {
+                    readCurrency(parameter, parameter.http());
+                } else {
+                    readAsset(parameter, MarketRoutes.asset(market, text));
+                }
+            }
+            case AMOUNT -> readMoney(parameter);
             case PARTICIPANT -> readName(parameter, owners.participant(parameter.http()));
             case ACCOUNT -> readName(parameter, owners.account(parameter.http()));
             case SESSION -> readName(parameter, owners.session(parameter.http()));
@@ -86,6 +127,19 @@ final class OperatorForm {
         understood.put(key, isPrice ? asset.price(units) : asset.quantity(units));
     }
 
+    private void readMoney(CommandParameter parameter) {
+        if (currency == null) {
+            throw fields.refusal(
+                    RejectReason.UNSUPPORTED.name(), "assetID", asset.ticker() + " is not cleared, so it has no pool");
+        }
+        long units = fields.amount(parameter.http(), currency);
+        if (units <= 0) {
+            throw fields.refusal("BAD_VALUE", parameter.http(), currency.amount(units) + " must be above 0");
+        }
+        command.set(parameter, units);
+        understood.put(parameter.http(), currency.amount(units)).put(CommandApi.CURRENCY, currency.symbol());
+    }
+
     private void readPlain(CommandParameter parameter, String text) {
         try {
             understood.put(parameter.http(), command.set(parameter, text).text(parameter));
@@ -105,8 +159,11 @@ final class OperatorForm {
     /** {@return the answer to a command that was applied; a refusal is thrown} */
     ObjectNode answer(PendingCommand.Receipt receipt) {
         RejectReason reason = receipt.reason();
-        if (reason == RejectReason.NONE) {
-            return understood;
+        if (reason == RejectReason.NONE || reason == RejectReason.DUPLICATE_REQUEST) {
+            boolean isRepeated = receipt.isRepeated() || reason != RejectReason.NONE;
+            return isRepeated && CommandApi.movesMoney(command.definition())
+                    ? understood.put("repeated", true)
+                    : understood;
         }
         OrderField about = Rejections.fieldOf(reason, null);
         CommandParameter blamed = about == null || asset == null
@@ -118,6 +175,7 @@ final class OperatorForm {
                 : command.definition().first(about == OrderField.PRICE ? FieldKind.PRICE : FieldKind.QUANTITY);
         ApiException error =
                 Rejections.ofCommand(reason, blamed == null ? null : fields.name(blamed.http()), fields, asset);
+        explainMoney(error, reason, blamed, receipt.outcome().badFieldBound());
         if (reason == RejectReason.BAD_VALUE && blamed != null) {
             String hint = "limitValue".equals(blamed.wire().name())
                     ? "OPEN_ORDERS and MESSAGE_RATE take whole numbers, the rate up to "
@@ -126,5 +184,36 @@ final class OperatorForm {
             error.body().put("message", error.getMessage() + " " + hint + ".");
         }
         throw error;
+    }
+
+    /** Adds the figures of a refusal, and says what its reason means for a command about money. */
+    private void explainMoney(ApiException error, RejectReason reason, CommandParameter blamed, long units) {
+        String name = command.definition().message().name();
+        String bound = blamed == null || units == Fields.ABSENT
+                ? null
+                : switch (blamed.kind()) {
+                    case AMOUNT -> currency.amount(units);
+                    case PRICE -> asset.price(units);
+                    default -> null;
+                };
+        if (bound != null) {
+            error.body().put("bound", bound);
+        }
+        if (bound != null && blamed.kind() == FieldKind.AMOUNT) {
+            String most = bound + " " + currency.symbol();
+            error.body()
+                    .put(CommandApi.CURRENCY, currency.symbol())
+                    .put(
+                            "message",
+                            "The amount " + understood.get(blamed.http()).asText()
+                                    + (reason == RejectReason.INSUFFICIENT_FUNDS
+                                            ? " is more than the " + most + " that are available."
+                                            : " would take the currency's total beyond its bound. At most " + most
+                                                    + " would pass."));
+        } else if (Reasons.has(name, reason.name())
+                && (reason == RejectReason.INSUFFICIENT_FUNDS
+                        || CommandApi.roles(command.definition()).contains(RouteRole.MONEY))) {
+            error.body().put("message", Reasons.of(name, reason.name()).text(fact -> null));
+        }
     }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.schema.DataDictionary;
@@ -14,6 +15,7 @@ import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.PriceCondition;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.gateway.market.Asset;
@@ -23,6 +25,7 @@ final class OrderForm {
     private static final long ABSENT = Fields.ABSENT;
     private static final String TAKE_PROFIT = "takeProfit";
     private static final String STOP_LOSS = "stopLoss";
+    private static final String REDUCE_ONLY = "reduceOnly";
     private static final String LINK = "contingencyType";
 
     /** The optional numbers and enumerations of an order. */
@@ -125,6 +128,7 @@ final class OrderForm {
         forbidNamesOfOtherTypes();
         readTerms(Role.OPTIONAL, asset, first);
         flags = (fields.flag("postOnly") ? ExchangeCommands.POST_ONLY : 0)
+                | (fields.flag(REDUCE_ONLY) ? ExchangeCommands.REDUCE_ONLY : 0)
                 | (way == Way.SELL_SHORT || fields.flag("shortSale") ? ExchangeCommands.SHORT_SALE : 0);
         text = Objects.requireNonNullElse(fields.id("clientOrderID"), "");
     }
@@ -196,6 +200,45 @@ final class OrderForm {
         return type == OrdType.DARK || type == OrdType.DARK_ABOVE || type == OrdType.DARK_BELOW;
     }
 
+    Side side() {
+        return way == Way.BUY ? Side.BUY : Side.SELL;
+    }
+
+    long quantity() {
+        return quantity;
+    }
+
+    /** {@return its limit, or the protection of a market order} */
+    long limit() {
+        return terms.get("price");
+    }
+
+    long stopPrice() {
+        return terms.get("stopPx");
+    }
+
+    boolean isReduceOnly() {
+        return (flags & ExchangeCommands.REDUCE_ONLY) != 0;
+    }
+
+    boolean isPegged() {
+        return type == OrdType.PEGGED;
+    }
+
+    boolean isForOneAuction() {
+        return timeInForce == TimeInForce.AT_THE_OPENING || timeInForce == TimeInForce.AT_THE_CLOSE;
+    }
+
+    /** {@return whether it needs no money until its trigger} */
+    boolean sleeps() {
+        return isDark() || type == OrdType.STOP || type == OrdType.STOP_LIMIT || type == OrdType.TRAILING_STOP;
+    }
+
+    boolean canRest() {
+        boolean isMarket = type == OrdType.MARKET || type == OrdType.STOP || type == OrdType.TRAILING_STOP;
+        return isForOneAuction() || !isMarket && timeInForce != TimeInForce.IOC && timeInForce != TimeInForce.FOK;
+    }
+
     /** {@return whether only an empty book leaves it without a fill} */
     boolean takesAnyPrice() {
         return type == OrdType.MARKET && !fields.has("worstPrice");
@@ -204,7 +247,10 @@ final class OrderForm {
     /** {@return the field of the request that the exchange has refused} */
     String field(OrderField field) {
         if (field == OrderField.FLAGS) {
-            return fields.name(fields.flag("postOnly") ? "postOnly" : "shortSale");
+            return fields.name(Stream.of(REDUCE_ONLY, "postOnly")
+                    .filter(fields::flag)
+                    .findFirst()
+                    .orElse("shortSale"));
         }
         FieldDefinition term = DataDictionary.field(field);
         return fields.name(term == null || term.http() == null ? Rejections.nameOf(field) : nameOf(term));

@@ -8,6 +8,7 @@ import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.protection.Refusal;
+import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.door.SignedRequest;
@@ -25,6 +26,8 @@ import org.tallystick.gateway.market.Party;
 
 /** What all routes of orders and alerts do: find what a request names, have it applied once, and read its outcome from the events. */
 public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState market, History history) {
+    private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
     /** Adds all routes of this package. Without a link, the door lets no command through to them. */
     public void addTo(Routes routes) {
         new OrderRoutes(this).addTo(routes);
@@ -34,6 +37,8 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         new OperatorRoutes(this).addTo(routes);
         new MassRoutes(this).addTo(routes);
         new LimitRoutes(this).addTo(routes);
+        new DefinitionRoutes(this).addTo(routes);
+        new PreviewRoute(this).addTo(routes);
     }
 
     /** A command does not wait for a barrier, unless it names something that this gateway has not heard of yet. */
@@ -60,22 +65,10 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
     /** {@return the caller's account that the request names, or else all of them, the oldest first} */
     List<Integer> accounts(Call call, Fields fields) {
         String name = fields.text("account");
-        List<Party.Holding> own =
-                market.participant(call.caller().participantId()).accounts();
-        if (name == null) {
-            return own.stream().map(Party.Holding::id).toList();
-        }
-        boolean isName = !fields.name("account").equals("accountID")
-                && own.stream().anyMatch(account -> account.name().equals(name));
-        return own.stream()
-                .filter(account -> name.equals(isName ? account.name() : Integer.toString(account.id())))
-                .findFirst()
-                .map(account -> List.of(account.id()))
-                .orElseThrow(() -> new ApiException(
-                        404,
-                        "UNKNOWN_ACCOUNT",
-                        call.caller().participant() + " has no account " + ApiException.quote(name),
-                        fields.name("account")));
+        Party own = market.participant(call.caller().participantId());
+        return name == null
+                ? own.accounts().stream().map(Party.Holding::id).toList()
+                : List.of(own.accountId(name, fields.name("account")));
     }
 
     int account(Call call, Fields fields) {
@@ -126,10 +119,12 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
             int part,
             PendingCommand.Kind kind,
             ToLongFunction<ExchangeSession> message) {
-        String id = fields.id(idField);
+        String own = fields.id(idField);
         fields.end();
+        String id = own == null ? idempotencyKey(call) : own;
+        String source = own == null ? IDEMPOTENCY_KEY : idField;
         String key = id != null
-                ? idField + " " + id
+                ? source + " " + id
                 : SignedRequest.isSigned(call) ? SignedRequest.identity(call, call.caller()) : null;
         Asset asset = asset(call);
         ToLongFunction<ExchangeSession> once = key == null
@@ -139,22 +134,45 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                         .around(message);
         return link.send(new PendingCommand(call.caller().participant(), kind, once))
                 .thenApply(receipt -> {
-                    if (receipt.reason() == RejectReason.REQUEST_KEY_REUSED) {
+                    // An AdminReport with this reason speaks of the command's own reference.
+                    if (receipt.reason() == RejectReason.REQUEST_KEY_REUSED
+                            && receipt.outcome().first(AdminReportDecoder::new) == null) {
                         RejectReason code =
-                                idField.equals("clientOrderID") ? RejectReason.DUPLICATE_CL_ORD_ID : receipt.reason();
+                                "clientOrderID".equals(source) ? RejectReason.DUPLICATE_CL_ORD_ID : receipt.reason();
                         throw new ApiException(
                                 409,
                                 code.name(),
                                 "another request had the id '" + id + "'; a new request needs a new id",
-                                fields.name(idField));
+                                fields.name(source));
                     }
-                    if (receipt.isRepeated()) {
+                    if (receipt.isRepeated() || receipt.reason() == RejectReason.DUPLICATE_REQUEST) {
                         synchronized (call) {
                             call.response().getHeaders().put("Tally-Repeated", "true");
                         }
                     }
                     return receipt;
                 });
+    }
+
+    private static String idempotencyKey(Call call) {
+        String key = call.header(IDEMPOTENCY_KEY);
+        // Whoever replays a signed request could change the header, and it would take effect again.
+        if (key != null && SignedRequest.isSigned(call)) {
+            throw new ApiException(
+                    400,
+                    "FIELD_NOT_ALLOWED",
+                    "the signature does not cover " + IDEMPOTENCY_KEY
+                            + "; give requestID, or for an order clientOrderID",
+                    IDEMPOTENCY_KEY);
+        }
+        if (key != null && !key.matches("[ -~]{1,255}")) {
+            throw new ApiException(
+                    400,
+                    "BAD_TEXT",
+                    IDEMPOTENCY_KEY + " must have 1 to 255 printable ASCII characters",
+                    IDEMPOTENCY_KEY);
+        }
+        return key;
     }
 
     OwnTransaction outcome(Call call, PendingCommand.Receipt receipt) {
@@ -189,6 +207,7 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                 : switch (reason) {
                     case STALE_FILLED_QUANTITY -> "filledQty";
                     case UNKNOWN_ORDER -> "orderID";
+                    case UNSUPPORTED -> fields.flag("reduceOnly") ? "reduceOnly" : null;
                     case UNKNOWN_ALERT -> "alertID";
                     default -> null;
                 };

@@ -2,16 +2,19 @@ package org.tallystick.gateway.entry;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import org.tallystick.client.clearing.Position;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
@@ -21,12 +24,19 @@ import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
 
-/** Makes, replaces, reduces and cancels one order. */
+/** Makes, replaces, reduces and cancels one order, and closes a position with one. */
 record OrderRoutes(OrderRequests requests) {
     private static final String ORDERS = "/assets/{assetID}/orders/";
 
     void addTo(Routes routes) {
         routes.post(ORDERS + "makeOrder", RouteRole.TRADE, requests.command(this::make));
+        // After a barrier, so that it misses no fill.
+        routes.post(
+                "/assets/{assetID}/positions/close",
+                RouteRole.TRADE,
+                call -> requests.link()
+                        .catchUp()
+                        .thenComposeAsync(now -> close(call), call.request().getContext()));
         routes.post(ORDERS + "replaceOrder/{orderID}", RouteRole.TRADE, requests.command(this::replace));
         routes.post(ORDERS + "reduceOrder/{orderID}", RouteRole.TRADE, requests.command(this::reduce));
         for (String method : List.of("POST", "DELETE")) {
@@ -39,7 +49,40 @@ record OrderRoutes(OrderRequests requests) {
         Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
         List<OrderForm> forms = OrderForm.read(fields, asset);
+        return enter(call, fields, forms, requests.account(call, fields));
+    }
+
+    /** Without a position it still asks the exchange, which knows whether the request is a repetition. */
+    private CompletableFuture<?> close(Call call) {
+        Asset asset = requests.asset(call);
+        Fields fields = Fields.of(call);
+        if (!asset.isDerivative()) {
+            throw fields.refusal(
+                    RejectReason.UNSUPPORTED.name(),
+                    "assetID",
+                    asset.ticker() + " is no derivative; sell it with an order");
+        }
         int account = requests.account(call, fields);
+        long stated = fields.quantity("qty", asset);
+        fields.price("worstPrice", asset);
+        fields.id("clientOrderID");
+        fields.end();
+        Position position = requests.market().readLedger(ledger -> ledger.position(account, asset.id()));
+        BigInteger units =
+                position == null ? BigInteger.ZERO : position.quantity().unscaledValue();
+        long whole = Math.max(
+                asset.minQty(),
+                units.abs().min(BigInteger.valueOf(asset.maxQty())).longValue());
+        Fields order = fields.with(ApiJson.object()
+                .put("side", units.signum() < 0 ? "buy" : "sell")
+                .put("type", "market")
+                .put("qty", asset.quantity(stated == Fields.ABSENT ? whole : stated))
+                .put("reduceOnly", true));
+        return enter(call, fields, OrderForm.read(order, asset), account);
+    }
+
+    private CompletableFuture<?> enter(Call call, Fields fields, List<OrderForm> forms, int account) {
+        Asset asset = requests.asset(call);
         return requests.apply(
                         call,
                         fields,
@@ -65,11 +108,7 @@ record OrderRoutes(OrderRequests requests) {
         if (forms.get(0).takesAnyPrice()
                 && order.trades() == 0
                 && CancelReason.MARKET_REMAINDER.name().equals(order.reason())) {
-            ApiException empty = new ApiException(
-                    409,
-                    "EMPTY_BOOK",
-                    "nobody " + (order.isBuy() ? "sells " : "buys ") + asset.ticker()
-                            + " now, so the market order was cancelled");
+            ApiException empty = Rejections.emptyBook(asset, order.isBuy(), "was");
             empty.body().put("seq", done.seq()).set("order", describe(order, done));
             throw empty;
         }

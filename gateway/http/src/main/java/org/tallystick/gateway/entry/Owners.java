@@ -34,19 +34,17 @@ final class Owners {
 
     /** Refuses a field that reaches beyond the caller's own participant, unless the caller may. */
     void requireReach(String key) {
-        if (!reachesOthers(market, caller)) {
-            throw new ApiException(
-                    403,
-                    caller.may(RouteRole.RISK) ? "NOT_AUTHORIZED" : "MISSING_ROLE",
-                    "only an operator with the role risk reaches other participants",
-                    key);
-        }
+        caller.requireOperator(market.isOperator(caller.participantId()), RouteRole.RISK, key);
     }
 
     /** The same, if the request has named another participant or something of it. */
     void requireOwnOrReach(String key) {
+        requireOwnOrReach(key, RouteRole.RISK);
+    }
+
+    void requireOwnOrReach(String key, RouteRole role) {
         if (named != null && named.id() != caller.participantId()) {
-            requireReach(key);
+            caller.requireOperator(market.isOperator(caller.participantId()), role, key);
         }
     }
 
@@ -60,7 +58,7 @@ final class Owners {
 
     int account(String key) {
         String text = fields.text(key);
-        boolean isNumber = "accountID".equals(fields.name(key));
+        boolean isNumber = fields.name(key).endsWith("ID");
         return find(
                 FieldKind.ACCOUNT,
                 key,
@@ -86,7 +84,9 @@ final class Owners {
     }
 
     private static boolean isName(String text, Party owner, String name) {
-        return text.equals(name) || text.equals(owner.name() + '/' + name);
+        return text.equals(name)
+                || text.equals(owner.name() + '/' + name)
+                || name.isEmpty() && text.equals(owner.name());
     }
 
     private int find(FieldKind kind, String key, Function<Party, Stream<Integer>> matches) {

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.entry;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.Function;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.schema.DataDictionary;
@@ -43,10 +44,14 @@ final class Rejections {
             case BAD_BRACKET ->
                 "The field " + field
                         + " does not fit. A leg has the entry's quantity and the opposite side. A take-profit is a limit order on the side of profit, and a stop lies on the side of loss.";
+            case NOT_REDUCING -> "The account has no position that the order would reduce.";
             case ICEBERG_CANNOT_REST -> "Only an order that can rest has a display quantity.";
             case UNSUPPORTED_RULES ->
                 "The request needs a newer version of the rules than the exchange follows. An operator runs tally cluster upgrade.";
-            case UNSUPPORTED -> "The exchange does not support these terms.";
+            case UNSUPPORTED ->
+                field != null && field.endsWith("reduceOnly")
+                        ? "Only an order in a derivative that cannot rest may be reduce-only, such as a market, stop or ioc order."
+                        : "The exchange does not support these terms.";
             default ->
                 Reasons.of("", reason.name())
                         .text(fact -> field == null ? null : fact(fact, field, value, fields, asset));
@@ -56,18 +61,35 @@ final class Rejections {
 
     /** {@return the error for an order that a limit, a block or the collar refused; {@code names} gives the request's fields} */
     static ApiException of(Refusal refusal, Asset asset, Function<OrderField, String> names) {
-        String text = refusal.text(asset.priceDecimals());
+        ObjectNode figures = asset.refusal(refusal);
+        String text = figures.has("shortfall")
+                ? "the account lacks " + (refusal.shortfall() == Long.MAX_VALUE ? "at least " : "")
+                        + figures.get("shortfall").asText() + " "
+                        + figures.get("currency").asText()
+                : refusal.text(asset.priceDecimals());
         OrderField field = fieldOf(refusal);
         ApiException error = new ApiException(
                 refusal.limitKind() == LimitKind.MESSAGE_RATE ? 429 : status(refusal.reason()),
                 refusal.reason().name(),
                 Character.toUpperCase(text.charAt(0)) + text.substring(1) + '.',
                 field == null ? null : names.apply(field));
-        error.body().set("refusal", asset.refusal(refusal));
+        error.body().set("refusal", figures);
         return error;
     }
 
+    /** {@return the error for a market order that "was" or "would be" cancelled without a fill} */
+    static ApiException emptyBook(Asset asset, boolean isBuy, String verb) {
+        return new ApiException(
+                409,
+                "EMPTY_BOOK",
+                "nobody " + (isBuy ? "sells " : "buys ") + asset.ticker() + " now, so the market order " + verb
+                        + " cancelled");
+    }
+
     private static OrderField fieldOf(Refusal refusal) {
+        if (refusal.reason() == RejectReason.INSUFFICIENT_FUNDS) {
+            return OrderField.ORDER_QTY;
+        }
         if (refusal.limitKind() == null) {
             return refusal.scope() == null ? OrderField.PRICE : null;
         }
@@ -86,6 +108,7 @@ final class Rejections {
                     case FIELD_NOT_ALLOWED -> " does not go with the other fields.";
                     case BAD_VALUE -> " is out of range, or does not fit the other fields.";
                     case NOT_OWNER -> " belongs to another participant.";
+                    case REQUEST_KEY_REUSED -> " was that of another command. A new command needs a new one.";
                     default -> null;
                 };
         String value = cause == null ? null : fields.asSent(field);
@@ -94,6 +117,9 @@ final class Rejections {
                     case NOT_ALLOWED_IN_PHASE ->
                         "The asset's present phase does not allow it. Only a call can be ended, and only a halt resumed.";
                     case NOT_OWNER -> "The account or session belongs to another participant.";
+                    case REQUEST_KEY_REUSED -> "Another command had this reference. A new command needs a new one.";
+                    case INSUFFICIENT_FUNDS -> "The amount is more than is available.";
+                    case DUPLICATE_ID -> "An asset or a currency has this symbol or this id.";
                     default -> null;
                 }
                 : field + (value == null ? "" : " " + ApiException.quote(value)) + cause;
@@ -104,6 +130,7 @@ final class Rejections {
 
     private static String fact(String fact, String field, String value, Fields fields, Asset asset) {
         return switch (fact) {
+            case "event.badFieldBound", "event.shortfall", "event.assetId" -> null;
             case "instrument.tickSize" -> asset.price(asset.tickSize());
             case "instrument.lotSize" -> asset.quantity(asset.lotSize());
             case "instrument.minQty" -> asset.quantity(asset.minQty());
@@ -120,12 +147,18 @@ final class Rejections {
             case UNKNOWN_ORDER,
                     UNKNOWN_ALERT,
                     UNKNOWN_INSTRUMENT,
+                    UNKNOWN_ASSET,
                     UNKNOWN_ACCOUNT,
                     UNKNOWN_PARTICIPANT,
                     UNKNOWN_SESSION,
                     UNKNOWN_TRADE,
                     UNKNOWN_CALENDAR -> 404;
             case DUPLICATE_CL_ORD_ID,
+                    DUPLICATE_ID,
+                    REQUEST_KEY_REUSED,
+                    INSUFFICIENT_FUNDS,
+                    NOT_REDUCING,
+                    EXPIRED,
                     BOUND_REACHED,
                     WORK_PENDING,
                     STALE_FILLED_QUANTITY,

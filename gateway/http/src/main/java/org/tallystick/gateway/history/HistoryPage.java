@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.archive.store.RowRange;
+import org.tallystick.archive.table.EventRow;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.market.MarketRoutes;
+import org.tallystick.gateway.market.Sparse;
 
 /** The part of a list that a request asks for. Its range has one row more, which shows whether there is a next page. */
 record HistoryPage(RowRange range) {
@@ -55,5 +57,26 @@ record HistoryPage(RowRange range) {
                 : answer.set(
                         "next",
                         items.get(range.isForward() ? items.size() - 1 : 0).get(key));
+    }
+
+    /** Searches so many events from the near end of the range. If more lie beyond them, the answer has a next page. */
+    ObjectNode search(
+            long events,
+            String field,
+            Function<RowRange, List<EventRow>> rows,
+            Function<EventRow, Stream<ObjectNode>> json) {
+        boolean isCut = range.lastSeq() - range.afterSeq() > events;
+        RowRange part = new RowRange(
+                isCut && !range.isForward() ? range.lastSeq() - events : range.afterSeq(),
+                isCut && range.isForward() ? range.afterSeq() + events : range.lastSeq(),
+                range.fromNs(),
+                range.untilNs(),
+                range.isForward(),
+                range.limit());
+        ObjectNode answer = put(
+                Sparse.object(), field, "seq", part.afterSeq() < part.lastSeq() ? rows.apply(part) : List.of(), json);
+        return isCut && !answer.has("next")
+                ? answer.put("next", range.isForward() ? part.lastSeq() : part.afterSeq() + 1)
+                : answer;
     }
 }

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -50,6 +49,7 @@ public final class HistoryRoutes {
             routes.add(method, "/assets/{assetID}/data/LOBHistory", RouteRole.PUBLIC, past::books);
         }
         routes.get("/assets/{assetID}/data/trades", RouteRole.PUBLIC, past::trades);
+        new MoneyHistory(market, store).addTo(routes);
         routes.get("/fills", RouteRole.VIEW, past::fills);
         routes.get("/orders/ended", RouteRole.VIEW, past::ended);
         routes.get("/orders/{orderID}/why", RouteRole.VIEW, past::why);
@@ -137,11 +137,8 @@ public final class HistoryRoutes {
 
     /** Busted trades are listed only on request, so that a client which adds up a list does not count them. */
     private Predicate<EventRow> listed(Call call) {
-        String busted = Objects.requireNonNullElse(call.param("busted"), "false");
-        if (!List.of("true", "false").contains(busted)) {
-            throw ApiException.badValue("busted", "busted must be true or false, not " + ApiException.quote(busted));
-        }
-        return trade -> "true".equals(busted) || !market.isBusted(trade);
+        boolean withBusted = call.flag("busted", false);
+        return trade -> withBusted || !market.isBusted(trade);
     }
 
     private ObjectNode ended(Call call) {

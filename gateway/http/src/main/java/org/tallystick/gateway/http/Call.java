@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.eclipse.jetty.server.Request;
@@ -63,6 +64,15 @@ public final class Call {
     public long number(String name, long least, long most, long otherwise) {
         String text = param(name);
         return text == null ? otherwise : wholeNumber(name, text, least, most);
+    }
+
+    /** {@return a parameter that is true or false} */
+    public boolean flag(String name, boolean otherwise) {
+        String text = Objects.requireNonNullElse(param(name), Boolean.toString(otherwise));
+        if (!List.of("true", "false").contains(text)) {
+            throw ApiException.badValue(name, name + " must be true or false, not " + ApiException.quote(text));
+        }
+        return Boolean.parseBoolean(text);
     }
 
     /** {@return the text of a field as a whole number in a range} */

@@ -25,4 +25,15 @@ public record Caller(
     public boolean isValid() {
         return validity.getAsBoolean();
     }
+
+    /** Refuses a request that reaches beyond the own participant, unless that is an operator and the role is there. */
+    public void requireOperator(boolean isOperator, RouteRole role, String field) {
+        if (!isOperator || !may(role)) {
+            throw new ApiException(
+                    403,
+                    may(role) ? "NOT_AUTHORIZED" : "MISSING_ROLE",
+                    "only an operator with the role " + role.role() + " reaches other participants",
+                    field);
+        }
+    }
 }

@@ -13,6 +13,9 @@ import org.tallystick.codecs.schema.WireSchema;
 
 /** Describes the operator commands of the data dictionary that have a route: for OpenAPI, and for the page's forms. */
 public final class CommandApi {
+    /** The key of what the exchange calls an asset. */
+    public static final String CURRENCY = "currency";
+
     private static final String SCHEMAS = "#/components/schemas/";
     private static final String JSON_SCHEMA = "/content/application~1json/schema";
     private static final String REF = "$ref";
@@ -37,6 +40,16 @@ public final class CommandApi {
                 .toList();
     }
 
+    /** {@return whether it books an amount} */
+    public static boolean movesMoney(CommandDefinition command) {
+        return command.first(FieldKind.AMOUNT) != null;
+    }
+
+    /** {@return whether a parameter takes a derivative, or in its place a currency} */
+    public static boolean namesPool(CommandDefinition command, CommandParameter parameter) {
+        return movesMoney(command) && "instrumentId".equals(parameter.wire().name());
+    }
+
     /** {@return the commands that a caller's roles and the exchange's rules allow, with what a form for each needs} */
     public static ArrayNode formsFor(Caller caller, int rulesVersion) {
         ArrayNode forms = ApiJson.MAPPER.createArrayNode();
@@ -52,7 +65,11 @@ public final class CommandApi {
                                 .addObject()
                                 .put("name", parameter.http())
                                 .put("label", parameter.terminal().replace('-', ' '))
-                                .put("kind", parameter.kind().name())
+                                .put(
+                                        "kind",
+                                        CURRENCY.equals(parameter.http())
+                                                ? "CURRENCY"
+                                                : parameter.kind().name())
                                 .put("optional", parameter.isOptional())
                                 .put(DESCRIPTION, parameter.description())
                                 .putPOJO("words", parameter.words()));
@@ -105,7 +122,9 @@ public final class CommandApi {
         for (CommandParameter parameter : command.parameters()) {
             if (!command.http().contains('{' + parameter.http() + '}')) {
                 properties.set(parameter.http(), value(parameter).put(DESCRIPTION, parameter.description()));
-                if (!parameter.isOptional()) {
+                if (namesPool(command, parameter)) {
+                    properties.putObject(CURRENCY).put(TYPE, STRING).put(DESCRIPTION, "In place of assetID");
+                } else if (!parameter.isOptional()) {
                     schema.withArrayProperty(REQUIRED).add(parameter.http());
                 }
             }
@@ -117,7 +136,7 @@ public final class CommandApi {
     private static ObjectNode value(CommandParameter parameter) {
         ObjectNode schema = ApiJson.object();
         return switch (parameter.kind()) {
-            case PRICE, QUANTITY, DECIMAL -> schema.put(REF, SCHEMAS + "Decimal");
+            case PRICE, QUANTITY, DECIMAL, AMOUNT, RATE -> schema.put(REF, SCHEMAS + "Decimal");
             case ENUM ->
                 schema.put(TYPE, STRING)
                         .putPOJO(
@@ -137,11 +156,15 @@ public final class CommandApi {
         ObjectNode schema = ApiJson.object().put(TYPE, "object");
         ObjectNode properties = schema.putObject("properties");
         for (CommandParameter parameter : command.parameters()) {
-            boolean isAsset = parameter.kind() == FieldKind.INSTRUMENT;
+            boolean isAsset = parameter.kind() == FieldKind.INSTRUMENT && !CURRENCY.equals(parameter.http());
             properties.putObject(isAsset ? "ticker" : parameter.http()).put(TYPE, STRING);
             if (isAsset) {
                 properties.putObject("assetID").put(TYPE, "integer");
             }
+        }
+        if (movesMoney(command)) {
+            properties.putObject(CURRENCY).put(TYPE, STRING);
+            properties.putObject("repeated").put(TYPE, "boolean");
         }
         return schema;
     }

@@ -24,6 +24,7 @@ public final class Route {
     private boolean isLocal;
     private boolean isCancel;
     private boolean isOnce;
+    private boolean isRead;
 
     Route(String method, String path, List<RouteRole> roles, Action action) {
         this.method = method;
@@ -51,6 +52,12 @@ public final class Route {
         return this;
     }
 
+    /** Changes nothing, although one of its roles is that of commands. */
+    public Route reads() {
+        isRead = true;
+        return this;
+    }
+
     public boolean isOnce() {
         return isOnce;
     }
@@ -65,7 +72,7 @@ public final class Route {
 
     /** {@return whether it sends a command to the exchange} */
     public boolean isCommand() {
-        return roles.stream().anyMatch(role -> role != RouteRole.PUBLIC && role != RouteRole.VIEW);
+        return !isRead && roles.stream().anyMatch(role -> role != RouteRole.PUBLIC && role != RouteRole.VIEW);
     }
 
     public String method() {

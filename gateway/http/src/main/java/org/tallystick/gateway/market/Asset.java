@@ -13,8 +13,10 @@ import org.tallystick.client.protection.Limit;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.types.MarkKind;
 
-/** An instrument. Sizes are in units of its decimals. */
+/** An instrument. Sizes are in units of its decimals, and the clearing is null where its trades move no money. */
 public record Asset(
         int id,
         String ticker,
@@ -25,8 +27,42 @@ public record Asset(
         long tickSize,
         long lotSize,
         long minQty,
-        long maxQty) {
+        long maxQty,
+        Clearing clearing) {
     private static final int MORE_DECIMALS_OF_AVERAGES = 6;
+
+    /** An instrument without clearing. */
+    public Asset(
+            int id,
+            String ticker,
+            String name,
+            String kind,
+            int priceDecimals,
+            int qtyDecimals,
+            long tickSize,
+            long lotSize,
+            long minQty,
+            long maxQty) {
+        this(id, ticker, name, kind, priceDecimals, qtyDecimals, tickSize, lotSize, minQty, maxQty, null);
+    }
+
+    Asset with(Clearing terms) {
+        return new Asset(id, ticker, name, kind, priceDecimals, qtyDecimals, tickSize, lotSize, minQty, maxQty, terms);
+    }
+
+    public boolean isDerivative() {
+        return clearing != null && clearing.terms().isDerivative();
+    }
+
+    /** {@return the currency of its values, fees and margin; null without clearing} */
+    public Currency currency() {
+        return clearing == null ? null : clearing.quote();
+    }
+
+    /** {@return the currency that its orders of one side need} */
+    public Currency fundsOf(boolean isBuy) {
+        return isBuy || isDerivative() ? clearing.quote() : clearing.base();
+    }
 
     static Asset of(EventRow row) {
         String name = row.text("description");
@@ -67,8 +103,11 @@ public record Asset(
         if (weight.signum() == 0) {
             return null;
         }
-        BigDecimal average = new BigDecimal(sum, priceDecimals)
-                .divide(new BigDecimal(weight), priceDecimals + MORE_DECIMALS_OF_AVERAGES, RoundingMode.HALF_EVEN)
+        return average(new BigDecimal(sum, priceDecimals), new BigDecimal(weight));
+    }
+
+    String average(BigDecimal sum, BigDecimal weight) {
+        BigDecimal average = sum.divide(weight, priceDecimals + MORE_DECIMALS_OF_AVERAGES, RoundingMode.HALF_EVEN)
                 .stripTrailingZeros();
         return average.setScale(Math.max(priceDecimals, average.scale())).toPlainString();
     }
@@ -79,7 +118,7 @@ public record Asset(
     }
 
     ObjectNode json() {
-        return named().put("name", name)
+        ObjectNode json = named().put("name", name)
                 .put("kind", kind)
                 .put("priceDecimals", priceDecimals)
                 .put("qtyDecimals", qtyDecimals)
@@ -87,6 +126,7 @@ public record Asset(
                 .put("lotSize", quantity(lotSize))
                 .put("minQty", quantity(minQty))
                 .put("maxQty", quantity(maxQty));
+        return clearing == null ? json : json.set("clearing", clearing.json());
     }
 
     /** {@return what everybody may know of a trade} */
@@ -98,14 +138,31 @@ public record Asset(
                 .put("aggressor", trade.text("aggressor"));
     }
 
-    /** {@return the figures of a limit, block or collar that has refused an order in this asset} */
+    /** {@return the figures of a limit, block, collar or lack of money that has refused an order in this asset} */
     public ObjectNode refusal(Refusal refusal) {
+        if (refusal.shortfall() != ABSENT) {
+            Currency missing = fundsOf(refusal.assetId() == currency().id());
+            return Sparse.object()
+                    .put("shortfall", missing.amount(refusal.shortfall()))
+                    .put("currency", missing.symbol());
+        }
         return Sparse.object()
                 .put("limit", Objects.toString(refusal.limitKind(), null))
                 .put("scope", Objects.toString(refusal.scope(), null))
                 .put("value", Limit.decimalText(refusal.limitValue()))
                 .put("asked", Limit.decimalText(refusal.asked()))
                 .put("collarPrice", price(refusal.collarPrice()));
+    }
+
+    /** {@return a mark of this derivative} */
+    public ObjectNode mark(EventRow mark) {
+        ObjectNode json =
+                Sparse.at(mark).put("price", price(mark.number("price"))).put("kind", mark.text("kind"));
+        long rate = mark.number("rate_ppb");
+        return MarkKind.FUNDING.name().equals(mark.text("kind"))
+                ? json.put("rate", rate == ABSENT ? null : DecimalText.toShortString(rate, FieldKind.RATE_DECIMALS))
+                        .put("fundingPerLot", currency().amount(mark.wide("funding_per_lot")))
+                : json;
     }
 
     public ObjectNode candle(Candle candle) {

@@ -16,12 +16,13 @@ import org.tallystick.codecs.types.TradingPhase;
 final class AssetMarket {
 
     /** A line of the watch list; the candles are those of the last two days with trades, or null. */
-    record Ticker(Asset asset, String phase, long bid, long ask, Candle day, Candle dayBefore) {
+    record Ticker(Asset asset, String phase, long bid, long ask, long mark, Candle day, Candle dayBefore) {
         ObjectNode json() {
             ObjectNode json = asset.named()
                     .put("phase", phase)
                     .put("bid", asset.price(bid))
-                    .put("ask", asset.price(ask));
+                    .put("ask", asset.price(ask))
+                    .put("mark", asset.price(mark));
             return day == null
                     ? json
                     : json.put("last", asset.price(day.close()))
@@ -37,6 +38,7 @@ final class AssetMarket {
     final PublicBook book;
     final TradeChannel<EventRow> trades;
     final ProtectionChannel protection;
+    final MarkChannel marks;
     final ItemChannel<EventRow> phases;
     final Map<Timescale, CandleChannel> candles = new EnumMap<>(Timescale.class);
     final Channel auction = new Auction();
@@ -50,6 +52,7 @@ final class AssetMarket {
         this.book = book;
         trades = new TradeChannel<>("trades", room, trade -> trade, asset::trade, recent);
         protection = new ProtectionChannel(asset);
+        marks = new MarkChannel(asset);
         phases = new ItemChannel<>(
                 "phases",
                 new Recent<>(room, 1, EventRow::seq),
@@ -87,7 +90,7 @@ final class AssetMarket {
         auctionSeq = row.seq();
     }
 
-    private boolean isCall() {
+    boolean isCall() {
         return CallPhases.include(TradingPhase.valueOf(phase));
     }
 
@@ -108,6 +111,7 @@ final class AssetMarket {
                 phase,
                 book.bestPrice(Side.BUY),
                 book.bestPrice(Side.SELL),
+                marks.state().price(),
                 day,
                 day == null ? null : days.before(day.startNs()));
     }

@@ -32,6 +32,11 @@ public interface Channel {
         return false;
     }
 
+    /** {@return whether its updates take time to compute, so that they wait for their share of it} */
+    default boolean isComputed() {
+        return false;
+    }
+
     /** {@return whether a snapshot would exceed its bound} */
     default boolean isTooLarge() {
         return false;

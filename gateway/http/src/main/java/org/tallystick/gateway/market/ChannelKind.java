@@ -12,11 +12,14 @@ public enum ChannelKind {
     PHASES,
     AUCTION,
     PROTECTION,
+    MARKS,
     TICKER,
     REPORTS,
     FILLS,
     POSITIONS,
-    BLOCKS;
+    BLOCKS,
+    BALANCES,
+    MARGIN;
 
     public String text() {
         return name().toLowerCase(Locale.ROOT);
@@ -26,12 +29,22 @@ public enum ChannelKind {
         return compareTo(TICKER) < 0;
     }
 
+    /** {@return whether a subscription may be for one account} */
+    public boolean isOfAccount() {
+        return this == POSITIONS || this == BALANCES;
+    }
+
     public boolean isPrivate() {
         return compareTo(TICKER) > 0;
     }
 
     /** {@return the channel of this kind, for which it takes what it needs; only within {@link MarketState#read}} */
     public Channel of(MarketState market, Asset asset, Timescale interval, int participantId) {
+        return of(market, asset, interval, participantId, Accounts.ALL);
+    }
+
+    /** {@return the same for one account of the participant; 0 stands for all} */
+    public Channel of(MarketState market, Asset asset, Timescale interval, int participantId, int accountId) {
         MarketModel model = market.model();
         AssetMarket data = isOfAsset() ? model.assets.get(asset.id()) : null;
         Portfolio own = model.portfolios.get(participantId);
@@ -43,10 +56,13 @@ public enum ChannelKind {
             case PHASES -> data.phases;
             case AUCTION -> data.auction;
             case PROTECTION -> data.protection;
+            case MARKS -> data.marks;
             case TICKER -> model.tickers;
             case REPORTS -> own.reports;
             case FILLS -> own.fills;
-            case POSITIONS -> own.positions;
+            case POSITIONS -> own.holdings.positions(accountId);
+            case BALANCES -> own.holdings.balances(accountId);
+            case MARGIN -> own.marginEvents;
             case BLOCKS -> own.blocks;
         };
     }

@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
+import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
+import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.CalendarSetDecoder;
+import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -35,6 +39,7 @@ final class MarketModel {
     final KnownOrders orders;
     final RecentTrades recentTrades = new RecentTrades();
     final Calendars calendars = new Calendars();
+    final MoneyModel money;
     EventRow genesis;
     int rulesVersion;
     long seq;
@@ -47,6 +52,7 @@ final class MarketModel {
     private final Recent.Room tradeRoom;
     private final Recent.Room reportRoom;
     private final Recent.Room fillRoom;
+    private final Recent.Room marginRoom;
     private final Recent<Step> steps;
     private final List<KnownOrders.Known> touchedOrders = new ArrayList<>();
     private final List<AssetMarket> touchedAssets = new ArrayList<>();
@@ -57,32 +63,34 @@ final class MarketModel {
         tradeRoom = new Recent.Room(window);
         reportRoom = new Recent.Room(window);
         fillRoom = new Recent.Room(window);
+        marginRoom = new Recent.Room(window);
         steps = new Recent<>(new Recent.Room(window), 0, step -> step.event.seq());
         orders = new KnownOrders(window / 2);
+        money = new MoneyModel(this, replica.ledger());
+        replica.ledger().subscribe(money);
     }
 
     /** Learns what an event defines, unless it has: a recorded day tells all definitions in advance. */
     void define(EventRow row, int templateId, DirectBuffer buffer, int offset) {
-        if (row.seq() <= definedSeq) {
+        if (!Names.isDefinition(templateId) || row.seq() <= definedSeq) {
             return;
         }
         definedSeq = row.seq();
         replica.onEvent(templateId, buffer, offset);
         switch (templateId) {
-            case InstrumentDefinedDecoder.TEMPLATE_ID -> {
-                Asset asset = Asset.of(row);
-                PublicBook book = new PublicBook(asset, replica.book(asset.id()), bookRoom, id -> orders.get(id).order);
-                AssetMarket market = new AssetMarket(asset, book, tradeRoom, recentTrades);
-                assets.put(asset.id(), market);
-                byTicker.put(asset.ticker(), market);
-            }
+            case InstrumentDefinedDecoder.TEMPLATE_ID -> open(Asset.of(row));
+            case ClearingSetDecoder.TEMPLATE_ID -> open(assetOf(row).with(money.clearing(row.id("instrument_id"))));
+            case AssetDefinedDecoder.TEMPLATE_ID -> money.onCurrency(row);
             case ParticipantDefinedDecoder.TEMPLATE_ID -> {
-                Portfolio portfolio = new Portfolio(row, replica, reportRoom, fillRoom, recentTrades);
+                Portfolio portfolio = new Portfolio(row, replica, reportRoom, fillRoom, marginRoom, recentTrades);
                 portfolios.put(row.id("participant_id"), portfolio);
                 byName.put(row.text("name"), portfolio);
             }
-            case AccountDefinedDecoder.TEMPLATE_ID ->
-                portfolios.get(row.id("participant_id")).onAccount(row);
+            case AccountDefinedDecoder.TEMPLATE_ID -> {
+                Portfolio owner = portfolios.get(row.id("participant_id"));
+                owner.onAccount(row);
+                money.onOwner(row.id("account_id"), owner);
+            }
             case GenesisAppliedDecoder.TEMPLATE_ID -> genesis = row;
             case SessionCreatedDecoder.TEMPLATE_ID ->
                 portfolios.get(row.id("participant_id")).sessions.put(row.id("session_id"), row.text("name"));
@@ -92,11 +100,22 @@ final class MarketModel {
         }
     }
 
+    private void open(Asset asset) {
+        PublicBook book = new PublicBook(asset, replica.book(asset.id()), bookRoom, id -> orders.get(id).order);
+        AssetMarket market = new AssetMarket(asset, book, tradeRoom, recentTrades);
+        assets.put(asset.id(), market);
+        byTicker.put(asset.ticker(), market);
+    }
+
+    /** Takes an event after the definitions of its transaction. */
     void onEvent(EventRow row, int templateId, DirectBuffer buffer, int offset) {
-        if (Names.isDefinition(templateId)) {
-            define(row, templateId, buffer, offset);
-        } else {
+        if (!Names.isDefinition(templateId)) {
             replica.onEvent(templateId, buffer, offset);
+        }
+        if (StoreQueries.OF_ACCOUNTS.contains(row.table())) {
+            // No answer to a command is made of these, and one run would push all other steps out.
+            money.onRow(row);
+            return;
         }
         switch (row.table()) {
             case ORDERS -> onOrder(orders.onAccepted(OrderInfo.entered(assetOf(row), row)));
@@ -110,6 +129,8 @@ final class MarketModel {
             case ALERTS -> portfolios.get(row.id("participant_id")).onAlert(new AlertInfo(assetOf(row), row));
             case AUCTIONS -> touch(row).onAuction(row);
             case PROTECTIONS -> touch(row);
+            case MARKS -> touch(row).marks.onMark(row);
+            case INDEX_PRICES -> touch(row).marks.onIndex(row);
             case TRADE_BUSTS -> onBust(row);
             case TRADER_STATUSES ->
                 portfolios.get(row.id("participant_id")).blocks.onStatus(row);
@@ -140,8 +161,10 @@ final class MarketModel {
         if (oldest != null) {
             AssetMarket market = assets.get(oldest.id("instrument_id"));
             market.onFinal(oldest);
-            OwnFill.of(market.asset, oldest)
-                    .forEach(fill -> portfolios.get(fill.participantId()).onFinal(fill));
+            if (!market.asset.isDerivative()) {
+                OwnFill.of(market.asset, oldest)
+                        .forEach(fill -> portfolios.get(fill.participantId()).onFinal(fill));
+            }
         }
     }
 
@@ -170,7 +193,9 @@ final class MarketModel {
 
     private void onOrder(KnownOrders.Known known) {
         touchedOrders.add(known);
-        portfolios.get(known.order.participantId()).onOrder(known.order);
+        if (known.order.accountId() != Contract.HOUSE) {
+            portfolios.get(known.order.participantId()).onOrder(known.order);
+        }
         steps.add(new Step(known.order.last(), known.order, seq + 1));
     }
 
@@ -184,8 +209,8 @@ final class MarketModel {
 
     /** Books are published between transactions only, when no aggressor is on its way. */
     void onCommit(EventRow last) {
-        replica.onCommit();
         seq = last.seq();
+        replica.onCommit();
         logPosition = last.number("log_position");
         timeNs = last.timeNs();
         for (KnownOrders.Known known : touchedOrders) {

@@ -2,6 +2,7 @@ package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
@@ -24,13 +25,14 @@ public final class MarketRoutes {
     private static final int MAX_STEPS = 1_000;
 
     /** An asset at one moment. It becomes JSON while the market goes on. */
-    private record Described(AssetMarket.Ticker ticker, Protection protection) {
+    private record Described(AssetMarket.Ticker ticker, Protection protection, MarkChannel.State marks) {
         Described(AssetMarket data) {
-            this(data.ticker(), data.protection.state());
+            this(data.ticker(), data.protection.state(), data.marks.state());
         }
 
         ObjectNode json() {
             ObjectNode json = ticker.asset().json().setAll(ticker.json());
+            json.setAll(marks.json());
             return json.setAll(ProtectionChannel.json(ticker.asset(), protection));
         }
     }
@@ -69,15 +71,34 @@ public final class MarketRoutes {
                 call -> market.read(() -> market.model().calendars.all()));
         routes.get("/calendars/{calendar}", RouteRole.PUBLIC, call -> steps(market, call));
         routes.get(
-                "/positions",
-                RouteRole.VIEW,
-                call -> market.read(() -> {
-                    Channel positions = ChannelKind.POSITIONS.of(
-                            market, null, null, call.caller().participantId());
-                    ObjectNode json = Sparse.object().put("seq", positions.seq());
-                    positions.snapshot(json);
-                    return json;
-                }));
+                "/currencies",
+                RouteRole.PUBLIC,
+                call -> market.read(() -> market.model().money.bySymbol.values().stream()
+                        .map(Currency::json)
+                        .toList()));
+        routes.get("/positions", AskedAccounts.ROLES, call -> holdings(market, call, Accounts::positions))
+                .reads();
+        routes.get("/balances", AskedAccounts.ROLES, call -> holdings(market, call, Accounts::balances))
+                .reads();
+        routes.get("/admin/books", RouteRole.MONEY, call -> {
+                    call.caller()
+                            .requireOperator(market.isOperator(call.caller().participantId()), RouteRole.MONEY, null);
+                    return market.read(() -> market.model().money.books());
+                })
+                .reads();
+    }
+
+    private static ObjectNode holdings(
+            MarketState market, Call call, BiFunction<Accounts, Integer, Accounts.View> view) {
+        AskedAccounts asked = AskedAccounts.of(market, call);
+        int after = (int) call.number("after", 0, Integer.MAX_VALUE, 0);
+        return market.read(() -> view.apply(asked.in(market), asked.accountId()).page(after));
+    }
+
+    /** {@return all that everybody may know of an asset now} */
+    public static ObjectNode describe(MarketState market, Asset asset) {
+        return market.read(() -> new Described(market.model().assets.get(asset.id())))
+                .json();
     }
 
     /** {@return the asset that a user names; an {@link ApiException} where there is none} */
@@ -97,6 +118,20 @@ public final class MarketRoutes {
                     field);
         }
         return asset;
+    }
+
+    /** {@return the currency that a user names in a field; an {@link ApiException} where there is none} */
+    public static Currency currency(MarketState market, String symbol, String field) {
+        Currency currency = market.currency(symbol);
+        if (currency == null) {
+            throw new ApiException(
+                    404,
+                    RejectReason.UNKNOWN_ASSET.name(),
+                    "there is no currency " + ApiException.quote(symbol) + "; " + Routes.PREFIX
+                            + "/currencies lists them",
+                    field);
+        }
+        return currency;
     }
 
     /** {@return the intervals that a user names in a field; an {@link ApiException} where there are none} */

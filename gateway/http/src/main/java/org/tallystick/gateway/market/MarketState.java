@@ -11,14 +11,17 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.types.Side;
 
 /** The market for any thread. It changes a transaction at a time, and what it hands out never changes. */
 public final class MarketState {
@@ -168,6 +171,36 @@ public final class MarketState {
     public synchronized Asset asset(int id) {
         AssetMarket market = model.assets.get(id);
         return market == null ? null : market.asset;
+    }
+
+    /** {@return the currency with a symbol; null where there is none} */
+    public synchronized Currency currency(String symbol) {
+        return model.money.bySymbol.get(symbol);
+    }
+
+    public synchronized Currency currency(int id) {
+        return model.money.byId.get(id);
+    }
+
+    /** Reads the ledger of one moment. The market waits meanwhile. */
+    public synchronized <T> T readLedger(Function<LedgerView, T> reading) {
+        return reading.apply(model.money.ledger);
+    }
+
+    /** {@return the best price of a side of a book; {@link Long#MIN_VALUE} where it is empty} */
+    public synchronized long bestPrice(Asset asset, Side side) {
+        return model.assets.get(asset.id()).book.bestPrice(side);
+    }
+
+    /** {@return whether an asset collects orders for an auction} */
+    public synchronized boolean isInCall(Asset asset) {
+        return model.assets.get(asset.id()).isCall();
+    }
+
+    /** {@return where the marks of an asset lie, or only those with funding} */
+    public synchronized Span marks(Asset asset, boolean isOfFunding) {
+        MarkChannel channel = model.assets.get(asset.id()).marks;
+        return isOfFunding ? channel.fundings : channel.marks;
     }
 
     /** {@return the asset that an event names, or a stand-in without ticker} */

@@ -54,19 +54,22 @@ public record OrderInfo(
         return row.table() == ExportTable.REJECTIONS && row.text("kind").equals("NEW_ORDER");
     }
 
-    /** {@return what a limit, block or collar says in a rejection; null for any other event} */
+    /** {@return what a limit, block, collar or the check of money says in a rejection; null for any other event} */
     public static Refusal refusalOf(EventRow row) {
         String kind = row.text("limit_kind");
         String scope = row.text("limit_scope");
         long collar = row.number("collar_price");
-        return scope == null && collar == ABSENT
+        long shortfall = row.number("shortfall");
+        return scope == null && collar == ABSENT && shortfall == ABSENT
                 ? null
                 : new Refusal(
                         kind == null ? null : LimitKind.valueOf(kind),
                         scope == null ? null : Scope.valueOf(scope),
                         row.number("limit_value"),
                         row.number("limit_asked"),
-                        collar);
+                        collar,
+                        shortfall,
+                        row.id("asset_id"));
     }
 
     OrderInfo after(EventRow event) {
@@ -198,6 +201,7 @@ public record OrderInfo(
         String flags = Objects.requireNonNullElse(entry.text("flags"), "");
         boolean isDark = String.valueOf(entry.text("ord_type")).startsWith("DARK");
         json.put("postOnly", flags.contains("POST_ONLY") ? Boolean.TRUE : null)
+                .put("reduceOnly", flags.contains("REDUCE_ONLY") ? Boolean.TRUE : null)
                 .put("shortSale", flags.contains("SHORT_SALE") ? Boolean.TRUE : null)
                 .put("quote", flags.contains("QUOTE") ? Boolean.TRUE : null);
         for (FieldDefinition field : TERMS) {

@@ -3,6 +3,7 @@ package org.tallystick.gateway.market;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.AccountPosition;
 
 /** One side of a trade, as its owner sees it. */
@@ -39,6 +40,8 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
     public ObjectNode json() {
         String side = isBuy ? "BUY" : "SELL";
         String aggressor = trade.text("aggressor");
+        Currency currency = asset.currency();
+        long fee = trade.number(isBuy ? "buy_fee" : "sell_fee");
         return asset.trade(trade)
                 .<ObjectNode>without("aggressor")
                 .put("orderID", Sparse.id(orderId()))
@@ -50,6 +53,8 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
                 .put("side", side)
                 .put("liquidity", aggressor.equals("NONE") ? "AUCTION" : aggressor.equals(side) ? "TAKER" : "MAKER")
                 .put("openQty", asset.quantity(openQty()))
-                .put("filledQty", asset.quantity(filledQty()));
+                .put("filledQty", asset.quantity(filledQty()))
+                .put("fee", currency == null ? null : currency.amount(fee == TableRows.ABSENT ? 0 : fee))
+                .put("feeCurrency", currency == null ? null : currency.symbol());
     }
 }

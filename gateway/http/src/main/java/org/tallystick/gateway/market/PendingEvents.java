@@ -54,6 +54,8 @@ final class PendingEvents implements EventHandler {
     }
 
     void moveTo(MarketModel model) {
+        // An asset is whole only with the terms of clearing that follow its definition.
+        forEach(model::define);
         forEach(model::onEvent);
         model.onCommit(last());
         events.clear();

@@ -2,16 +2,13 @@ package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.tallystick.archive.table.EventRow;
-import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.types.TraderStatus;
@@ -32,18 +29,6 @@ final class Portfolio {
         }
     }
 
-    /** {@code settled} has only the trades that can no longer be busted. */
-    private record Held(Asset asset, AccountPosition position, AccountPosition settled) {
-        ObjectNode json() {
-            BigDecimal average = position.averagePrice();
-            return asset.named()
-                    .put("accountID", position.accountId())
-                    .put("qty", position.quantity().toPlainString())
-                    .put("averagePrice", average == null ? null : average.toPlainString())
-                    .put("realizedProfit", position.realizedProfit().toPlainString());
-        }
-    }
-
     /** In the order of acceptance, which is that of their ids. */
     final Map<Long, OrderInfo> open = new LinkedHashMap<>();
 
@@ -55,9 +40,10 @@ final class Portfolio {
     /** Names by id. */
     final Map<Integer, String> sessions = new HashMap<>();
 
-    final ValueChannel<Held> positions = new ValueChannel<>("positions", Integer.MAX_VALUE, Held::json);
+    final Accounts holdings;
+    final ItemChannel<MarginEvent> marginEvents;
     private final EventRow definition;
-    private final MarketReplica replica;
+
     private final List<Party.Holding> accounts = new ArrayList<>();
     private Party party;
 
@@ -72,9 +58,17 @@ final class Portfolio {
             MarketReplica replica,
             Recent.Room reportRoom,
             Recent.Room fillRoom,
+            Recent.Room marginRoom,
             RecentTrades recent) {
         this.definition = definition;
-        this.replica = replica;
+        holdings = new Accounts(replica);
+        marginEvents = new ItemChannel<>(
+                "events",
+                new Recent<>(
+                        marginRoom,
+                        ItemChannel.IN_SNAPSHOT,
+                        event -> event.row().seq()),
+                MarginEvent::json);
         reports = new Reports(reportRoom);
         fills = new TradeChannel<>("fills", fillRoom, OwnFill::trade, OwnFill::json, recent);
     }
@@ -106,35 +100,29 @@ final class Portfolio {
         OwnFill fill = order.fill();
         if (fill != null) {
             fills.items.add(fill);
-            Held held = Objects.requireNonNullElseGet(
-                    positions.get(keyOf(fill)), () -> new Held(fill.asset(), flat(fill), flat(fill)));
-            fill.addTo(held.position);
-            positions.put(keyOf(fill), fill.trade().seq(), held);
+            if (!fill.asset().isDerivative()) {
+                holdings.change(fill.accountId(), account -> account.onFill(fill));
+            }
         }
     }
 
-    private static long keyOf(OwnFill fill) {
-        return (long) fill.accountId() << Integer.SIZE | fill.asset().id();
-    }
-
-    private AccountPosition flat(OwnFill fill) {
-        return new AccountPosition(fill.accountId(), replica.book(fill.asset().id()));
-    }
-
     void onFinal(OwnFill fill) {
-        fill.addTo(positions.get(keyOf(fill)).settled);
+        holdings.of(fill.accountId()).onFinal(fill);
     }
 
-    /** Makes the position what it would be without the fill, from the asset's recent trades that still stand. */
+    /** Takes the asset's recent trades that still stand. In a derivative, the exchange books the opposite trade. */
     void onBust(EventRow bust, OwnFill busted, List<EventRow> standing) {
         fills.onBust(bust, busted);
-        AccountPosition settled = positions.get(keyOf(busted)).settled;
-        AccountPosition position = settled.copy();
-        standing.stream()
-                .flatMap(trade -> OwnFill.of(busted.asset(), trade).stream())
-                .filter(fill -> fill.accountId() == busted.accountId())
-                .forEach(fill -> fill.addTo(position));
-        positions.put(keyOf(busted), bust.seq(), new Held(busted.asset(), position, settled));
+        if (!busted.asset().isDerivative()) {
+            holdings.change(busted.accountId(), account -> account.onBust(bust, busted.asset(), standing));
+        }
+    }
+
+    void onMarginEvent(MarginEvent event) {
+        long seq = event.row().seq();
+        marginEvents.items.add(event);
+        holdings.marginEvents = holdings.marginEvents.with(seq);
+        holdings.change(event.row().id("account_id"), account -> account.marginEvents = account.marginEvents.with(seq));
     }
 
     /** Names the participant, and the account or session of it that a limit or block is for. */

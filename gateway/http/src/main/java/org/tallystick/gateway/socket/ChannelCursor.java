@@ -23,7 +23,7 @@ final class ChannelCursor {
     }
 
     private void open(Tick tick) {
-        channel = name.kind().of(tick.market, name.asset(), name.interval(), participantId);
+        channel = name.kind().of(tick.market, name.asset(), name.interval(), participantId, name.accountId());
         jumps = tick.jumps;
     }
 

@@ -6,15 +6,17 @@ import java.util.stream.Stream;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.Caller;
+import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Sparse;
 
-/** A channel as a client names it; what its kind does not need is null. */
-record ChannelName(ChannelKind kind, Asset asset, Timescale interval) {
-    static ChannelName of(ObjectNode request, MarketState market) {
+/** A channel as a client names it; what its kind does not need is null, and the account 0 stands for all. */
+record ChannelName(ChannelKind kind, Asset asset, Timescale interval, int accountId) {
+    static ChannelName of(ObjectNode request, MarketState market, Caller caller) {
         String text = required(request, "channel");
         ChannelKind kind = Stream.of(ChannelKind.values())
                 .filter(each -> each.text().equals(text))
@@ -28,10 +30,18 @@ record ChannelName(ChannelKind kind, Asset asset, Timescale interval) {
         if (!kind.isOfAsset() && request.hasNonNull("asset")) {
             throw ApiException.badValue("asset", "the channel " + text + " covers all assets: leave out asset");
         }
+        if (!kind.isOfAccount() && request.hasNonNull("account")) {
+            throw ApiException.badValue(
+                    "account", "the channel " + text + " is not for one account: leave out account");
+        }
         return new ChannelName(
                 kind,
                 kind.isOfAsset() ? MarketRoutes.asset(market, required(request, "asset"), "asset") : null,
-                kind == ChannelKind.CANDLES ? MarketRoutes.timescale("interval", required(request, "interval")) : null);
+                kind == ChannelKind.CANDLES ? MarketRoutes.timescale("interval", required(request, "interval")) : null,
+                caller != null && caller.may(RouteRole.VIEW) && request.hasNonNull("account")
+                        ? market.participant(caller.participantId())
+                                .accountId(request.get("account").asText(), "account")
+                        : 0);
     }
 
     static String required(ObjectNode request, String field) {
@@ -47,6 +57,7 @@ record ChannelName(ChannelKind kind, Asset asset, Timescale interval) {
                 .put("type", type)
                 .put("channel", kind.text())
                 .put("asset", asset == null ? null : asset.ticker())
-                .put("interval", interval == null ? null : interval.text());
+                .put("interval", interval == null ? null : interval.text())
+                .put("accountID", accountId == 0 ? null : Integer.valueOf(accountId));
     }
 }

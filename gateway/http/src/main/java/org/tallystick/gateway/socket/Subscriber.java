@@ -23,8 +23,8 @@ final class Subscriber {
     private static final int WRITE_BYTES = 1 << 20;
     private static final double MIN_SPEED = 0.01;
     private static final double MAX_SPEED = 10_000;
-    private static final Set<String> FIELDS =
-            Set.of("op", "id", "channel", "asset", "interval", "resume", "history", "playing", "speed", "seek");
+    private static final Set<String> FIELDS = Set.of(
+            "op", "id", "channel", "asset", "interval", "account", "resume", "history", "playing", "speed", "seek");
 
     final SocketLink link;
     private final Caller caller;
@@ -143,7 +143,7 @@ final class Subscriber {
         return switch (op) {
             case "subscribe" -> subscribe(request, tick);
             case "unsubscribe" -> {
-                ChannelName name = ChannelName.of(request, tick.market);
+                ChannelName name = ChannelName.of(request, tick.market, caller);
                 cursors.remove(name);
                 yield name.message("unsubscribed");
             }
@@ -156,7 +156,7 @@ final class Subscriber {
     }
 
     private ObjectNode subscribe(ObjectNode request, Tick tick) {
-        ChannelName name = ChannelName.of(request, tick.market);
+        ChannelName name = ChannelName.of(request, tick.market, caller);
         long resume = request.hasNonNull("resume")
                 ? Call.wholeNumber("resume", request.get("resume").asText(), 0, Long.MAX_VALUE)
                 : Tick.SNAPSHOT;

@@ -14,7 +14,7 @@ import org.tallystick.gateway.market.Sparse;
 
 /**
  * One round over all sockets, at one moment of the market. Readers at the same place of a channel get the same bytes.
- * Snapshots and catching up have a budget, so that they cannot hold up readers who are in step.
+ * Snapshots, catching up and computed figures have a budget, so that they cannot hold up readers who are in step.
  */
 final class Tick {
     static final long SNAPSHOT = -1;
@@ -75,11 +75,12 @@ final class Tick {
         }
         Wanted wanted = new Wanted(channel, afterSeq, gap);
         Encoded encoded = messages.get(wanted);
-        if (encoded == null && (isInStep || hasTimeForExtras())) {
+        boolean isExtra = !isInStep || channel.isComputed();
+        if (encoded == null && (!isExtra || hasTimeForExtras())) {
             long beginNs = System.nanoTime();
             encoded = afterSeq == SNAPSHOT ? snapshot(name, channel, gap) : update(name, channel, afterSeq);
             messages.put(wanted, encoded);
-            extraNs -= isInStep ? 0 : System.nanoTime() - beginNs;
+            extraNs -= isExtra ? System.nanoTime() - beginNs : 0;
         }
         return encoded;
     }
@@ -91,7 +92,8 @@ final class Tick {
                             .put("code", "TOO_LARGE")
                             .put(
                                     "message",
-                                    "the snapshot is too large, and the subscription has ended; ask over HTTP")),
+                                    "the snapshot is too large, and the subscription has ended; ask over HTTP"
+                                            + (name.kind().isOfAccount() ? ", or subscribe with account" : ""))),
                     SNAPSHOT);
         }
         ObjectNode message = name.message("snapshot").put("gap", gap);

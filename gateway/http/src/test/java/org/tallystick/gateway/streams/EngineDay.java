@@ -13,6 +13,9 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.Orders;
@@ -29,6 +32,10 @@ import org.tallystick.gateway.history.EventSource;
 /** An engine alone that runs a generated day of all order types, and the frames of its events. */
 final class EngineDay {
     static final List<String> TICKERS = List.of("ELM", "FIR");
+    static final int FIRST_LONG = 100_001;
+
+    private static final int FUTURE = 3;
+    private static final int USD = 4;
 
     final List<byte[]> frames = Collections.synchronizedList(new ArrayList<>());
     final EngineSession session = new EngineSession((buffer, offset, length) -> {
@@ -77,6 +84,56 @@ final class EngineDay {
     void trade(long quantity, long price) {
         sell(quantity).limit(price).send();
         buy(quantity).limit(price).send();
+    }
+
+    /** Defines the future FUT. Each of so many new accounts of FLOW pays in 10, and buys 1 at 100 from one seller. */
+    void openPositions(int count) {
+        int seller = FIRST_LONG - 1;
+        session.defineAsset(USD, "USD", 0);
+        session.defineClearedInstrument(
+                FUTURE,
+                "FUT",
+                "",
+                0,
+                1,
+                0,
+                1,
+                1,
+                count,
+                ClearingTerms.derivative(
+                        ClearingKind.FUTURE, USD, 0, 0, List.of(new ClearingTerms.Tier(0, 100_000, 50_000))));
+        session.tradingPhase(FUTURE, TradingPhase.CONTINUOUS);
+        mark(100);
+        session.defineAccount(seller, 1, "short");
+        deposit(seller, 10L * count);
+        session.order(FUTURE)
+                .account(seller)
+                .id(++lastId)
+                .sell(count)
+                .limit(100)
+                .send();
+        for (int account = FIRST_LONG; account < FIRST_LONG + count; account++) {
+            session.defineAccount(account, 1, "long" + account);
+            deposit(account, 10);
+            session.order(FUTURE)
+                    .account(account)
+                    .id(++lastId)
+                    .buy(1)
+                    .limit(100)
+                    .send();
+        }
+    }
+
+    private void deposit(int account, long amount) {
+        session.command(OperatorCommand.of("DepositRequest")
+                .set("assetId", USD)
+                .set("accountId", account)
+                .set("amount", amount));
+    }
+
+    void mark(long price) {
+        session.command(
+                OperatorCommand.of("MarkRequest").set("instrumentId", FUTURE).set("price", price));
     }
 
     /** Runs rows; false at the end of the day. */

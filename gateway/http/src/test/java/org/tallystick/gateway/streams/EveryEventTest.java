@@ -33,6 +33,8 @@ final class EveryEventTest {
     void shouldReadPastEveryEvent(@TempDir Path folder) throws Exception {
         EngineDay day = new EngineDay(2_000, 3);
         day.run(2_000);
+        day.openPositions(2);
+        day.mark(80);
         Set<Integer> seen = new HashSet<>();
         FrameReader reader = new FrameReader((seq, topic, templateId, buffer, offset, length) -> seen.add(templateId));
         day.frames.forEach(frame -> reader.onFrame(new UnsafeBuffer(frame), 0, frame.length));

@@ -55,7 +55,11 @@ final class Watcher implements WebSocket.Listener {
             "tickers",
             List.of("ticker"),
             "positions",
-            List.of("accountID", "ticker"));
+            List.of("accountID", "ticker"),
+            "balances",
+            List.of("accountID", "currency"),
+            "events",
+            List.of("seq"));
 
     /** All but heartbeats; the end of the socket is a message of the type {@code closed}. */
     final List<JsonNode> messages = new ArrayList<>();
@@ -198,7 +202,9 @@ final class Watcher implements WebSocket.Listener {
         KEYS.forEach((field, key) -> message.path(field).forEach(item -> {
             JsonNode earlier = kept.put(key.stream().map(item::get).toList(), item);
             assertTrue(
-                    earlier == null || Set.of("candles", "tickers", "positions").contains(field),
+                    earlier == null
+                            || Set.of("candles", "tickers", "positions", "balances")
+                                    .contains(field),
                     () -> "twice: " + item);
         }));
         message.path("orders").forEach(order -> orders.put(order.get("orderID").asLong(), order));

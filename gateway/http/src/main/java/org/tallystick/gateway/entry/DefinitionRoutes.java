@@ -1,0 +1,248 @@
+package org.tallystick.gateway.entry;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.CommandApi;
+import org.tallystick.gateway.http.RouteRole;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.Clearing;
+import org.tallystick.gateway.market.Currency;
+import org.tallystick.gateway.market.MarketRoutes;
+import org.tallystick.gateway.market.MarketState;
+
+/** Defines an asset, with or without clearing. The exchange judges whether its terms go together. */
+record DefinitionRoutes(OrderRequests requests) {
+    private static final String DEFAULT_MAX_QTY = "1000000000";
+    private static final String TICKER = "ticker";
+    private static final String ASSET_ID = "assetID";
+    private static final String CLEARING = "clearing";
+    private static final String TIERS = "tiers";
+    private static final String FROM_VALUE = "fromValue";
+    private static final String MULTIPLIER = "multiplier";
+    private static final String BAD_VALUE = "BAD_VALUE";
+
+    /** The keys of the request, by the fields of the message that have another name. */
+    private static final Map<String, String> KEYS = Map.of(
+            "instrumentId",
+            ASSET_ID,
+            "symbol",
+            TICKER,
+            "description",
+            "name",
+            "clearingKind",
+            "kind",
+            "quoteAssetId",
+            CommandApi.CURRENCY,
+            "baseAssetId",
+            "baseCurrency");
+
+    private static final Set<String> OF_INSTRUMENT =
+            Set.of(ASSET_ID, TICKER, "name", "tickSize", "lotSize", "minQty", "maxQty");
+
+    void addTo(Routes routes) {
+        // After a barrier, so that the id that it chooses is free.
+        routes.post(
+                "/admin/asset",
+                RouteRole.MARKET,
+                call -> requests.link()
+                        .catchUp()
+                        .thenComposeAsync(now -> define(call), call.request().getContext()));
+    }
+
+    private CompletableFuture<?> define(Call call) {
+        Fields fields = Fields.of(call);
+        Asset asset = read(fields);
+        return requests.send(
+                        call, fields, "requestID", 0, PendingCommand.Kind.OPERATOR, session -> send(asset, session))
+                .thenCompose(receipt -> {
+                    if (receipt.reason() != RejectReason.NONE) {
+                        throw refusal(receipt, fields, asset);
+                    }
+                    return requests.link().catchUp().exceptionally(failure -> {
+                        throw PendingCommand.statusUnknown();
+                    });
+                })
+                .thenApplyAsync(
+                        now -> MarketRoutes.describe(
+                                requests.market(), requests.market().asset(asset.ticker())),
+                        call.request().getContext());
+    }
+
+    private static long send(Asset asset, ExchangeSession session) {
+        return asset.clearing() == null
+                ? session.defineInstrument(
+                        asset.id(),
+                        asset.ticker(),
+                        asset.name(),
+                        InstrumentKind.SPOT,
+                        asset.priceDecimals(),
+                        asset.tickSize(),
+                        asset.qtyDecimals(),
+                        asset.lotSize(),
+                        asset.minQty(),
+                        asset.maxQty())
+                : session.defineClearedInstrument(
+                        asset.id(),
+                        asset.ticker(),
+                        asset.name(),
+                        asset.priceDecimals(),
+                        asset.tickSize(),
+                        asset.qtyDecimals(),
+                        asset.lotSize(),
+                        asset.minQty(),
+                        asset.maxQty(),
+                        asset.clearing().terms());
+    }
+
+    private Asset read(Fields fields) {
+        Stream.of(TICKER, "tickSize", "lotSize").forEach(fields::require);
+        int priceDecimals = fields.means("priceDecimals", fields.decimalsOf("tickSize"));
+        int qtyDecimals = fields.means("qtyDecimals", fields.decimalsOf("lotSize"));
+        long lot = positive(fields, "lotSize", qtyDecimals, 0);
+        long min = positive(fields, "minQty", qtyDecimals, lot);
+        long most = DecimalText.parse(DEFAULT_MAX_QTY, qtyDecimals);
+        long max =
+                positive(fields, "maxQty", qtyDecimals, Math.max(min, (most > 0 ? most : Long.MAX_VALUE) / lot * lot));
+        if (min % lot != 0) {
+            throw fields.refusal(BAD_VALUE, "minQty", "must be a multiple of lotSize");
+        }
+        if (max % lot != 0 || max < min) {
+            throw fields.refusal(BAD_VALUE, "maxQty", "must be a multiple of lotSize, and at least minQty");
+        }
+        return new Asset(
+                fields.has(ASSET_ID) ? (int) fields.whole(ASSET_ID, 1, Integer.MAX_VALUE) : freeId(),
+                fields.ascii(TICKER, MessageLimits.MAX_NAME_LENGTH),
+                Objects.requireNonNullElse(fields.ascii("name", MessageLimits.MAX_DESCRIPTION_LENGTH), ""),
+                InstrumentKind.SPOT.name(),
+                priceDecimals,
+                qtyDecimals,
+                positive(fields, "tickSize", priceDecimals, 0),
+                lot,
+                min,
+                max,
+                fields.has(CLEARING) ? clearing(fields.object(CLEARING)) : null);
+    }
+
+    private static long positive(Fields fields, String name, int decimals, long otherwise) {
+        long units = fields.has(name) ? fields.decimal(name, decimals, BAD_VALUE, 1) : otherwise;
+        if (units <= 0) {
+            throw fields.refusal(BAD_VALUE, name, "must be above 0");
+        }
+        return units;
+    }
+
+    private int freeId() {
+        MarketState market = requests.market();
+        return market.read(() -> IntStream.iterate(1, id -> id + 1)
+                .filter(id -> market.asset(id) == null && market.currency(id) == null)
+                .findFirst()
+                .orElseThrow());
+    }
+
+    private Clearing clearing(Fields fields) {
+        Stream.of("kind", CommandApi.CURRENCY).forEach(fields::require);
+        Currency quote = currency(fields, CommandApi.CURRENCY);
+        Currency base = fields.has("baseCurrency") ? currency(fields, "baseCurrency") : null;
+        int decimals = fields.has(MULTIPLIER) ? fields.decimalsOf(MULTIPLIER) : 0;
+        ClearingTerms terms = new ClearingTerms(
+                fields.word("kind", ClearingKind.class, null),
+                quote.id(),
+                base == null ? ClearingTerms.ABSENT : base.id(),
+                fields.means(MULTIPLIER, BigDecimal.valueOf(positive(fields, MULTIPLIER, decimals, 1), decimals)),
+                number(fields, "makerFeePpm", 0),
+                number(fields, "takerFeePpm", 0),
+                fields.has(TIERS)
+                        ? fields.objects(TIERS, MessageLimits.MAX_TIERS).stream()
+                                .map(tier -> tier(tier, quote))
+                                .toList()
+                        : List.of(),
+                number(fields, "markIntervalMs", ClearingTerms.ABSENT),
+                number(fields, "houseRangePpm", ClearingTerms.ABSENT),
+                number(fields, "maxPositions", ClearingTerms.ABSENT));
+        fields.end();
+        return new Clearing(terms, quote, base);
+    }
+
+    private Currency currency(Fields fields, String name) {
+        return MarketRoutes.currency(requests.market(), fields.means(name, fields.text(name)), fields.name(name));
+    }
+
+    private static ClearingTerms.Tier tier(Fields fields, Currency quote) {
+        Stream.of(FROM_VALUE, "initialPpm", "maintenancePpm").forEach(fields::require);
+        ClearingTerms.Tier tier = new ClearingTerms.Tier(
+                fields.amount(FROM_VALUE, quote), number(fields, "initialPpm", 0), number(fields, "maintenancePpm", 0));
+        fields.end();
+        return tier;
+    }
+
+    private static int number(Fields fields, String name, int otherwise) {
+        return fields.has(name) ? (int) fields.whole(name, -Integer.MAX_VALUE, Integer.MAX_VALUE) : otherwise;
+    }
+
+    private ApiException refusal(PendingCommand.Receipt receipt, Fields fields, Asset asset) {
+        RejectReason reason = receipt.reason();
+        String blamed = receipt.outcome().badField();
+        String key = switch (reason) {
+            case BAD_TIERS -> TIERS;
+            case DUPLICATE_ID -> isTaken(asset.ticker()) ? TICKER : ASSET_ID;
+            default -> blamed == null ? null : KEYS.getOrDefault(blamed, blamed);
+        };
+        ApiException error = Rejections.ofCommand(
+                reason, key == null || OF_INSTRUMENT.contains(key) ? key : CLEARING + '.' + key, fields, asset);
+        long bound = receipt.outcome().badFieldBound();
+        if (reason == RejectReason.FRACTIONAL_VALUE) {
+            error.body().put("message", fractional(asset));
+        } else if (FROM_VALUE.equals(blamed)) {
+            String amount = asset.currency().amount(bound);
+            error.body()
+                    .put(
+                            "message",
+                            "The first tier must be from 0, and each from above the one before, which is " + amount
+                                    + " here.")
+                    .put("bound", amount)
+                    .put(CommandApi.CURRENCY, asset.currency().symbol());
+        } else if (bound != Fields.ABSENT) {
+            error.body()
+                    .put(
+                            "message",
+                            error.getMessage() + " Here, " + KEYS.getOrDefault(blamed, blamed) + " may be " + bound
+                                    + " at most.")
+                    .put("bound", Long.toString(bound));
+        }
+        return error;
+    }
+
+    private boolean isTaken(String symbol) {
+        Asset other = requests.market().asset(symbol);
+        return other != null && other.ticker().equals(symbol)
+                || requests.market().currency(symbol) != null;
+    }
+
+    private static String fractional(Asset asset) {
+        BigDecimal lot = BigDecimal.valueOf(asset.lotSize(), asset.qtyDecimals());
+        BigDecimal value = lot.multiply(BigDecimal.valueOf(asset.tickSize(), asset.priceDecimals()))
+                .multiply(asset.clearing().terms().multiplier())
+                .stripTrailingZeros();
+        boolean isOfValue =
+                value.scale() > asset.currency().decimals() || asset.clearing().base() == null;
+        Currency currency = asset.fundsOf(isOfValue);
+        return (isOfValue ? "A lot at one tick is worth " + value.toPlainString() : "A lot is " + lot.toPlainString())
+                + " " + currency.symbol() + ", which is no multiple of " + currency.amount(1) + ".";
+    }
+}

@@ -1,0 +1,130 @@
+package org.tallystick.gateway.entry;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
+import java.util.stream.LongStream;
+import org.tallystick.client.clearing.OrderCost;
+import org.tallystick.client.protection.Refusal;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.RouteRole;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.MarketState;
+
+/** Tells what an order would cost, and whether the exchange would find the money for it. It sends nothing. */
+record PreviewRoute(OrderRequests requests) {
+    void addTo(Routes routes) {
+        routes.post("/assets/{assetID}/orders/preview", RouteRole.VIEW, call -> {
+            Asset asset = requests.asset(call);
+            Fields fields = Fields.of(call);
+            OrderForm order = OrderForm.read(fields, asset).get(0);
+            int account = requests.account(call, fields);
+            fields.end();
+            return requests.market().read(new Preview(requests.market(), asset, account, order, fields)::json);
+        });
+    }
+
+    private record Preview(MarketState market, Asset asset, int account, OrderForm order, Fields fields) {
+        ObjectNode json() {
+            ObjectNode json = asset.named().put("accountID", account).put("seq", market.seq());
+            ApiException error = asset.clearing() == null ? null : judge(json);
+            json.put("passes", error == null);
+            return error == null ? json : json.set("error", error.body());
+        }
+
+        /** Adds the figures, and returns what the order would be refused with. */
+        private ApiException judge(ObjectNode json) {
+            boolean isBuy = order.side() == Side.BUY;
+            requireOnStep(order.quantity(), asset.lotSize(), OrderField.ORDER_QTY);
+            requireOnStep(order.limit(), asset.tickSize(), OrderField.PRICE);
+            requireOnStep(order.stopPrice(), asset.tickSize(), OrderField.STOP_PX);
+            long price = LongStream.of(
+                            order.limit(), order.stopPrice(), market.bestPrice(asset, isBuy ? Side.SELL : Side.BUY))
+                    .filter(each -> each != Fields.ABSENT)
+                    .findFirst()
+                    .orElse(Fields.ABSENT);
+            // The hold of a spot sell is the same at any price.
+            OrderCost cost = market.readLedger(ledger -> OrderCost.of(
+                    ledger,
+                    account,
+                    asset.id(),
+                    order.side(),
+                    BigDecimal.valueOf(order.quantity(), asset.qtyDecimals()),
+                    BigDecimal.valueOf(price == Fields.ABSENT ? asset.tickSize() : price, asset.priceDecimals()),
+                    order.isReduceOnly()));
+            boolean needsPrice = isBuy || asset.isDerivative();
+            json.put("qty", cost.quantity().toPlainString())
+                    .put("currency", cost.quote().symbol())
+                    .put("fundsCurrency", cost.asset().symbol())
+                    .put("available", cost.available().add(cost.needed()).toPlainString())
+                    .put("deferred", order.sleeps() ? Boolean.TRUE : null);
+            if (price != Fields.ABSENT) {
+                json.put("price", asset.price(price))
+                        .put("value", cost.value().toPlainString())
+                        .put("fee", cost.takerFee().toPlainString());
+            }
+            if (price != Fields.ABSENT || !needsPrice) {
+                json.put(asset.isDerivative() ? "margin" : "hold", cost.needed().toPlainString())
+                        .put("availableAfter", cost.available().toPlainString());
+            }
+            return refusal(cost, needsPrice, price != Fields.ABSENT);
+        }
+
+        /** In the order of the exchange's steps. */
+        private ApiException refusal(OrderCost cost, boolean needsPrice, boolean hasPrice) {
+            RejectReason reason = cost.reason();
+            if (reason == RejectReason.UNSUPPORTED || order.isReduceOnly() && order.canRest()) {
+                return error(RejectReason.UNSUPPORTED, OrderField.FLAGS);
+            }
+            if (reason == RejectReason.EXPIRED || reason == RejectReason.NO_REFERENCE_PRICE) {
+                return error(reason, null);
+            }
+            if (order.sleeps()) {
+                return null;
+            }
+            boolean waits = order.isPegged() || order.isForOneAuction() || market.isInCall(asset);
+            if (order.limit() == Fields.ABSENT && waits && needsPrice) {
+                return error(RejectReason.PRICE_MISSING, OrderField.PRICE);
+            }
+            if (reason == RejectReason.NOT_REDUCING) {
+                return error(reason, null);
+            }
+            if (!hasPrice && !waits) {
+                return Rejections.emptyBook(asset, order.side() == Side.BUY, "would be");
+            }
+            long shortfall =
+                    new ExactNumber().set(cost.shortfall().unscaledValue()).saturated();
+            return cost.passes()
+                    ? null
+                    : Rejections.of(
+                            new Refusal(
+                                    null,
+                                    null,
+                                    Refusal.ABSENT,
+                                    Refusal.ABSENT,
+                                    Refusal.ABSENT,
+                                    shortfall,
+                                    cost.asset().id()),
+                            asset,
+                            order::field);
+        }
+
+        private ApiException error(RejectReason reason, OrderField field) {
+            return Rejections.of(reason, field == null ? null : order.field(field), fields, asset);
+        }
+
+        private void requireOnStep(long units, long step, OrderField field) {
+            boolean isQuantity = field == OrderField.ORDER_QTY;
+            if (units != Fields.ABSENT && units <= 0) {
+                throw error(isQuantity ? RejectReason.QUANTITY_NOT_POSITIVE : RejectReason.PRICE_NOT_POSITIVE, field);
+            }
+            if (units != Fields.ABSENT && units % step != 0) {
+                throw error(isQuantity ? RejectReason.QUANTITY_OFF_LOT : RejectReason.PRICE_OFF_TICK, field);
+            }
+        }
+    }
+}

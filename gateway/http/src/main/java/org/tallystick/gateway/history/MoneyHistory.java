@@ -1,0 +1,116 @@
+package org.tallystick.gateway.history;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.tallystick.archive.store.RowRange;
+import org.tallystick.archive.store.StoreQueries;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.RouteRole;
+import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.AskedAccounts;
+import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.Currency;
+import org.tallystick.gateway.market.MarginEvent;
+import org.tallystick.gateway.market.MarketRoutes;
+import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.Span;
+import org.tallystick.gateway.market.Sparse;
+
+/** Statements, margin events and marks. A page searches a bounded number of events, however long the history is. */
+record MoneyHistory(MarketState market, HistoryStore store) {
+    private static final long EVENTS_A_PAGE = 1 << 24;
+
+    void addTo(Routes routes) {
+        routes.get("/statement", AskedAccounts.ROLES, this::statement).reads();
+        routes.get("/margin/events", AskedAccounts.ROLES, this::marginEvents).reads();
+        routes.get("/assets/{assetID}/data/marks", RouteRole.PUBLIC, call -> marks(call, false));
+        routes.get("/assets/{assetID}/data/funding", RouteRole.PUBLIC, call -> marks(call, true));
+    }
+
+    private ObjectNode statement(Call call) {
+        AskedAccounts asked = AskedAccounts.of(market, call);
+        String symbol = call.param("currency");
+        int currencyId = symbol == null
+                ? 0
+                : MarketRoutes.currency(market, symbol, "currency").id();
+        boolean withHolds = call.flag("holds", true);
+        return page(
+                call,
+                "entries",
+                asked.transfers(market),
+                (queries, range) -> asked.accountId() == 0
+                        ? queries.transfersOf(asked.participantId(), currencyId, withHolds, range)
+                        : queries.transfers(asked.accountId(), currencyId, withHolds, range),
+                row -> Stream.of("from_", "to_")
+                        .filter(end -> LedgerAccount.CASH.name().equals(row.text(end + "ledger")))
+                        .filter(end -> asked.include(row.id(end + "participant_id"), row.id(end + "account_id")))
+                        .map(end -> entry(row, end)));
+    }
+
+    /** One end of a transfer. The other end is told only where it is the participant's own account. */
+    private ObjectNode entry(EventRow row, String end) {
+        Currency currency = market.currency(row.id("asset_id"));
+        TransferKind kind = TransferKind.valueOf(row.text("kind"));
+        boolean pays = "from_".equals(end);
+        String cause = switch (kind) {
+            case HOLD, RELEASE -> "orderID";
+            case TRADE, FEE, REBATE, BUST -> "tradeID";
+            default -> "reference";
+        };
+        ObjectNode json = Sparse.at(row)
+                .put("accountID", row.id(end + "account_id"))
+                .put("currency", currency.symbol())
+                .put("kind", kind.name())
+                .put("amount", currency.amount((pays ? -1 : 1) * row.number("amount")))
+                .put("cash", currency.amount(row.number(end + "balance")))
+                .put(cause, Sparse.id(row.number("cause_id")));
+        if (kind == TransferKind.TRANSFER) {
+            json.put("otherAccountID", row.id(pays ? "to_account_id" : "from_account_id"));
+        }
+        return row.id("instrument_id") == 0
+                ? json
+                : json.setAll(market.assetOf(row).named());
+    }
+
+    private ObjectNode marginEvents(Call call) {
+        AskedAccounts asked = AskedAccounts.of(market, call);
+        return page(
+                call,
+                "events",
+                asked.marginEvents(market),
+                (queries, range) -> queries.marginEvents(asked.participantId(), asked.accountId(), range),
+                row -> Stream.of(new MarginEvent(market.assetOf(row), row).json()));
+    }
+
+    private ObjectNode marks(Call call, boolean isOfFunding) {
+        Asset asset = MarketRoutes.asset(market, call.path("assetID"));
+        return asset.named()
+                .setAll(page(
+                        call,
+                        "marks",
+                        market.marks(asset, isOfFunding),
+                        (queries, range) -> queries.marks(asset.id(), isOfFunding, range),
+                        row -> Stream.of(asset.mark(row))));
+    }
+
+    private ObjectNode page(
+            Call call,
+            String field,
+            Span span,
+            BiFunction<StoreQueries, RowRange, List<EventRow>> question,
+            Function<EventRow, Stream<ObjectNode>> json) {
+        HistoryPage whole = HistoryPage.ofEvents(call, span.lastSeq());
+        return new HistoryPage(whole.range().after(span.firstSeq() - 1))
+                .search(
+                        EVENTS_A_PAGE,
+                        field,
+                        range -> store.ask(range.lastSeq(), queries -> question.apply(queries, range)),
+                        json);
+    }
+}

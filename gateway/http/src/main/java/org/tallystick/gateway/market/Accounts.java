@@ -1,0 +1,123 @@
+package org.tallystick.gateway.market;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.tallystick.client.market.MarketReplica;
+
+/** The {@link Holdings} of a participant, and the channels of their balances and positions. */
+final class Accounts {
+    /** Stands for all accounts of the participant. */
+    static final int ALL = 0;
+
+    /** The market waits while a message or a page is computed, so they have about this many rows of the ledger at most. */
+    private static final int MAX_ROWS = 5_000;
+
+    Span transfers = Span.EMPTY;
+    Span marginEvents = Span.EMPTY;
+
+    private final NavigableMap<Integer, Holdings> byId = new TreeMap<>();
+    private final MarketReplica replica;
+    private final View allBalances = new View(false, ALL);
+    private final View allPositions = new View(true, ALL);
+    private long balancesSeq;
+    private long positionsSeq;
+    private int computedRows;
+
+    Accounts(MarketReplica replica) {
+        this.replica = replica;
+    }
+
+    /** Applies a change to one account. */
+    void change(int accountId, Consumer<Holdings> change) {
+        Holdings holdings = of(accountId);
+        int before = holdings.computedRows();
+        change.accept(holdings);
+        computedRows += holdings.computedRows() - before;
+        balancesSeq = Math.max(balancesSeq, holdings.moneySeq);
+        positionsSeq = Math.max(positionsSeq, holdings.positionsSeq());
+    }
+
+    Holdings of(int accountId) {
+        return byId.computeIfAbsent(accountId, id -> new Holdings(id, replica));
+    }
+
+    View balances(int accountId) {
+        return accountId == ALL ? allBalances : new View(false, accountId);
+    }
+
+    View positions(int accountId) {
+        return accountId == ALL ? allPositions : new View(true, accountId);
+    }
+
+    /** The balances or the positions of one account, or of all. */
+    final class View implements Channel {
+        private final boolean isOfPositions;
+        private final int accountId;
+
+        private View(boolean isOfPositions, int accountId) {
+            this.isOfPositions = isOfPositions;
+            this.accountId = accountId;
+        }
+
+        @Override
+        public long seq() {
+            if (accountId == ALL) {
+                return isOfPositions ? positionsSeq : balancesSeq;
+            }
+            return isOfPositions ? of(accountId).positionsSeq() : of(accountId).moneySeq;
+        }
+
+        @Override
+        public long update(ObjectNode message, long afterSeq) {
+            put(message, afterSeq, ALL, Integer.MAX_VALUE);
+            return seq();
+        }
+
+        /** The accounts after one, and {@code next} if they do not all fit. */
+        ObjectNode page(int afterAccountId) {
+            ObjectNode json = Sparse.object().put("seq", seq());
+            put(json, -1, afterAccountId, MAX_ROWS);
+            return json;
+        }
+
+        private void put(ObjectNode message, long afterSeq, int afterAccountId, int mostRows) {
+            ArrayNode array = message.putArray(isOfPositions ? "positions" : "balances");
+            NavigableMap<Integer, Holdings> wanted = accountId == ALL
+                    ? byId.tailMap(afterAccountId, false)
+                    : byId.subMap(accountId, true, accountId, true);
+            int rows = 0;
+            for (Map.Entry<Integer, Holdings> account : wanted.entrySet()) {
+                if (rows >= mostRows) {
+                    message.put("next", wanted.lowerKey(account.getKey()));
+                    return;
+                }
+                Holdings holdings = account.getValue();
+                rows += holdings.computedRows();
+                if (isOfPositions && holdings.positionsSeq() > afterSeq) {
+                    holdings.putPositions(array, afterSeq);
+                } else if (!isOfPositions && holdings.moneySeq > afterSeq) {
+                    holdings.putBalances(array);
+                }
+            }
+        }
+
+        @Override
+        public boolean canContinue(long afterSeq) {
+            return !isTooLarge();
+        }
+
+        @Override
+        public boolean isTooLarge() {
+            return accountId == ALL && computedRows > MAX_ROWS;
+        }
+
+        @Override
+        public boolean isComputed() {
+            return computedRows > 0;
+        }
+    }
+}

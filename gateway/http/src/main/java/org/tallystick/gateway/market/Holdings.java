@@ -1,0 +1,191 @@
+package org.tallystick.gateway.market;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.client.clearing.Balance;
+import org.tallystick.client.clearing.Position;
+import org.tallystick.client.market.AccountPosition;
+import org.tallystick.client.market.MarketReplica;
+
+/** The positions and the money of one account. An event only notes what changed; figures are computed for a reader. */
+final class Holdings {
+    private static final String ACCOUNT_ID = "accountID";
+
+    /** A position outside derivatives, made of fills. {@code settled} has only those that can no longer be busted. */
+    private record Traded(Asset asset, AccountPosition position, AccountPosition settled, long seq) {}
+
+    /** A position in a derivative as the exchange last stated it, and the profit of what was closed. */
+    private record Margined(Asset asset, BigInteger cost, BigDecimal realized) {}
+
+    /** The last transaction that changed its money, its margin or a mark of its positions. */
+    long moneySeq;
+
+    long tradedSeq;
+    Span transfers = Span.EMPTY;
+    Span marginEvents = Span.EMPTY;
+
+    private final int accountId;
+    private final MarketReplica replica;
+    private final NavigableMap<Integer, Traded> traded = new TreeMap<>();
+    private final NavigableMap<Integer, Margined> margined = new TreeMap<>();
+
+    /** All that it ever had, so that a reader hears of a balance that became 0. */
+    private final NavigableMap<String, Currency> currencies = new TreeMap<>();
+
+    Holdings(int accountId, MarketReplica replica) {
+        this.accountId = accountId;
+        this.replica = replica;
+    }
+
+    /** How many of its rows are computed from the ledger. */
+    int computedRows() {
+        return currencies.size() + margined.size();
+    }
+
+    long positionsSeq() {
+        return margined.isEmpty() ? tradedSeq : Math.max(tradedSeq, moneySeq);
+    }
+
+    void onFill(OwnFill fill) {
+        Traded before = traded.get(fill.asset().id());
+        AccountPosition position = before == null ? flat(fill.asset()) : before.position;
+        fill.addTo(position);
+        put(new Traded(
+                fill.asset(),
+                position,
+                before == null ? flat(fill.asset()) : before.settled,
+                fill.trade().seq()));
+    }
+
+    private AccountPosition flat(Asset asset) {
+        return new AccountPosition(accountId, replica.book(asset.id()));
+    }
+
+    private void put(Traded position) {
+        traded.put(position.asset.id(), position);
+        tradedSeq = position.seq;
+    }
+
+    void onFinal(OwnFill fill) {
+        fill.addTo(traded.get(fill.asset().id()).settled);
+    }
+
+    /** Makes the position what it would be without a fill, from the asset's recent trades that still stand. */
+    void onBust(EventRow bust, Asset asset, List<EventRow> standing) {
+        AccountPosition settled = traded.get(asset.id()).settled;
+        AccountPosition position = settled.copy();
+        standing.stream()
+                .flatMap(trade -> OwnFill.of(asset, trade).stream())
+                .filter(fill -> fill.accountId() == accountId)
+                .forEach(fill -> fill.addTo(position));
+        put(new Traded(asset, position, settled, bust.seq()));
+    }
+
+    void onTransfer(Currency currency, long seq) {
+        currencies.put(currency.symbol(), currency);
+        transfers = transfers.with(seq);
+    }
+
+    /** A change that only enlarges a position adds its value to the cost. Any other difference is realized. */
+    void onPosition(Asset asset, EventRow change) {
+        Margined before = margined.getOrDefault(asset.id(), new Margined(asset, BigInteger.ZERO, BigDecimal.ZERO));
+        BigInteger cost = change.wide("cost");
+        BigDecimal value = new BigDecimal(change.wide("change"), asset.qtyDecimals())
+                .multiply(BigDecimal.valueOf(change.number("price"), asset.priceDecimals()))
+                .multiply(asset.clearing().terms().multiplier());
+        BigDecimal added =
+                new BigDecimal(cost.subtract(before.cost), asset.currency().decimals());
+        margined.put(
+                asset.id(), new Margined(asset, cost, before.realized.add(added).subtract(value)));
+    }
+
+    void putBalances(ArrayNode array) {
+        Map<Integer, Balance> balances = new HashMap<>();
+        replica.ledger()
+                .balances(accountId)
+                .forEach(balance -> balances.put(balance.asset().id(), balance));
+        for (Currency currency : currencies.values()) {
+            Balance balance = balances.get(currency.id());
+            array.addObject()
+                    .put(ACCOUNT_ID, accountId)
+                    .put("currency", currency.symbol())
+                    .put("balance", amount(currency, balance, Balance::balance))
+                    .put("hold", amount(currency, balance, Balance::hold))
+                    .put("margin", amount(currency, balance, Balance::margin))
+                    .put("available", amount(currency, balance, Balance::available));
+        }
+    }
+
+    /** The ledger has no row where all figures are 0. */
+    private static <T> String amount(Currency currency, T row, Function<T, BigDecimal> figure) {
+        return row == null ? currency.amount(0) : figure.apply(row).toPlainString();
+    }
+
+    /** Adds those that changed after an event, by the ids of their assets. */
+    void putPositions(ArrayNode array, long afterSeq) {
+        Map<Integer, ObjectNode> rows = new TreeMap<>();
+        traded.values().stream()
+                .filter(each -> each.seq > afterSeq)
+                .forEach(each -> rows.put(each.asset.id(), json(each)));
+        if (moneySeq > afterSeq && !margined.isEmpty()) {
+            Map<Integer, Position> positions = new HashMap<>();
+            replica.ledger().positions(accountId).forEach(position -> positions.put(position.instrumentId(), position));
+            margined.forEach((id, each) -> rows.put(id, json(each, positions.get(id))));
+        }
+        array.addAll(rows.values());
+    }
+
+    private ObjectNode json(Traded held) {
+        return held.asset
+                .named()
+                .put(ACCOUNT_ID, accountId)
+                .put("qty", held.position.quantity().toPlainString())
+                .put("averagePrice", plain(held.position.averagePrice()))
+                .put("realizedProfit", held.position.realizedProfit().toPlainString());
+    }
+
+    private ObjectNode json(Margined held, Position position) {
+        Asset asset = held.asset;
+        Currency currency = asset.currency();
+        boolean isFlat = position == null || position.quantity().signum() == 0;
+        return asset.named()
+                .put(ACCOUNT_ID, accountId)
+                .put("qty", isFlat ? asset.quantity(0) : position.quantity().toPlainString())
+                .put(
+                        "averagePrice",
+                        isFlat
+                                ? null
+                                : asset.average(
+                                        position.cost(),
+                                        position.quantity()
+                                                .multiply(
+                                                        asset.clearing().terms().multiplier())))
+                .put(
+                        "realizedProfit",
+                        held.realized
+                                .setScale(currency.decimals(), RoundingMode.UNNECESSARY)
+                                .toPlainString())
+                .put("currency", currency.symbol())
+                // Later marks do not count as changes of an account that has nothing in the derivative.
+                .put("mark", position == null ? null : plain(position.mark()))
+                .put("unrealizedProfit", amount(currency, position, Position::unrealised))
+                .put("unsettled", amount(currency, position, Position::unsettled))
+                .put("initialMargin", amount(currency, position, Position::initial))
+                .put("maintenanceMargin", amount(currency, position, Position::maintenance))
+                .put("liquidationPrice", isFlat ? null : plain(position.liquidationPrice()));
+    }
+
+    private static String plain(BigDecimal number) {
+        return number == null ? null : number.toPlainString();
+    }
+}

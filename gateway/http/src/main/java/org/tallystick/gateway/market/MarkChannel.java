@@ -1,0 +1,82 @@
+package org.tallystick.gateway.market;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.TableRows;
+import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.types.MarkKind;
+
+/** Mark, index, funding and pool of a derivative. Every message has all of them. */
+final class MarkChannel implements Channel {
+    /** The rows are null before the first. */
+    record State(Asset asset, EventRow mark, EventRow funding, long index, long pool) {
+        long price() {
+            return mark == null ? TableRows.ABSENT : mark.number("price");
+        }
+
+        ObjectNode json() {
+            ObjectNode json = Sparse.object();
+            if (!asset.isDerivative()) {
+                return json;
+            }
+            String kind = mark == null ? null : mark.text("kind");
+            json.put("mark", asset.price(price()))
+                    .put("markKind", kind)
+                    .put("markTime", mark == null ? null : EngineTime.text(mark.timeNs()))
+                    .put("index", asset.price(index))
+                    .put("pool", asset.currency().amount(pool))
+                    .put("expired", MarkKind.FINAL.name().equals(kind));
+            return funding == null ? json : json.set("funding", asset.mark(funding));
+        }
+    }
+
+    Span marks = Span.EMPTY;
+    Span fundings = Span.EMPTY;
+
+    private final Asset asset;
+    private EventRow mark;
+    private EventRow funding;
+    private long index = TableRows.ABSENT;
+    private long pool;
+    private long changedSeq;
+
+    MarkChannel(Asset asset) {
+        this.asset = asset;
+    }
+
+    void onMark(EventRow row) {
+        mark = row;
+        changedSeq = row.seq();
+        marks = marks.with(changedSeq);
+        if (MarkKind.FUNDING.name().equals(row.text("kind"))) {
+            funding = row;
+            fundings = fundings.with(changedSeq);
+        }
+    }
+
+    void onIndex(EventRow row) {
+        index = row.number("price");
+        changedSeq = row.seq();
+    }
+
+    /** Takes the pool at the end of a transaction. */
+    void onPool(long balance, long eventSeq) {
+        pool = balance;
+        changedSeq = eventSeq;
+    }
+
+    State state() {
+        return new State(asset, mark, funding, index, pool);
+    }
+
+    @Override
+    public long seq() {
+        return changedSeq;
+    }
+
+    @Override
+    public long update(ObjectNode message, long afterSeq) {
+        message.setAll(state().json());
+        return changedSeq;
+    }
+}

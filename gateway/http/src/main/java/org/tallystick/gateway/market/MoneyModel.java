@@ -1,0 +1,142 @@
+package org.tallystick.gateway.market;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.clearing.Balance;
+import org.tallystick.client.clearing.LedgerListener;
+import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.types.LedgerAccount;
+
+/** Takes the events about money to the markets and portfolios that they concern. The ledger itself is the replica's. */
+final class MoneyModel implements LedgerListener {
+    final NavigableMap<String, Currency> bySymbol = new TreeMap<>();
+    final Map<Integer, Currency> byId = new HashMap<>();
+    final LedgerReplica ledger;
+
+    private final MarketModel model;
+    private final Int2ObjectHashMap<Portfolio> owners = new Int2ObjectHashMap<>();
+
+    /** By currency: what came in, less what went out. */
+    private final Map<Integer, Long> totals = new HashMap<>();
+
+    MoneyModel(MarketModel model, LedgerReplica ledger) {
+        this.model = model;
+        this.ledger = ledger;
+    }
+
+    void onCurrency(EventRow row) {
+        Currency currency = new Currency(row.id("asset_id"), row.text("symbol"), row.id("decimals"));
+        bySymbol.put(currency.symbol(), currency);
+        byId.put(currency.id(), currency);
+    }
+
+    void onOwner(int accountId, Portfolio owner) {
+        owners.put(accountId, owner);
+    }
+
+    Clearing clearing(int assetId) {
+        ClearingTerms terms = ledger.instrument(assetId).terms();
+        return new Clearing(terms, byId.get(terms.quoteAssetId()), byId.get(terms.baseAssetId()));
+    }
+
+    /** Takes a row of one of the tables about accounts. */
+    void onRow(EventRow row) {
+        if (row.table() == ExportTable.TRANSFERS) {
+            onTransfer(row, row.text("from_ledger"), row.id("from_account_id"), "from_balance");
+            onTransfer(row, row.text("to_ledger"), row.id("to_account_id"), "to_balance");
+            return;
+        }
+        int accountId = row.id("account_id");
+        if (accountId == Contract.HOUSE) {
+            return;
+        }
+        Asset asset = model.assetOf(row);
+        if (row.table() == ExportTable.POSITION_CHANGES) {
+            owners.get(accountId).holdings.change(accountId, account -> account.onPosition(asset, row));
+        } else {
+            owners.get(accountId).onMarginEvent(new MarginEvent(asset, row));
+        }
+    }
+
+    private void onTransfer(EventRow row, String ledgerAccount, int accountId, String balance) {
+        if (LedgerAccount.CASH.name().equals(ledgerAccount)) {
+            Accounts own = owners.get(accountId).holdings;
+            own.transfers = own.transfers.with(row.seq());
+            own.change(accountId, account -> account.onTransfer(byId.get(row.id("asset_id")), row.seq()));
+        } else if (LedgerAccount.OUTSIDE.name().equals(ledgerAccount)) {
+            totals.put(row.id("asset_id"), -row.number(balance));
+        }
+    }
+
+    @Override
+    public void onAccount(int accountId) {
+        if (accountId != Contract.HOUSE) {
+            owners.get(accountId).holdings.change(accountId, account -> account.moneySeq = model.seq);
+        }
+    }
+
+    @Override
+    public void onInstrument(int instrumentId) {
+        model.assets
+                .get(instrumentId)
+                .marks
+                .onPool(ledger.instrument(instrumentId).pool().unscaledValue().longValueExact(), model.seq);
+    }
+
+    /** The exchange's own money and the positions of the house. */
+    ObjectNode books() {
+        ObjectNode json = Sparse.object().put("seq", model.seq);
+        Map<Integer, List<Balance>> own = ledger.exchangeBalances().stream()
+                .collect(Collectors.groupingBy(each -> each.asset().id()));
+        ArrayNode currencies = json.putArray("currencies");
+        for (Currency currency : bySymbol.values()) {
+            List<Balance> kept = own.getOrDefault(currency.id(), List.of());
+            long total = totals.getOrDefault(currency.id(), 0L);
+            long fees = sum(kept, LedgerAccount.FEES);
+            long commonPool = sum(kept, LedgerAccount.COMMON_POOL);
+            long pools = sum(kept, LedgerAccount.POOL);
+            currencies
+                    .addObject()
+                    .put("currency", currency.symbol())
+                    .put("total", currency.amount(total))
+                    .put("accounts", currency.amount(total - fees - commonPool - pools))
+                    .put("fees", currency.amount(fees))
+                    .put("commonPool", currency.amount(commonPool))
+                    .put("pools", currency.amount(pools));
+        }
+        Map<Integer, String> house = new HashMap<>();
+        ledger.positions(Contract.HOUSE)
+                .forEach(each -> house.put(each.instrumentId(), each.quantity().toPlainString()));
+        ArrayNode derivatives = json.putArray("derivatives");
+        for (AssetMarket market : model.assets.values()) {
+            Asset asset = market.asset;
+            if (asset.isDerivative()) {
+                derivatives.add(asset.named()
+                        .put("currency", asset.currency().symbol())
+                        .put(
+                                "pool",
+                                asset.currency().amount(market.marks.state().pool()))
+                        .put("houseQty", house.getOrDefault(asset.id(), asset.quantity(0))));
+            }
+        }
+        return json;
+    }
+
+    private static long sum(List<Balance> balances, LedgerAccount kind) {
+        return balances.stream()
+                .filter(each -> each.kind() == kind)
+                .mapToLong(each -> each.balance().unscaledValue().longValueExact())
+                .sum();
+    }
+}
