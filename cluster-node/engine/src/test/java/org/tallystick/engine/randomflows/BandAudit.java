@@ -34,6 +34,8 @@ final class BandAudit {
             protection.references(
                     event.number("referencePrice", PriceProtection.ABSENT),
                     event.number("staticReferencePrice", PriceProtection.ABSENT));
+        } else if ("InstrumentDefined".equals(event.message())) {
+            protections.put(event.id("instrumentId"), new PriceProtection(event.number("tickSize")));
         } else if ("ReferencePriceSet".equals(event.message())) {
             protections.get(event.id("instrumentId")).auctioned(event.number("price"));
         }

@@ -10,7 +10,16 @@ import org.tallystick.engine.reference.RareCase;
 /** Names the outcomes that version 3 of the rules has added, and says which of them the flows must reach. */
 final class ControlOutcomes {
     /** The first of these fields that a message has tells its outcomes apart. */
-    private static final List<String> TELLING = List.of("limitKind", "limitScope", "status", "reason", "phaseReason");
+    private static final List<String> TELLING = List.of(
+            "limitKind",
+            "limitScope",
+            "status",
+            "reason",
+            "phaseReason",
+            "transferKind",
+            "markKind",
+            "positionCause",
+            "ledgerAccount");
 
     /** A message, and the values of its telling field. */
     private static final String TOLD = """
@@ -74,7 +83,7 @@ final class ControlOutcomes {
         return expected;
     }
 
-    private static void addAll(String table, String between, List<String> names) {
+    static void addAll(String table, String between, List<String> names) {
         for (String line : table.split("\n")) {
             String[] words = line.split(" ");
             for (int i = 1; i < words.length; i++) {

@@ -10,6 +10,7 @@ import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.MarketView;
 import org.tallystick.engine.reference.ReferenceExchange;
+import org.tallystick.engine.reference.Request;
 
 /**
  * Holds the events of a market against each other, knowing nothing of its rules: ids have no gaps, quantities are
@@ -30,6 +31,7 @@ final class EventAudit {
     private final MarketTerms terms;
     private final Map<Long, Account> live = new HashMap<>();
     private final BandAudit bands;
+    private final MoneyAudit money = new MoneyAudit();
     private long lastOrderId;
     private long lastTradeId;
 
@@ -44,6 +46,7 @@ final class EventAudit {
     void note(List<Event> events) {
 
         events.forEach(this::note);
+        money.note(events);
         require(live.size() <= terms.maxOpenOrders(), "bound of live orders");
     }
 
@@ -108,7 +111,12 @@ final class EventAudit {
         if (reason == RestateReason.DECREMENTED || reason == RestateReason.OTHER_FILLED) {
             withdraw(order, account.open - order.leavesQty());
         } else {
-            require(reason == RestateReason.ENTRY_FILLED || account.open == order.leavesQty(), "restated quantity");
+            boolean isCut = reason == RestateReason.ACTIVATED
+                    && (order.flags() & Request.New.REDUCE_ONLY) != 0
+                    && order.leavesQty() < account.open;
+            require(
+                    reason == RestateReason.ENTRY_FILLED || isCut || account.open == order.leavesQty(),
+                    "restated quantity");
             resize(account, order);
         }
     }
@@ -163,7 +171,7 @@ final class EventAudit {
         require(count == live.size(), "orders that have not ended are in the state");
     }
 
-    private static void require(boolean condition, String what) {
+    static void require(boolean condition, String what) {
         if (!condition) {
             throw new AssertionError("does not hold: " + what);
         }

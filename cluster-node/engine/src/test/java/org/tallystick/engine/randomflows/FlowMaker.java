@@ -47,28 +47,67 @@ public final class FlowMaker {
     /** Null where the flow keeps to the requests of version 2 of the rules. */
     private final ControlMaker controls;
 
-    private FlowMaker(long seed, boolean wholeEngine, boolean controlled) {
+    /** Null where the flow has no money. */
+    private final MoneyMaker money;
+
+    /** The terms without the cleared instruments, which the flow defines itself. */
+    private final MarketTerms initial;
+
+    private FlowMaker(long seed, boolean wholeEngine, boolean controlled, boolean hasMoney) {
         dice = new Dice(seed);
         this.wholeEngine = wholeEngine;
         orders = new OrderMaker(dice, controlled);
-        phaseWeight = dice.percent(20) ? 0 : dice.between(5, 40);
-        auctions = dice.percent(22);
+        phaseWeight = dice.percent(20) ? 0 : dice.between(5, hasMoney ? 20 : 40);
+        auctions = dice.percent(hasMoney ? 10 : 22);
         timerWeight = dice.percent(50) ? 30 : 100;
-        terms = controlled ? controlled(terms()) : terms();
-        shadow = Comparison.reference(new Flow(terms, wholeEngine, List.of()));
+        ContractMaker contracts = hasMoney ? new ContractMaker(dice, orders) : null;
+        terms = hasMoney ? cleared(terms(), contracts) : controlled ? controlled(terms()) : terms();
+        initial = terms.with(terms.listings().stream()
+                .filter(each -> !hasMoney || !contracts.contracts.containsKey(each.id()))
+                .toList());
+        shadow = Comparison.reference(new Flow(initial, wholeEngine, List.of()));
+        money = hasMoney ? new MoneyMaker(dice, orders, terms, contracts, shadow) : null;
         controls = controlled ? new ControlMaker(dice, orders, terms, shadow) : null;
     }
 
     /** The flow of a seed. */
     public static Flow make(long seed, int requests, boolean wholeEngine) {
-        FlowMaker maker = new FlowMaker(seed, wholeEngine, false);
+        FlowMaker maker = new FlowMaker(seed, wholeEngine, false, false);
         return new Flow(maker.terms, wholeEngine, maker.requests(requests));
     }
 
     /** The flow of a seed that also has what version 3 of the rules has added. It is for the whole engine. */
     public static Flow makeControlled(long seed, int requests) {
-        FlowMaker maker = new FlowMaker(~seed, true, true);
+        FlowMaker maker = new FlowMaker(~seed, true, true, false);
         return new Flow(maker.terms, true, maker.requests(requests));
+    }
+
+    /** The flow of a seed that has money as well. It is for the whole engine, and ends with the lists of money. */
+    public static Flow makeWithMoney(long seed, int requests) {
+        FlowMaker maker = new FlowMaker(Long.reverse(seed), true, true, true);
+        List<Request> made =
+                new ArrayList<>(maker.requests(requests - MoneyMaker.closing().size()));
+        made.addAll(MoneyMaker.closing());
+        return new Flow(maker.initial, true, made);
+    }
+
+    /** The first instrument is cleared, and most others. */
+    private MarketTerms cleared(MarketTerms plain, ContractMaker contracts) {
+        orders.lowestTick = dice.oneOf(List.of(1, 1, 5, 15, 60));
+        List<MarketTerms.Listing> listings = new ArrayList<>();
+        for (MarketTerms.Listing each : plain.listings()) {
+            listings.add(listings.isEmpty() || dice.percent(90) ? contracts.clear(each) : each);
+        }
+        return new MarketTerms(
+                listings,
+                dice.between(2, 6),
+                plain.shard(),
+                3,
+                plain.flowClock(),
+                plain.maxOpenOrders(),
+                plain.maxAuctionOrders(),
+                plain.maxFillsPerCommand(),
+                plain.maxWorkPerStep());
     }
 
     private MarketTerms controlled(MarketTerms plain) {
@@ -113,6 +152,9 @@ public final class FlowMaker {
 
     private List<Request> requests(int count) {
         List<Request> requests = new ArrayList<>();
+        if (money != null) {
+            money.opening().forEach(request -> add(requests, request));
+        }
         for (MarketTerms.Listing listing : terms.listings()) {
             TradingPhase phase = auctions || dice.percent(15) ? dice.oneOf(CALLS) : TradingPhase.CONTINUOUS;
             add(requests, new Request.ChangePhase(listing.id(), phase));
@@ -126,6 +168,11 @@ public final class FlowMaker {
             controls.opening().forEach(request -> add(requests, request));
         }
         while (requests.size() < count) {
+            if (money != null && dice.percent(28)) {
+                money.requests(dice.oneOf(terms.listings()), requests.size() > count * 3 / 4)
+                        .forEach(request -> add(requests, request));
+                continue;
+            }
             if (controls != null && dice.percent(16)) {
                 control(requests);
                 continue;
@@ -197,6 +244,9 @@ public final class FlowMaker {
         if (controls != null) {
             controls.note(events);
         }
+        if (money != null) {
+            money.note(request, events);
+        }
     }
 
     private Request request() {
@@ -251,6 +301,10 @@ public final class FlowMaker {
     }
 
     private int instrument(MarketTerms.Listing listing) {
+        if (money != null && dice.between(1, 300) == 1) {
+            // Mostly an asset.
+            return MarketTerms.MAX_INSTRUMENTS;
+        }
         return dice.percent(1) ? dice.between(1, 9) : listing.id();
     }
 
@@ -272,7 +326,8 @@ public final class FlowMaker {
     private Request newOrder(MarketTerms.Listing listing) {
         int account = account();
         given++;
-        return orders.request(session(account), account, instrument(listing), listing);
+        Request request = orders.request(session(account), account, instrument(listing), listing);
+        return money == null ? request : money.fit(request, listing);
     }
 
     private Request change(ChangeKind kind) {

@@ -57,6 +57,9 @@ final class OrderMaker {
     boolean plain;
 
     long nowNs;
+
+    /** Where the usual prices of an outright instrument begin. */
+    int lowestTick = 1;
     /** Percent of the choices for the present order that ignore what goes together. */
     private int slips;
 
@@ -296,8 +299,8 @@ final class OrderMaker {
             long price = listing.tick() * (dice.percent(50) ? dice.between(1, ticks) : ticks - dice.between(0, 3));
             return listing.kind() == InstrumentKind.SPREAD && dice.percent(50) ? -price : price;
         }
-        int lowestTick = listing.kind() == InstrumentKind.SPREAD ? -highestTick / 2 : 1;
-        return dice.between(lowestTick, lowestTick + highestTick - 1) * listing.tick() + (dice.percent(1) ? 1 : 0);
+        int lowest = listing.kind() == InstrumentKind.SPREAD ? -highestTick / 2 : lowestTick;
+        return dice.between(lowest, lowest + highestTick - 1) * listing.tick() + (dice.percent(1) ? 1 : 0);
     }
 
     long quantity(MarketTerms.Listing listing) {

@@ -160,6 +160,7 @@ final class Outcomes {
             expected.add("trades of a command: " + trades);
         }
         expected.addAll(ControlOutcomes.expected());
+        expected.addAll(MoneyOutcomes.expected());
         return expected;
     }
 
@@ -277,10 +278,16 @@ final class Outcomes {
         drawn.add(other.drawn);
     }
 
+    /** Which of some outcomes never occurred. */
+    List<String> missing(List<String> wanted) {
+        List<String> missing = new ArrayList<>(wanted);
+        missing.removeAll(counts.keySet());
+        return missing;
+    }
+
     /** What should have happened and never did. */
     List<String> missing() {
-        List<String> missing = new ArrayList<>(expected());
-        missing.removeAll(counts.keySet());
+        List<String> missing = missing(expected());
         missing.addAll(drawn.missing());
         return missing;
     }

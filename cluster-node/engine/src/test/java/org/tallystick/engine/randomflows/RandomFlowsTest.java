@@ -3,6 +3,7 @@ package org.tallystick.engine.randomflows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -11,18 +12,20 @@ import org.tallystick.engine.undertest.ExchangeUnderTest;
 
 /**
  * Random flows through the engine and through the reference: every event is the same. {@code
- * -Dtallystick.random.flows=N} runs N of them, {@code -Dtallystick.random.seed=S} begins with the seed S.
+ * -Dtallystick.random.flows=N} runs N of them, {@code -Dtallystick.random.seed=S} begins with the seed S. Flows of odd
+ * seeds have money, and with {@code -Dtallystick.random.money=true} all have.
  */
 class RandomFlowsTest {
-    private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 500);
+    private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 1_000);
+    private static final boolean ALL_WITH_MONEY = Boolean.getBoolean("tallystick.random.money");
     private static final long FIRST_SEED = Long.getLong("tallystick.random.seed", 1);
     private static final int REQUESTS = 500;
-    /** Flows of odd seeds have the controls, and go through the whole engine. Of the others, one in so many does. */
+    /** Flows with money or controls go through the whole engine. Of the others, one in so many does. */
     private static final int WHOLE_ENGINE = 5;
     /** Flows in which everything must have happened that can. */
-    private static final int ENOUGH_FLOWS = 500;
+    private static final int ENOUGH_FLOWS = 1_000;
     /** The same from any first seed. */
-    private static final int MANY_FLOWS = 2_000;
+    private static final int MANY_FLOWS = 4_000;
 
     private final Outcomes outcomes = new Outcomes();
     private final AtomicReference<String> failure = new AtomicReference<>();
@@ -42,12 +45,20 @@ class RandomFlowsTest {
             throw new AssertionError(failure.get());
         }
         if (FLOWS >= (FIRST_SEED == 1 ? ENOUGH_FLOWS : MANY_FLOWS)) {
-            assertEquals(List.of(), outcomes.missing(), "outcomes that never occurred");
+            assertEquals(
+                    List.of(),
+                    ALL_WITH_MONEY ? outcomes.missing(MoneyOutcomes.expected()) : outcomes.missing(),
+                    "outcomes that never occurred");
         }
+        System.out.printf(
+                Locale.ROOT,
+                "%,d random flows, %s with money and every order type: no difference, all invariants%n",
+                FLOWS,
+                ALL_WITH_MONEY ? "all" : "every other one");
     }
 
     private void run(long seed) {
-        Flow flow = flowOf(seed);
+        Flow flow = ALL_WITH_MONEY || seed % 2 == 1 ? FlowMaker.makeWithMoney(seed, REQUESTS) : withoutMoney(seed / 2);
         Comparison comparison = comparison(flow.wholeEngine());
         Outcomes counted = new Outcomes();
         if (comparison.run(flow, counted) == null) {
@@ -56,13 +67,14 @@ class RandomFlowsTest {
             Flow least = Shrinker.shrink(flow, part -> comparison.run(part) != null);
             failure.compareAndSet(
                     null,
-                    "-Dtallystick.random.seed=" + seed + " -Dtallystick.random.flows=1: "
+                    "-Dtallystick.random.seed=" + seed + " -Dtallystick.random.flows=1"
+                            + (ALL_WITH_MONEY ? " -Dtallystick.random.money=true: " : ": ")
                             + comparison.run(least) + "\nafter\n" + least.readable()
                             + "\nwritten to " + FlowFile.write("seed-" + seed, least));
         }
     }
 
-    private static Flow flowOf(long seed) {
+    private static Flow withoutMoney(long seed) {
         if (seed % 2 == 1) {
             return FlowMaker.makeControlled(seed, REQUESTS);
         }

@@ -85,7 +85,7 @@ final class Shrinker {
         tryOut(best.with(terms.withBounds(terms.maxOpenOrders(), PLENTY, terms.maxFillsPerCommand())));
         terms = best.terms();
         // Without this bound, a huge iceberg would trade a million slices.
-        if (terms.listings().get(0).maxQty() < PLENTY) {
+        if (!terms.listings().isEmpty() && terms.listings().get(0).maxQty() < PLENTY) {
             tryOut(best.with(terms.withBounds(terms.maxOpenOrders(), terms.maxAuctionOrders(), PLENTY)));
         }
         tryOut(best.with(best.terms().with(0, best.terms().flowClock())));
@@ -137,7 +137,7 @@ final class Shrinker {
     }
 
     private void simplifyGroups(int at, Request.Command command) {
-        for (String group : List.of("quotes", "steps", "ids")) {
+        for (String group : List.of("quotes", "steps", "ids", "tiers")) {
             for (int i = command.fields().group(group).size() - 1; i >= 0; i--) {
                 Fields fields = ((Request.Command) best.requests().get(at)).fields();
                 List<Fields> fewer = new ArrayList<>(fields.group(group));

@@ -52,7 +52,12 @@ public sealed interface Event {
         }
     }
 
-    record Accepted(OrderState order) implements Event {}
+    /** An event that changes one order. */
+    sealed interface OfOrder extends Event {
+        OrderState order();
+    }
+
+    record Accepted(OrderState order) implements OfOrder {}
 
     record Rejected(Request.New request, RejectReason reason, OrderField field) implements Event {}
 
@@ -63,15 +68,15 @@ public sealed interface Event {
             long previousLeavesQty,
             boolean priorityKept,
             String previousText)
-            implements Event {}
+            implements OfOrder {}
 
-    record Restated(OrderState order, RestateReason reason) implements Event {}
+    record Restated(OrderState order, RestateReason reason) implements OfOrder {}
 
-    record Reduced(OrderState order, long reducedQty) implements Event {}
+    record Reduced(OrderState order, long reducedQty) implements OfOrder {}
 
-    record Cancelled(OrderState order, long cancelledQty, CancelReason reason) implements Event {}
+    record Cancelled(OrderState order, long cancelledQty, CancelReason reason) implements OfOrder {}
 
-    record Expired(OrderState order, long expiredQty) implements Event {}
+    record Expired(OrderState order, long expiredQty) implements OfOrder {}
 
     record ChangeRejected(
             ChangeKind kind,

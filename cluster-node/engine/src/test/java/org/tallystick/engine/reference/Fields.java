@@ -1,5 +1,6 @@
 package org.tallystick.engine.reference;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +19,8 @@ public record Fields(String message, Map<String, Object> values) {
         Map<String, Object> others = new TreeMap<>(values);
         if (value == null || "".equals(value)) {
             others.remove(field);
+        } else if (value instanceof BigInteger wide && wide.bitLength() >= Long.SIZE) {
+            others.put(field, wide);
         } else if (value instanceof Number number) {
             others.put(field, number.longValue());
         } else {
@@ -51,6 +54,11 @@ public record Fields(String message, Map<String, Object> values) {
 
     public long number(String field, long otherwise) {
         return has(field) ? number(field) : otherwise;
+    }
+
+    /** A number of any width, which must be there. */
+    public BigInteger wide(String field) {
+        return values.get(field) instanceof BigInteger wide ? wide : BigInteger.valueOf(number(field));
     }
 
     public Integer id(String field) {

@@ -6,7 +6,7 @@ import org.tallystick.codecs.types.InstrumentKind;
 /**
  * What is fixed before the first order of a random market.
  *
- * @param listings           instruments, their ids rising
+ * @param listings           instruments without clearing, their ids rising. Commands define the others
  * @param accounts           accounts 1 to this
  * @param shard              high bits of all ids
  * @param rulesVersion       version of the rules
@@ -26,6 +26,9 @@ public record MarketTerms(
         long maxAuctionOrders,
         long maxFillsPerCommand,
         long maxWorkPerStep) {
+    /** The bound of the ids of instruments and assets, in flows through the whole engine. */
+    public static final int MAX_INSTRUMENTS = 100;
+
     /** One instrument. */
     public record Listing(
             int id,
@@ -39,6 +42,19 @@ public record MarketTerms(
         /** One without decimals. */
         public Listing(int id, InstrumentKind kind, long tick, long lot, long minQty, long maxQty) {
             this(id, kind, tick, lot, minQty, maxQty, 0, 0);
+        }
+
+        /** As a message defines it. */
+        public static Listing of(Fields definition) {
+            return new Listing(
+                    definition.id("instrumentId"),
+                    InstrumentKind.SPOT,
+                    definition.number("tickSize"),
+                    definition.number("lotSize"),
+                    definition.number("minQty"),
+                    definition.number("maxQty"),
+                    definition.id("priceDecimals"),
+                    definition.id("qtyDecimals"));
         }
     }
 

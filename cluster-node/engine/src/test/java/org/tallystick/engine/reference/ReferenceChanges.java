@@ -132,6 +132,10 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
                 instrument.protection.checkCollar(wanted);
             }
             market.limits.check(wanted, order, List.of());
+        }
+        // A peg can get another limit and keep its place.
+        market.funds.check(wanted, order, List.of());
+        if (!keeps) {
             market.limits.takeTokens(order);
         }
         instrument.touch();
@@ -151,8 +155,10 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         String previousText = order.terms.text().equals(before.terms().text())
                 ? ""
                 : before.terms().text();
-        market.events.add(new Event.Replaced(
-                order.state(), before.clOrdId(), before.price(), before.leavesQty(), keeps, previousText));
+        market.tell(
+                order,
+                new Event.Replaced(
+                        order.state(), before.clOrdId(), before.price(), before.leavesQty(), keeps, previousText));
         if (!keeps) {
             market.trading.place(order);
         }

@@ -43,23 +43,36 @@ final class ReferenceChecks {
 
     /** Refuses a command for one of its fields. */
     static void blameIf(boolean fails, RejectReason reason, String badField) {
+        blameIf(fails, reason, badField, null);
+    }
+
+    /** The same, with the bound that the field misses; that may be null. */
+    static void blameIf(boolean fails, RejectReason reason, String badField, Long bound) {
         if (fails) {
-            throw new FailedCheck(reason, null, Fields.of("blamed").with("badField", badField));
+            throw new FailedCheck(
+                    reason, null, Fields.of("blamed").with("badField", badField).with("badFieldBound", bound));
         }
     }
 
     static ReferenceInstrument instrument(ReferenceMarket market, Fields command) {
-        blameIf(
-                !market.instruments.containsKey(command.id("instrumentId")),
-                RejectReason.UNKNOWN_INSTRUMENT,
-                "instrumentId");
+        RejectReason reason = whyNoInstrument(market, command.id("instrumentId"));
+        blameIf(reason != RejectReason.NONE, reason, "instrumentId");
         return market.instruments.get(command.id("instrumentId"));
+    }
+
+    private static RejectReason whyNoInstrument(ReferenceMarket market, int id) {
+        if (!market.instruments.containsKey(id)) {
+            return market.assets.containsKey(id) ? RejectReason.UNSUPPORTED : RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        return market.instruments.get(id).isExpired() ? RejectReason.EXPIRED : RejectReason.NONE;
     }
 
     /** All that comes after the instrument and before the names. */
     static void checkOrder(ReferenceMarket market, ReferenceInstrument instrument, Request.New order) {
         boolean first = market.rulesVersion == 1;
-        refuseIf(order.has(Request.New.REDUCE_ONLY), RejectReason.UNSUPPORTED);
+        refuseIf(
+                order.has(Request.New.REDUCE_ONLY) && (!instrument.isDerivative() || order.canRest()),
+                RejectReason.UNSUPPORTED);
         refuseIf(
                 first
                         && (order.isStop()
@@ -150,7 +163,8 @@ final class ReferenceChecks {
     }
 
     static ReferenceInstrument instrument(ReferenceMarket market, int id) {
-        refuseIf(!market.instruments.containsKey(id), RejectReason.UNKNOWN_INSTRUMENT);
+        RejectReason reason = whyNoInstrument(market, id);
+        refuseIf(reason != RejectReason.NONE, reason);
         return market.instruments.get(id);
     }
 

@@ -25,7 +25,9 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
             case "BlockRequest" -> market.massCancels.setStatus(sender, command, TraderStatus.BLOCKED);
             case "KillRequest" -> market.massCancels.setStatus(sender, command, TraderStatus.KILLED);
             case "ListRequest" ->
-                list(command.choice("list", ListKind.class)).forEach(entry -> market.report(sender, entry));
+                list(sender, command.choice("list", ListKind.class)).forEach(entry -> market.report(sender, entry));
+            case "DepositRequest", "WithdrawalRequest", "TransferRequest", "InsuranceRequest", "PayoutRequest" ->
+                market.payments.pay(sender, command);
             default -> {
                 refuseIf(sender != VenueAccess.OPERATOR, RejectReason.NOT_AUTHORIZED);
                 operate(command);
@@ -49,15 +51,32 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
             case "HaltRequest" -> halt(command);
             case "ResumeRequest" -> resume(command);
             case "TradeBustRequest" -> bust(command);
+            case "AssetDefinition" -> new ReferenceDefinitions(market).defineAsset(command);
+            case "ClearedInstrumentDefinition" -> new ReferenceDefinitions(market).defineInstrument(command);
+            case "FeeRatesRequest" -> market.clearing.setRates(command);
+            case "MarkRequest" -> market.marks.mark(command);
+            case "IndexRequest" -> market.marks.index(command);
+            case "FundingRequest" -> market.marks.fund(command);
+            case "FinalPriceRequest" -> market.marks.expire(command);
             default -> throw new IllegalArgumentException("the reference does not know " + command);
         }
     }
 
-    /** As the operator sees it. */
-    private List<Fields> list(ListKind kind) {
-        if (kind != ListKind.PROTECTIONS) {
-            return kind == ListKind.LIMITS ? market.limits.list() : market.massCancels.list();
-        }
+    /** Limits and blocks are as the operator sees them. */
+    private List<Fields> list(int sender, ListKind kind) {
+        ReferenceMoneyLists money = new ReferenceMoneyLists(market, VenueAccess.participantOf(sender));
+        return switch (kind) {
+            case LIMITS -> market.limits.list();
+            case BLOCKS -> market.massCancels.list();
+            case ASSETS -> money.assets();
+            case CLEARING -> money.clearing();
+            case BALANCES -> money.balances();
+            case POSITIONS -> money.positions();
+            default -> protections();
+        };
+    }
+
+    private List<Fields> protections() {
         List<Fields> entries = new ArrayList<>();
         for (ReferenceInstrument instrument : market.instruments.values()) {
             ReferenceTimetable timetable = instrument.timetable;
@@ -142,7 +161,9 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
         Event.Trade trade = market.recentTrades.get(command.number("tradeId"));
         blameIf(trade == null || trade.instrumentId() != instrument.id, RejectReason.UNKNOWN_TRADE, "tradeId");
-        blameIf(!market.bustedTrades.add(trade.tradeId()), RejectReason.ALREADY_BUSTED, "tradeId");
+        blameIf(market.bustedTrades.contains(trade.tradeId()), RejectReason.ALREADY_BUSTED, "tradeId");
+        market.clearing.checkBust(trade);
+        market.bustedTrades.add(trade.tradeId());
         market.limits.busted(trade.tradeId());
         Fields busted = command.with("price", trade.price()).with("quantity", trade.quantity());
         market.tell(busted.renamed("TradeBusted")
@@ -152,6 +173,7 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
                 .with("sellClOrdId", trade.sell().clOrdId())
                 .with("buyAccountId", trade.buy().accountId())
                 .with("sellAccountId", trade.sell().accountId()));
+        market.clearing.bust(trade);
         for (Side side : List.of(Side.BUY, Side.SELL)) {
             Event.TradeSide order = side == Side.BUY ? trade.buy() : trade.sell();
             market.report(

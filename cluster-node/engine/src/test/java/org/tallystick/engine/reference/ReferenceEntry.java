@@ -45,6 +45,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
         }
         ReferenceLinks.link(orders, isBracket(requests));
         orders.forEach(this::accept);
+        orders.forEach(market.funds::hold);
         List<ReferenceOrder> held = those(orders, order -> order.standing == Standing.HELD);
         held.forEach(market.trading::place);
         orders.removeAll(held);
@@ -56,6 +57,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
         ReferenceOrder order = check(List.of(side), 0);
         checkControls(order, List.of());
         accept(order);
+        market.funds.hold(order);
         return order;
     }
 
@@ -85,6 +87,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
             market.instrumentOf(order).protection.checkCollar(order);
         }
         market.limits.check(order, null, earlier);
+        market.funds.check(order, null, earlier);
     }
 
     void reject(Request.New request, ReferenceChecks.FailedCheck failed) {
@@ -194,7 +197,8 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
         ReferenceShares shares = market.shares;
         refuseIf(
                 !market.hasRoomFor(participant, count)
-                        || instrument.isCall() && !shares.allowsInCall(instrument, participant, count)
+                        || (instrument.isCall() || instrument.isDerivative())
+                                && !shares.allowsInCall(instrument, participant, count)
                         || order.isForOneAuction()
                                 && !shares.allows(
                                         market.terms.maxAuctionOrders(),

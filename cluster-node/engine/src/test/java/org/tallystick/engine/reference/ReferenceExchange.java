@@ -3,6 +3,7 @@ package org.tallystick.engine.reference;
 import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
 import static org.tallystick.engine.reference.ReferenceInstrument.those;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * A market by the rules of {@code docs/matching-rules.md} and {@code docs/protection.md}, as plainly as they can be
+ * A market by the rules of {@code docs/matching-rules.md}, {@code docs/protection.md} and {@code docs/clearing.md}, as plainly as they can be
  * written. Requests are asked one by one, each is answered with its events.
  */
 public final class ReferenceExchange {
@@ -81,12 +82,18 @@ public final class ReferenceExchange {
         boolean byTimer = request instanceof Request.Timer;
         boolean statesTime = !byTimer && !(request instanceof Request.StayAway);
         if (statesTime || !market.terms.flowClock()) {
+            market.marks.pass(clockNs - market.nowNs);
             market.nowNs = clockNs;
         }
 
         market.limits.beginTransaction();
         expireDueOrders(byTimer);
         market.schedules.takeDueSteps(byTimer);
+        boolean isList = request instanceof Request.Command command
+                && "ListRequest".equals(command.fields().message());
+        if (!market.terms.flowClock() || statesTime && !isList) {
+            market.marks.takeTimedMarks();
+        }
         try {
             apply(request);
         } catch (ReferenceChecks.FailedCheck failed) {
@@ -96,6 +103,7 @@ public final class ReferenceExchange {
         new ReferenceSettling(market, byTimer).settle();
         if (byTimer) {
             market.phases.publishIndicatives(++firings);
+            market.payments.forgetOldReferences();
         }
     }
 
@@ -190,6 +198,31 @@ public final class ReferenceExchange {
     /** Whether an instrument's day orders are still being expired. */
     public boolean isExpiring(int instrumentId) {
         return market.instruments.get(instrumentId).expiring;
+    }
+
+    /** The mark of an instrument; null where it has none. */
+    public Long mark(int instrumentId) {
+        ReferenceInstrument instrument = market.instruments.get(instrumentId);
+        return instrument == null || instrument.contract == null ? null : instrument.contract.mark;
+    }
+
+    /** The position of an account in a derivative. */
+    public BigInteger position(int accountId, int instrumentId) {
+        return market.instruments.get(instrumentId).contract.position(accountId).quantity();
+    }
+
+    /** The liquidation price of an account's position; null where it has none. */
+    public Long liquidationPrice(int accountId, int instrumentId) {
+        ReferenceInstrument derivative = market.instruments.get(instrumentId);
+        return position(accountId, instrumentId).signum() == 0
+                ? null
+                : ReferenceMargins.of(market, accountId, derivative.contract.quoteAssetId)
+                        .liquidationPrice(derivative);
+    }
+
+    /** What an account has available in an asset. */
+    public BigInteger available(int accountId, int assetId) {
+        return ReferenceMargins.of(market, accountId, assetId).available();
     }
 
     /** The whole state that an observer can see. */

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -24,6 +25,9 @@ final class ReferenceInstrument {
     final MarketTerms.Listing listing;
     final ReferenceProtection protection = new ReferenceProtection(this);
     final ReferenceTimetable timetable = new ReferenceTimetable();
+    /** Null where it is not cleared. */
+    ReferenceContract contract;
+
     TradingPhase phase = TradingPhase.CLOSED;
     Long lastTradePrice;
     /** What the timer last said in the present call; in the beginning of a call, that nothing would trade. */
@@ -58,6 +62,42 @@ final class ReferenceInstrument {
         lot = listing.lot();
         minQty = listing.minQty();
         maxQty = listing.maxQty();
+    }
+
+    String symbol() {
+        return contract == null ? "I" + id : contract.terms.text("symbol");
+    }
+
+    boolean isDerivative() {
+        return contract != null && contract.isDerivative();
+    }
+
+    boolean isExpired() {
+        return contract != null && contract.expired;
+    }
+
+    /**
+     * The highest price of which something holds, or the lowest; null where there is none. It must hold of all prices below
+     * the highest, or above the lowest.
+     */
+    Long furthestPrice(boolean highest, LongPredicate holds) {
+        Long found = null;
+        long low = 0;
+        long high = Long.MAX_VALUE / tick;
+        while (low < high) {
+            // Most answers are small, so the steps begin small.
+            long ticks = low + 1 + Math.min(low, (high - low - 1) / 2);
+            boolean holdsThere = holds.test(ticks * tick);
+            if (holdsThere) {
+                found = ticks * tick;
+            }
+            if (holdsThere == highest) {
+                low = ticks;
+            } else {
+                high = ticks - 1;
+            }
+        }
+        return found;
     }
 
     /** Whether orders are collected for an auction. */

@@ -44,7 +44,7 @@ final class ReferenceLimits {
     void set(Fields command) {
         ReferenceOwner owner = ReferenceOwner.named(market, command);
         Integer instrumentId = command.id("instrumentId");
-        if (instrumentId != null) {
+        if (instrumentId != null && !market.instruments.containsKey(instrumentId)) {
             ReferenceChecks.instrument(market, command);
         }
         LimitKind kind = command.choice("limitKind", LimitKind.class);

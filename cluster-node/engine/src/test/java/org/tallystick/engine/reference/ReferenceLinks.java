@@ -128,7 +128,7 @@ final class ReferenceLinks {
                 unlink(leg, other, entry);
             }
             other.open -= quantity;
-            market.events.add(new Event.Restated(other.state(), RestateReason.OTHER_FILLED));
+            market.tell(other, new Event.Restated(other.state(), RestateReason.OTHER_FILLED));
             if (leg.open == 0 && entry != null) {
                 market.note(RareCase.FILLED_LEG_ENDS_ENTRY);
                 market.cancel(entry, CancelReason.OCO);

@@ -29,6 +29,15 @@ final class ReferenceMarket {
     final ReferenceLimits limits = new ReferenceLimits(this);
     final ReferenceMassCancels massCancels = new ReferenceMassCancels(this);
     final ReferenceSchedules schedules = new ReferenceSchedules(this);
+    final ReferenceLedger ledger = new ReferenceLedger(this);
+    final ReferenceFunds funds = new ReferenceFunds(this);
+    final ReferenceClearing clearing = new ReferenceClearing(this);
+    final ReferenceMarks marks = new ReferenceMarks(this);
+    final ReferencePayments payments = new ReferencePayments(this);
+
+    /** The {@code AssetDefined} of each asset. */
+    final Map<Integer, Fields> assets = new TreeMap<>();
+
     final Map<Long, Event.Trade> recentTrades = new HashMap<>();
     final Set<Long> bustedTrades = new HashSet<>();
     final List<Event> reports = new ArrayList<>();
@@ -56,6 +65,8 @@ final class ReferenceMarket {
     ReferenceMarket copyFor(ReferenceOrder aggressor) {
         ReferenceMarket copy = new ReferenceMarket(terms);
         copy.rulesVersion = rulesVersion;
+        // Money decides nothing while one aggressor trades, so the copy has none.
+        copy.instruments.put(instrumentOf(aggressor).id, new ReferenceInstrument(instrumentOf(aggressor).listing));
         copy.selfTradeDefaults.putAll(selfTradeDefaults);
         copy.massCancels.blocked.putAll(massCancels.blocked);
         instrumentOf(aggressor).live.forEach(order -> copy.add(order.copy()));
@@ -63,6 +74,12 @@ final class ReferenceMarket {
                 .placed()
                 .forEach(order -> copy.instrumentOf(order).rest(copy.live.get(order.id)));
         return copy;
+    }
+
+    /** Adds an event about an order, and the transfer by which its hold follows. */
+    void tell(ReferenceOrder order, Event event) {
+        events.add(event);
+        funds.hold(order);
     }
 
     /** Adds an event, or more fields of the last one. Null adds nothing. */
@@ -123,7 +140,7 @@ final class ReferenceMarket {
     void restate(ReferenceOrder order, Standing standing, RestateReason reason) {
         instrumentOf(order).takeOut(order);
         order.stand(standing);
-        events.add(new Event.Restated(order.state(), reason));
+        tell(order, new Event.Restated(order.state(), reason));
     }
 
     /** Puts an order at the back of a place, without trading. */
@@ -136,18 +153,18 @@ final class ReferenceMarket {
     void reduce(ReferenceOrder order, long quantity) {
         order.open -= quantity;
         instrumentOf(order).touch();
-        events.add(new Event.Reduced(order.state(), quantity));
+        tell(order, new Event.Reduced(order.state(), quantity));
     }
 
     void cancel(ReferenceOrder order, CancelReason reason) {
         long open = forget(order);
-        events.add(new Event.Cancelled(order.state(), open, reason));
+        tell(order, new Event.Cancelled(order.state(), open, reason));
         links.ended(order);
     }
 
     void expire(ReferenceOrder order) {
         long open = forget(order);
-        events.add(new Event.Expired(order.state(), open));
+        tell(order, new Event.Expired(order.state(), open));
         links.ended(order);
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.engine.reference;
 
+import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.Set;
 import org.tallystick.codecs.types.OrdType;
@@ -24,6 +25,9 @@ final class ReferenceOrder {
     Long price;
     long open;
     long filled;
+    /** What the ledger holds for it. */
+    BigInteger held = BigInteger.ZERO;
+
     /** Of an iceberg, what is left of its slice if enough is open. */
     Long slice;
     /** Of a trailing stop, the best trade price since its entry or its last replace. */
@@ -101,6 +105,11 @@ final class ReferenceOrder {
                 || closing && request.timeInForce() != TimeInForce.AT_THE_OPENING
                 || ReferenceInstrument.isCall(phase) && !request.isAtOpeningOrClose();
         return !joins ? Standing.AWAITING_AUCTION : request.runsAsMarketOrder() ? Standing.IN_AUCTION : Standing.ACTIVE;
+    }
+
+    /** The worst price at which it may trade, or null. */
+    Long limit() {
+        return is(OrdType.PEGGED) ? terms.get(StatedTerm.PEG_LIMIT) : price;
     }
 
     Long stopPrice() {

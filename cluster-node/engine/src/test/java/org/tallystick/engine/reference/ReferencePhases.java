@@ -147,7 +147,7 @@ record ReferencePhases(ReferenceMarket market) {
 
     void publishIndicatives(long firings) {
         List<ReferenceInstrument> turns = new ArrayList<>(market.instruments.values());
-        int greatestId = turns.get(turns.size() - 1).id;
+        int greatestId = turns.isEmpty() ? 1 : turns.get(turns.size() - 1).id;
         long firstId = firings % greatestId + 1;
         turns.sort(Comparator.comparing(instrument -> instrument.id < firstId));
         long cost = 0;

@@ -84,15 +84,27 @@ final class ReferenceSchedules {
         String name = command.text("calendar");
         blameIf(name != null && !calendars.containsKey(name), RejectReason.UNKNOWN_CALENDAR, "calendar");
         if (!Objects.equals(name, timetable.calendar)) {
-            timetable.calendar = name;
-            timetable.steps = calendars.getOrDefault(name, new TreeMap<>());
-            timetable.doneUntilNs = Objects.requireNonNullElse(timetable.steps.floorKey(market.nowNs), 1L) - 1;
-            timetable.movedStepNs = null;
-            timetable.scheduledPhase = null;
-            timetable.haltedByOperator |= name == null && instrument.phase == TradingPhase.HALTED;
-            removeUnused();
+            assign(instrument, name);
         }
         finish(command.renamed("ScheduleSet"));
+    }
+
+    void leaveCalendar(ReferenceInstrument instrument) {
+        if (instrument.timetable.calendar != null) {
+            assign(instrument, null);
+            finish(Fields.of("ScheduleSet").with("instrumentId", instrument.id));
+        }
+    }
+
+    private void assign(ReferenceInstrument instrument, String name) {
+        ReferenceTimetable timetable = instrument.timetable;
+        timetable.calendar = name;
+        timetable.steps = calendars.getOrDefault(name, new TreeMap<>());
+        timetable.doneUntilNs = Objects.requireNonNullElse(timetable.steps.floorKey(market.nowNs), 1L) - 1;
+        timetable.movedStepNs = null;
+        timetable.scheduledPhase = null;
+        timetable.haltedByOperator |= name == null && instrument.phase == TradingPhase.HALTED;
+        removeUnused();
     }
 
     void override(Fields command) {
@@ -164,7 +176,8 @@ final class ReferenceSchedules {
         work += 1
                 + caused.stream()
                         .filter(event -> !(event instanceof Event.Told told
-                                && "cause".equals(told.fields().message())))
+                                && List.of("cause", "fees")
+                                        .contains(told.fields().message())))
                         .count();
     }
 

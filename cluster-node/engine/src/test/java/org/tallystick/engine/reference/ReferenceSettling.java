@@ -86,7 +86,8 @@ final class ReferenceSettling {
                 && !instrument.queue(Standing.ELECTED).isEmpty()) {
             ReferenceOrder order = instrument.queue(Standing.ELECTED).get(0);
             work--;
-            if (!market.massCancels.cancelIfKilled(order, RareCase.KILLED_WHEN_ELECTED)) {
+            if (!market.massCancels.cancelIfKilled(order, RareCase.KILLED_WHEN_ELECTED)
+                    && !market.funds.cancelIfUnfunded(order)) {
                 market.restate(order, Standing.ACTIVE, RestateReason.ACTIVATED);
                 work -= market.trading.place(order);
             }

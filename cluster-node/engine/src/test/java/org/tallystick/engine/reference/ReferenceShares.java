@@ -50,7 +50,7 @@ final class ReferenceShares {
 
     boolean allowsInCall(ReferenceInstrument instrument, int participantId, int more) {
         long bound = market.terms.maxAuctionOrders();
-        long all = instrument.restingOrders() + more;
+        long all = (instrument.isDerivative() ? instrument.placed().size() : instrument.restingOrders()) + more;
         long own = countOf(instrument.live, participantId) + more;
         if (all > bound && isGuaranteed(bound, own)) {
             market.note(RareCase.FULL_BOOK_GRANTED);

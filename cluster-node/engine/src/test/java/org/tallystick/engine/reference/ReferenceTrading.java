@@ -175,7 +175,7 @@ final class ReferenceTrading {
             market.cancel(order, CancelReason.SELF_TRADE);
         } else {
             order.open -= quantity;
-            market.events.add(new Event.Restated(order.state(), RestateReason.DECREMENTED));
+            market.tell(order, new Event.Restated(order.state(), RestateReason.DECREMENTED));
         }
     }
 
@@ -216,6 +216,7 @@ final class ReferenceTrading {
                 aggressor,
                 haveOneOwner(buy, sell));
         market.events.add(trade);
+        market.clearing.traded(trade, buy, sell);
         if (market.rulesVersion >= 3) {
             market.recentTrades.put(trade.tradeId(), trade);
         }

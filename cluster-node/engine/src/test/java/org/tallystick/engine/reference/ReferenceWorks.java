@@ -21,9 +21,9 @@ final class ReferenceWorks {
     void massCancel(Request.MassCancel request, RejectReason denied) {
         try {
             refuseIf(denied != RejectReason.NONE, denied);
-            refuseIf(
-                    request.instrumentId() != null && !market.instruments.containsKey(request.instrumentId()),
-                    RejectReason.UNKNOWN_INSTRUMENT);
+            if (request.instrumentId() != null) {
+                ReferenceChecks.instrument(market, request.instrumentId());
+            }
             refuseIf(isMassCancelPending(request.accountId()), RejectReason.WORK_PENDING);
             begin(ReferenceWork.massCancel(
                     request, those(market.live.values(), order -> order.request.accountId() == request.accountId())));

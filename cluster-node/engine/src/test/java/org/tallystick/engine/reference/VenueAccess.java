@@ -7,6 +7,9 @@ import org.tallystick.codecs.types.RejectReason;
  * a trader, session 3 that of an auditor, who may not. Accounts belong to the operator and the trader in turn.
  */
 public record VenueAccess(int accounts) implements ReferenceExchange.Access {
+    /** The account of the house, and the session and participant that stand for nobody. */
+    public static final int HOUSE = 0;
+
     public static final int OPERATOR = 1;
     public static final int TRADER = 2;
     public static final int AUDITOR = 3;
@@ -25,7 +28,7 @@ public record VenueAccess(int accounts) implements ReferenceExchange.Access {
 
     /** The session whose participant owns an account; that participant has the same id. */
     public static int sessionOf(int account) {
-        return account % 2 == 1 ? 1 : 2;
+        return account == HOUSE ? HOUSE : 2 - account % 2;
     }
 
     @Override

@@ -120,7 +120,7 @@ final class CommandBytes {
                 .maxWorkPerStep(terms.maxWorkPerStep())
                 .ringBytesPerSession(8192)
                 .ringBytesTotal(1 << 20)
-                .maxInstruments(100)
+                .maxInstruments(MarketTerms.MAX_INSTRUMENTS)
                 .maxParticipants(100)
                 .maxAccounts(100)
                 .maxSessions(100)

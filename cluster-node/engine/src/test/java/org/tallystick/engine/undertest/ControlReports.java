@@ -18,7 +18,16 @@ import org.tallystick.engine.reference.Request;
 /** Collects the reports that version 3 of the rules has added, as soon as they are written: a ring holds only a few. */
 final class ControlReports {
     private static final Set<String> COMPARED = Set.of(
-            "MassQuoteReport", "MassCancelReport", "TradeBustReport", "ListedLimit", "ListedBlock", "ListedProtection");
+            "MassQuoteReport",
+            "MassCancelReport",
+            "TradeBustReport",
+            "ListedLimit",
+            "ListedBlock",
+            "ListedProtection",
+            "ListedAsset",
+            "ListedClearing",
+            "ListedBalance",
+            "ListedPosition");
     private static final WireMessage LIST_END = WireSchema.orderEntry().message("ListEnd");
 
     private final List<Event> reports = new ArrayList<>();
@@ -36,6 +45,11 @@ final class ControlReports {
             cursor = end.number("lastPage") == 1 ? null : (Fields) end.values().get("cursor");
         } else if (COMPARED.contains(message.name())) {
             reports.add(new Event.Reported(sessionId, WireFields.read(message, report, 0)));
+        } else if ("ExecutionReport".equals(message.name())) {
+            Fields fee = WireFields.read("fee", List.of(message.field("orderId"), message.field("fee")), report, 0);
+            if (fee != null && fee.number("fee", 0) != 0) {
+                reports.add(new Event.Reported(sessionId, fee));
+            }
         }
     }
 

@@ -51,7 +51,20 @@ final class FrameEvents {
             "LimitChanged",
             "TraderStatusChanged",
             "SharesSet",
-            "NextPhaseSet");
+            "NextPhaseSet",
+            "AssetDefined",
+            "InstrumentDefined",
+            "ClearingSet",
+            "FeeRatesSet",
+            "MarkSet",
+            "IndexSet",
+            "TransferBooked",
+            "PositionChanged",
+            "LossUnpaid",
+            "HaircutApplied",
+            "RunSettled",
+            "ClosedOut",
+            "MarginCalled");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
@@ -87,7 +100,11 @@ final class FrameEvents {
         return switch (message.name()) {
             case "OrderRejected", "OrderChangeRejected" ->
                 WireFields.read("refusal", refusalOf(message), buffer, offset);
-            case "CommandRejected" -> WireFields.read("blamed", List.of(message.field("badField")), buffer, offset);
+            case "CommandRejected" ->
+                WireFields.read(
+                        "blamed", List.of(message.field("badField"), message.field("badFieldBound")), buffer, offset);
+            case "Trade" ->
+                WireFields.read("fees", List.of(message.field("buyFee"), message.field("sellFee")), buffer, offset);
             case "PhaseChanged" ->
                 WireFields.read(
                         "cause", List.of(message.field("triggerPrice"), message.field("phaseReason")), buffer, offset);

@@ -111,6 +111,9 @@ final class WireFields {
         if (field.kind() == FieldKind.TEXT) {
             return field.text(buffer, base);
         }
+        if (field.kind().isWide()) {
+            return field.wide(buffer, base);
+        }
         long number = field.number(buffer, base);
         if (field.kind() == FieldKind.ENUM) {
             return field.nameOf(number);

@@ -1,0 +1,74 @@
+package org.tallystick.engine.randomflows;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.reference.RareCase;
+
+/** Says which outcomes the flows with money must reach. */
+final class MoneyOutcomes {
+    /** A command, and the reasons for which it is refused. */
+    private static final String REFUSED = """
+            AssetDefinition DUPLICATE_ID BOUND_REACHED
+            ClearedInstrumentDefinition DUPLICATE_ID BOUND_REACHED UNKNOWN_ASSET BAD_VALUE MISSING_FIELD
+            ClearedInstrumentDefinition FIELD_NOT_ALLOWED BAD_TIERS FRACTIONAL_VALUE NOT_AUTHORIZED
+            DepositRequest NOT_AUTHORIZED UNKNOWN_ASSET UNSUPPORTED UNKNOWN_ACCOUNT BAD_VALUE BOUND_REACHED
+            DepositRequest DUPLICATE_REQUEST REQUEST_KEY_REUSED
+            WithdrawalRequest NOT_AUTHORIZED BAD_VALUE INSUFFICIENT_FUNDS DUPLICATE_REQUEST
+            TransferRequest BAD_VALUE NOT_OWNER UNKNOWN_ACCOUNT INSUFFICIENT_FUNDS DUPLICATE_REQUEST
+            InsuranceRequest UNKNOWN_INSTRUMENT UNSUPPORTED BOUND_REACHED EXPIRED
+            PayoutRequest UNSUPPORTED INSUFFICIENT_FUNDS
+            MarkRequest UNKNOWN_INSTRUMENT UNSUPPORTED PRICE_NOT_POSITIVE PRICE_OFF_TICK NOT_ALLOWED_IN_PHASE
+            MarkRequest NO_REFERENCE_PRICE EXPIRED
+            IndexRequest UNSUPPORTED NO_REFERENCE_PRICE
+            FundingRequest UNSUPPORTED NO_REFERENCE_PRICE NOT_ALLOWED_IN_PHASE
+            FinalPriceRequest EXPIRED
+            FeeRatesRequest UNKNOWN_PARTICIPANT BAD_VALUE
+            TradeBustRequest EXPIRED UNSUPPORTED BOUND_REACHED INSUFFICIENT_FUNDS
+            command EXPIRED UNSUPPORTED""";
+
+    /** What else is told apart by a reason. */
+    private static final String REASONS = """
+            cancelled INSUFFICIENT_FUNDS CLOSE_OUT NOT_REDUCING POSITION_BOUND FINAL_PRICE
+            ListedBalance CASH FEES COMMON_POOL POOL""";
+
+    private MoneyOutcomes() {}
+
+    static List<String> expected() {
+        List<String> expected = new ArrayList<>(List.of(
+                "AssetDefined",
+                "ClearingSet",
+                "FeeRatesSet",
+                "IndexSet",
+                "LossUnpaid",
+                "HaircutApplied",
+                "RunSettled",
+                "ClosedOut",
+                "MarginCalled",
+                "ListedAsset",
+                "ListedClearing",
+                "ListedPosition",
+                "fees",
+                "fee",
+                "order rejected: INSUFFICIENT_FUNDS",
+                "order rejected: NOT_REDUCING",
+                "order rejected: EXPIRED",
+                "change rejected: INSUFFICIENT_FUNDS",
+                "change rejected: EXPIRED"));
+        Stream.of(RareCase.values())
+                .filter(RareCase::needsMoney)
+                .forEach(reached -> expected.add(ControlOutcomes.name(reached)));
+        EnumSet.complementOf(EnumSet.of(TransferKind.NULL_VAL))
+                .forEach(kind -> expected.add("TransferBooked: " + kind));
+        EnumSet.complementOf(EnumSet.of(MarkKind.NULL_VAL)).forEach(kind -> expected.add("MarkSet: " + kind));
+        EnumSet.complementOf(EnumSet.of(PositionCause.NULL_VAL))
+                .forEach(cause -> expected.add("PositionChanged: " + cause));
+        ControlOutcomes.addAll(REFUSED, " refused: ", expected);
+        ControlOutcomes.addAll(REASONS, ": ", expected);
+        return expected;
+    }
+}

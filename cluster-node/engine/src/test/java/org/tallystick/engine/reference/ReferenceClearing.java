@@ -1,0 +1,261 @@
+package org.tallystick.engine.reference;
+
+import static java.math.BigInteger.ZERO;
+import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
+import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
+import static org.tallystick.engine.reference.ReferenceContract.MILLION;
+import static org.tallystick.engine.reference.ReferenceContract.big;
+import static org.tallystick.engine.reference.ReferenceContract.share;
+
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.reference.ReferenceLedger.Cause;
+import org.tallystick.engine.reference.ReferenceLedger.Place;
+
+/** What trades and busts do to money and positions: section 6 of {@code docs/clearing.md}. */
+final class ReferenceClearing {
+    private record Fees(BigInteger buy, BigInteger sell) {}
+
+    private final ReferenceMarket market;
+
+    /** The last {@code FeeRatesRequest} of each participant. */
+    private final Map<Integer, Fields> ownRates = new HashMap<>();
+
+    private final Map<Long, Fees> feesOfTrades = new HashMap<>();
+
+    ReferenceClearing(ReferenceMarket market) {
+        this.market = market;
+    }
+
+    void setRates(Fields command) {
+        blameIf(command.id("participantId") > VenueAccess.AUDITOR, RejectReason.UNKNOWN_PARTICIPANT, "participantId");
+        long taker = command.number("takerFeePpm", 0);
+        blameIf(taker < 0 || taker > MILLION, RejectReason.BAD_VALUE, "takerFeePpm", MILLION);
+        blameIf(Math.abs(command.number("makerFeePpm", 0)) > MILLION, RejectReason.BAD_VALUE, "makerFeePpm", MILLION);
+        ownRates.put(command.id("participantId"), command);
+        market.tell(command.renamed("FeeRatesSet"));
+    }
+
+    /** The rate of that name which a participant pays. */
+    long rate(ReferenceContract contract, int participantId, String name) {
+        return Math.min(
+                contract.terms.number(name),
+                ownRates.getOrDefault(participantId, contract.terms).number(name, MILLION));
+    }
+
+    /** Follows the event of a trade at once. */
+    void traded(Event.Trade trade, ReferenceOrder buy, ReferenceOrder sell) {
+        ReferenceInstrument instrument = market.instrumentOf(buy);
+        if (instrument.contract == null) {
+            return;
+        }
+        int afterTrade = market.events.size();
+        market.funds.hold(buy);
+        market.funds.hold(sell);
+        exchange(trade, false);
+        if (!isOfHouse(trade)) {
+            instrument.contract.lastPrice = trade.price();
+        }
+        Fees fees;
+        if (trade.aggressor() == AggressorSide.NONE) {
+            fees = new Fees(payMean(trade, buy), payMean(trade, sell));
+        } else if (trade.aggressor() == AggressorSide.BUY) {
+            BigInteger taker = payTaker(trade, buy);
+            fees = new Fees(taker, payMaker(trade, sell, taker));
+        } else {
+            BigInteger taker = payTaker(trade, sell);
+            fees = new Fees(payMaker(trade, buy, taker), taker);
+        }
+        feesOfTrades.put(trade.tradeId(), fees);
+        if (fees.buy.signum() != 0 || fees.sell.signum() != 0) {
+            market.events.add(
+                    afterTrade,
+                    new Event.Told(Fields.of("fees").with("buyFee", fees.buy).with("sellFee", fees.sell)));
+        }
+        report(buy, fees.buy);
+        report(sell, fees.sell);
+    }
+
+    private void report(ReferenceOrder order, BigInteger fee) {
+        if (fee.signum() != 0) {
+            market.report(
+                    order.request.sessionId(),
+                    Fields.of("fee").with("orderId", order.id).with("fee", fee));
+        }
+    }
+
+    private static boolean isOfHouse(Event.Trade trade) {
+        return trade.buy().accountId() == VenueAccess.HOUSE || trade.sell().accountId() == VenueAccess.HOUSE;
+    }
+
+    private ReferenceContract contractOf(Event.Trade trade) {
+        return market.instruments.get(trade.instrumentId()).contract;
+    }
+
+    private BigInteger valueOf(Event.Trade trade) {
+        return contractOf(trade).value(big(trade.quantity()), trade.price());
+    }
+
+    /** Books a trade without its fees, or the opposite trade. */
+    private void exchange(Event.Trade trade, boolean busts) {
+        ReferenceInstrument instrument = market.instruments.get(trade.instrumentId());
+        ReferenceContract contract = instrument.contract;
+        int buyer = trade.buy().accountId();
+        int seller = trade.sell().accountId();
+        if (!contract.isDerivative()) {
+            int gets = busts ? seller : buyer;
+            int gives = busts ? buyer : seller;
+            int base = contract.baseAssetId();
+            int quote = contract.quoteAssetId;
+            Cause cause = new Cause(busts ? TransferKind.BUST : TransferKind.TRADE, instrument.id, trade.tradeId());
+            market.ledger.move(contract.base(trade.quantity()), Place.cash(base, gives), Place.cash(base, gets), cause);
+            market.ledger.move(valueOf(trade), Place.cash(quote, gets), Place.cash(quote, gives), cause);
+        } else if (buyer != seller) {
+            BigInteger bought = big(busts ? -trade.quantity() : trade.quantity());
+            Fields why = Fields.of("PositionChanged")
+                    .with("price", trade.price())
+                    .with("tradeId", trade.tradeId())
+                    .with("positionCause", busts ? PositionCause.BUST : PositionCause.TRADE);
+            changePosition(instrument, buyer, bought, why);
+            changePosition(instrument, seller, bought.negate(), why);
+        }
+    }
+
+    /** The event that is given has the price and the cause. */
+    void changePosition(ReferenceInstrument derivative, int accountId, BigInteger change, Fields why) {
+        ReferenceContract contract = derivative.contract;
+        ReferencePosition position = contract.position(accountId).traded(contract, change, why.number("price"));
+        contract.position(accountId, position);
+        if (position.quantity().abs().compareTo(ReferenceContract.GREATEST) > 0) {
+            market.note(RareCase.POSITION_BEYOND_63_BITS);
+        }
+        market.tell(why.with("instrumentId", derivative.id)
+                .with("accountId", accountId)
+                .with("change", change)
+                .with("position", position.quantity())
+                .with("settledValue", position.settledValue())
+                .with("cost", position.cost()));
+    }
+
+    private BigInteger payTaker(Event.Trade trade, ReferenceOrder order) {
+        long rate = order.request.accountId() == VenueAccess.HOUSE
+                ? 0
+                : rate(contractOf(trade), order.participantId(), "takerFeePpm");
+        return pay(trade, order, share(valueOf(trade), rate, MILLION, RoundingMode.UP));
+    }
+
+    private BigInteger payMean(Event.Trade trade, ReferenceOrder order) {
+        long both = rate(contractOf(trade), order.participantId(), "takerFeePpm")
+                + rate(contractOf(trade), order.participantId(), "makerFeePpm");
+        return pay(trade, order, share(valueOf(trade), Math.max(0, both), 2 * MILLION, RoundingMode.UP));
+    }
+
+    private BigInteger payMaker(Event.Trade trade, ReferenceOrder order, BigInteger takerPaid) {
+        long rate = rate(contractOf(trade), order.participantId(), "makerFeePpm");
+        if (rate >= 0) {
+            return pay(trade, order, share(valueOf(trade), rate, MILLION, RoundingMode.UP));
+        }
+        BigInteger rebate = share(valueOf(trade), -rate, MILLION, RoundingMode.DOWN);
+        if (rebate.compareTo(takerPaid) > 0) {
+            market.note(RareCase.REBATE_CUT);
+            rebate = takerPaid;
+        }
+        int asset = contractOf(trade).quoteAssetId;
+        market.ledger.move(
+                rebate,
+                Place.of(asset, LedgerAccount.FEES),
+                Place.cash(asset, order.request.accountId()),
+                new Cause(TransferKind.REBATE, trade.instrumentId(), trade.tradeId()));
+        return rebate.negate();
+    }
+
+    /** Answers what was paid of a fee. */
+    private BigInteger pay(Event.Trade trade, ReferenceOrder order, BigInteger fee) {
+        int asset = contractOf(trade).quoteAssetId;
+        int account = order.request.accountId();
+        BigInteger paid = fee;
+        if (contractOf(trade).isDerivative()) {
+            ReferenceMargins margins = ReferenceMargins.of(market, account, asset);
+            paid = fee.min(margins.cash().subtract(margins.unsettledLosses()).max(ZERO));
+        }
+        if (!paid.equals(fee)) {
+            market.note(RareCase.FEE_CUT);
+        }
+        market.ledger.move(
+                paid,
+                Place.cash(asset, account),
+                Place.of(asset, LedgerAccount.FEES),
+                new Cause(TransferKind.FEE, trade.instrumentId(), trade.tradeId()));
+        return paid;
+    }
+
+    /** Books the bust on trial, and takes it back. */
+    void checkBust(Event.Trade trade) {
+        ReferenceContract contract = contractOf(trade);
+        if (contract == null) {
+            return;
+        }
+        int buyer = trade.buy().accountId();
+        int seller = trade.sell().accountId();
+        blameIf(isOfHouse(trade), RejectReason.UNSUPPORTED, "tradeId");
+        refuseIf(
+                buyer != seller && !market.funds.hasRoom(market.instruments.get(trade.instrumentId()), buyer, seller),
+                RejectReason.BOUND_REACHED);
+        Map<Place, BigInteger> balances = Map.copyOf(market.ledger.balances);
+        List<ReferencePosition> positions = List.of(contract.position(buyer), contract.position(seller));
+        int events = market.events.size();
+
+        Fees paid = feesOfTrades.get(trade.tradeId());
+        boolean lacksMoney = market.ledger
+                                .balance(Place.cash(contract.quoteAssetId, buyer))
+                                .add(paid.buy)
+                                .signum()
+                        < 0
+                || market.ledger
+                                .balance(Place.cash(contract.quoteAssetId, seller))
+                                .add(paid.sell)
+                                .signum()
+                        < 0;
+        bust(trade);
+        lacksMoney |= market.ledger
+                        .balance(Place.of(contract.quoteAssetId, LedgerAccount.FEES))
+                        .signum()
+                < 0;
+        for (int asset : contract.assetIds()) {
+            lacksMoney |= ReferenceMargins.of(market, buyer, asset).available().signum() < 0
+                    || ReferenceMargins.of(market, seller, asset).available().signum() < 0;
+        }
+
+        market.events.subList(events, market.events.size()).clear();
+        contract.position(buyer, positions.get(0));
+        contract.position(seller, positions.get(1));
+        market.ledger.balances.clear();
+        market.ledger.balances.putAll(balances);
+        blameIf(lacksMoney, RejectReason.INSUFFICIENT_FUNDS, "tradeId");
+    }
+
+    void bust(Event.Trade trade) {
+        if (contractOf(trade) == null) {
+            return;
+        }
+        int asset = contractOf(trade).quoteAssetId;
+        Fees paid = feesOfTrades.get(trade.tradeId());
+        Place fees = Place.of(asset, LedgerAccount.FEES);
+        Place buyer = Place.cash(asset, trade.buy().accountId());
+        Place seller = Place.cash(asset, trade.sell().accountId());
+        Cause cause = new Cause(TransferKind.BUST, trade.instrumentId(), trade.tradeId());
+        market.ledger.move(paid.buy.negate().max(ZERO), buyer, fees, cause);
+        market.ledger.move(paid.sell.negate().max(ZERO), seller, fees, cause);
+        market.ledger.move(paid.buy.max(ZERO), fees, buyer, cause);
+        market.ledger.move(paid.sell.max(ZERO), fees, seller, cause);
+        exchange(trade, true);
+    }
+}

@@ -1,0 +1,157 @@
+package org.tallystick.engine.reference;
+
+import static java.math.BigInteger.ZERO;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.tallystick.codecs.types.ClearingKind;
+
+/** The terms and prices of one cleared instrument: section 2 of {@code docs/clearing.md}. */
+final class ReferenceContract {
+    static final long MILLION = 1_000_000;
+    static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final int USUAL_MAX_POSITIONS = 131_072;
+
+    /** Its {@code ClearedInstrumentDefinition}. */
+    final Fields terms;
+
+    final ClearingKind kind;
+    final int quoteAssetId;
+
+    /** By account, the house included. One without a quantity and a settled value is left out. */
+    final NavigableMap<Integer, ReferencePosition> positions = new TreeMap<>();
+
+    Long mark;
+    Long index;
+    boolean expired;
+    long lastRunNs;
+
+    /** The last trade price, house trades left out. */
+    Long lastPrice;
+
+    /** When the period of funding began, and the sum of mark less index over its nanoseconds. */
+    long periodStartNs;
+
+    BigInteger difference = ZERO;
+
+    private final BigDecimal valueOfOne;
+    private final BigDecimal baseOfOne;
+
+    ReferenceContract(Fields definition, int quoteDecimals, int baseDecimals) {
+        kind = definition.choice("clearingKind", ClearingKind.class);
+        quoteAssetId = definition.id("quoteAssetId");
+        terms = definition;
+        int qtyDecimals = definition.id("qtyDecimals");
+        valueOfOne = BigDecimal.valueOf(
+                        definition.number("multiplier"), (int) definition.number("multiplierDecimals", 0))
+                .scaleByPowerOfTen(quoteDecimals - qtyDecimals - definition.id("priceDecimals"));
+        baseOfOne = BigDecimal.ONE.scaleByPowerOfTen(baseDecimals - qtyDecimals);
+    }
+
+    long houseRangePpm() {
+        return terms.number("houseRangePpm", terms.group("tiers").get(0).number("maintenancePpm"));
+    }
+
+    long maxPositions() {
+        return terms.number("maxPositions", USUAL_MAX_POSITIONS);
+    }
+
+    static BigInteger big(long number) {
+        return BigInteger.valueOf(number);
+    }
+
+    /** An amount times so many parts of a whole. */
+    static BigInteger share(BigInteger amount, long parts, long whole, RoundingMode rounding) {
+        return new BigDecimal(amount.multiply(big(parts)))
+                .divide(BigDecimal.valueOf(whole), rounding)
+                .toBigIntegerExact();
+    }
+
+    boolean isDerivative() {
+        return kind != ClearingKind.SPOT;
+    }
+
+    int baseAssetId() {
+        return terms.id("baseAssetId");
+    }
+
+    /** The assets that its trades move. */
+    List<Integer> assetIds() {
+        return isDerivative() ? List.of(quoteAssetId) : List.of(quoteAssetId, baseAssetId());
+    }
+
+    BigDecimal exactValue(BigInteger quantity, long price) {
+        return valueOfOne.multiply(new BigDecimal(quantity.multiply(big(price))));
+    }
+
+    BigDecimal exactBase(long quantity) {
+        return baseOfOne.multiply(BigDecimal.valueOf(quantity));
+    }
+
+    BigInteger value(BigInteger quantity, long price) {
+        return exactValue(quantity, price).toBigIntegerExact();
+    }
+
+    BigInteger base(long quantity) {
+        return exactBase(quantity).toBigIntegerExact();
+    }
+
+    BigInteger takerFee(BigInteger value) {
+        return share(value, terms.number("takerFeePpm"), MILLION, RoundingMode.UP);
+    }
+
+    BigInteger initial(BigInteger value) {
+        return margin(value, "initialPpm");
+    }
+
+    BigInteger maintenance(BigInteger value) {
+        return margin(value, "maintenancePpm");
+    }
+
+    private BigInteger margin(BigInteger value, String rate) {
+        List<Fields> tiers = terms.group("tiers");
+        BigInteger millionths = ZERO;
+        for (int i = 0; i < tiers.size() && value.compareTo(tiers.get(i).wide("fromValue")) > 0; i++) {
+            BigInteger end = i + 1 < tiers.size() ? value.min(tiers.get(i + 1).wide("fromValue")) : value;
+            BigInteger inside = end.subtract(tiers.get(i).wide("fromValue"));
+            millionths = millionths.add(inside.multiply(tiers.get(i).wide(rate)));
+        }
+        return share(millionths, 1, MILLION, RoundingMode.UP);
+    }
+
+    ReferencePosition position(int accountId) {
+        return positions.getOrDefault(accountId, ReferencePosition.NONE);
+    }
+
+    void position(int accountId, ReferencePosition position) {
+        positions.put(accountId, position);
+        positions.remove(accountId, ReferencePosition.NONE);
+    }
+
+    /** What a run at a mark would pay to an account. */
+    BigInteger unsettled(int accountId, long at) {
+        ReferencePosition position = position(accountId);
+        return value(position.quantity(), at).subtract(position.settledValue());
+    }
+
+    /** Adds its terms to a message. */
+    Fields shownIn(String message) {
+        Fields clearing = terms.as(
+                "clearing",
+                "multiplier",
+                "markIntervalMs",
+                "quoteAssetId",
+                "baseAssetId",
+                "makerFeePpm",
+                "takerFeePpm",
+                "houseRangePpm",
+                "maxPositions",
+                "multiplierDecimals",
+                "clearingKind");
+        return terms.as(message, "instrumentId").with("clearing", clearing).with("tiers", terms.group("tiers"));
+    }
+}

@@ -1,0 +1,196 @@
+package org.tallystick.engine.reference;
+
+import static java.math.BigInteger.ZERO;
+import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
+import static org.tallystick.engine.reference.ReferenceContract.big;
+import static org.tallystick.engine.reference.ReferenceInstrument.those;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.reference.ReferenceLedger.Cause;
+import org.tallystick.engine.reference.ReferenceLedger.Place;
+
+/** The check of an order against money, and the holds of spot orders: sections 4 and 5 of {@code docs/clearing.md}. */
+record ReferenceFunds(ReferenceMarket market) {
+    private static boolean standsToCount(ReferenceOrder order) {
+        return order.standing != Standing.SLEEPING
+                && order.standing != Standing.ELECTED
+                && order.standing != Standing.HELD;
+    }
+
+    private boolean isSpotSell(ReferenceOrder order) {
+        return !order.isBuy() && !market.instrumentOf(order).isDerivative();
+    }
+
+    boolean counts(ReferenceOrder order) {
+        return market.instrumentOf(order).contract != null
+                && order.open > 0
+                && standsToCount(order)
+                && (order.limit() != null || isSpotSell(order));
+    }
+
+    List<ReferenceOrder> countedOrders(int accountId) {
+        return those(market.live.values(), order -> order.request.accountId() == accountId && counts(order));
+    }
+
+    /** The asset that an order needs. */
+    int assetOf(ReferenceOrder order) {
+        ReferenceContract contract = market.instrumentOf(order).contract;
+        return isSpotSell(order) ? contract.baseAssetId() : contract.quoteAssetId;
+    }
+
+    BigInteger holdOf(ReferenceOrder order) {
+        ReferenceInstrument instrument = market.instrumentOf(order);
+        if (!counts(order) || instrument.isDerivative()) {
+            return ZERO;
+        }
+        if (!order.isBuy()) {
+            return instrument.contract.base(order.open);
+        }
+        BigInteger lot = instrument.contract.value(big(instrument.lot), order.limit());
+        return lot.add(instrument.contract.takerFee(lot)).multiply(big(order.open / instrument.lot));
+    }
+
+    /** Books the difference between what an order holds and what it needs. */
+    void hold(ReferenceOrder order) {
+        BigInteger more = holdOf(order).subtract(order.held);
+        if (more.signum() == 0) {
+            return;
+        }
+        order.held = order.held.add(more);
+        Place cash = Place.cash(assetOf(order), order.request.accountId());
+        Place hold = Place.hold(assetOf(order), order.request.accountId());
+        Cause cause = new Cause(TransferKind.HOLD, order.request.instrumentId(), order.id);
+        if (more.signum() > 0) {
+            market.ledger.move(more, cash, hold, cause);
+        } else {
+            market.ledger.move(more.negate(), hold, cash, cause.as(TransferKind.RELEASE));
+        }
+    }
+
+    /** The accounts with a position, an unsettled amount or a counted order, ascending. The house is none. */
+    Set<Integer> accountsIn(ReferenceInstrument derivative) {
+        Set<Integer> accounts = new TreeSet<>(derivative.contract.positions.keySet());
+        those(derivative.live, this::counts).forEach(order -> accounts.add(order.request.accountId()));
+        accounts.remove(VenueAccess.HOUSE);
+        return accounts;
+    }
+
+    boolean hasRoom(ReferenceInstrument instrument, Integer... accountIds) {
+        Set<Integer> accounts = accountsIn(instrument);
+        accounts.addAll(List.of(accountIds));
+        return !instrument.isDerivative() || accounts.size() <= instrument.contract.maxPositions();
+    }
+
+    /**
+     * Checks an order as it would stand. It may cut the order, and give it a limit.
+     *
+     * @param replaced the live order in whose place it counts, or null
+     * @param earlier  orders of its message that are not live yet
+     */
+    void check(ReferenceOrder order, ReferenceOrder replaced, List<ReferenceOrder> earlier) {
+        ReferenceInstrument instrument = market.instrumentOf(order);
+        if (instrument.contract == null) {
+            return;
+        }
+        refuseIf(instrument.isDerivative() && instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
+        boolean lacksLimit = order.limit() == null && !isSpotSell(order);
+        refuseIf(lacksLimit && (order.is(OrdType.PEGGED) || order.isForOneAuction()), RejectReason.PRICE_MISSING);
+        if (!standsToCount(order)) {
+            return;
+        }
+        if (order.request.has(Request.New.REDUCE_ONLY)) {
+            cut(order, instrument.contract.position(order.request.accountId()).quantity());
+        }
+        ReferenceOrder best = instrument.bestAgainst(order.isBuy());
+        if (lacksLimit && best == null) {
+            market.note(RareCase.MARKET_ORDER_FACES_NOBODY);
+            return;
+        }
+        refuseIf(!hasRoom(instrument, order.request.accountId()), RejectReason.BOUND_REACHED);
+        List<ReferenceOrder> others = those(countedOrders(order.request.accountId()), other -> other.id != order.id);
+        others.addAll(those(earlier, this::counts));
+        if (lacksLimit) {
+            takeWorstLimit(order, best.price, others);
+        } else if (replaced == null || !isNoDearer(order, replaced, others)) {
+            checkMoney(order, others);
+        }
+    }
+
+    private void cut(ReferenceOrder order, BigInteger position) {
+        BigInteger opposed = order.isBuy() ? position.negate() : position;
+        refuseIf(opposed.signum() <= 0, RejectReason.NOT_REDUCING);
+        if (opposed.compareTo(big(order.open)) < 0) {
+            market.note(order.request.isStop() ? RareCase.REDUCE_ONLY_STOP_CUT : RareCase.REDUCE_ONLY_CUT);
+            order.open = opposed.longValueExact();
+        }
+    }
+
+    private ReferenceMargins marginsWith(ReferenceOrder order, List<ReferenceOrder> others) {
+        List<ReferenceOrder> all = new ArrayList<>(others);
+        all.add(order);
+        return new ReferenceMargins(market, order.request.accountId(), assetOf(order), all);
+    }
+
+    private boolean isNoDearer(ReferenceOrder order, ReferenceOrder replaced, List<ReferenceOrder> others) {
+        BigInteger after = marginsWith(order, others).available();
+        boolean isNoDearer = after.compareTo(marginsWith(replaced, others).available()) >= 0;
+        if (isNoDearer && after.signum() < 0) {
+            market.note(RareCase.REPLACE_WITHOUT_MONEY);
+        }
+        return isNoDearer;
+    }
+
+    private void checkMoney(ReferenceOrder order, List<ReferenceOrder> others) {
+        ReferenceMargins margins = marginsWith(order, others);
+        BigInteger shortfall = margins.available().negate();
+        if (shortfall.signum() > 0 && margins.reduces(order)) {
+            market.note(RareCase.REDUCING_WITHOUT_MONEY);
+        } else if (shortfall.signum() > 0) {
+            Fields refusal = Fields.of("refusal")
+                    .with("assetId", assetOf(order))
+                    .with("shortfall", shortfall.min(ReferenceContract.GREATEST));
+            throw new ReferenceChecks.FailedCheck(RejectReason.INSUFFICIENT_FUNDS, null, refusal);
+        }
+    }
+
+    private void takeWorstLimit(ReferenceOrder order, long bestPrice, List<ReferenceOrder> others) {
+        ReferenceOrder trial = order.copy();
+        trial.price = bestPrice;
+        checkMoney(trial, others);
+        order.price = market.instrumentOf(order).furthestPrice(order.isBuy(), price -> {
+            trial.price = price;
+            ReferenceMargins margins = marginsWith(trial, others);
+            return margins.available().signum() >= 0 || margins.reduces(trial);
+        });
+        market.note(RareCase.MARKET_ORDER_GOT_LIMIT);
+    }
+
+    /** An elected order is about to count. Cancels it and answers true if it fails. */
+    boolean cancelIfUnfunded(ReferenceOrder order) {
+        ReferenceOrder active = order.copy();
+        active.standing = Standing.ACTIVE;
+        try {
+            check(active, null, List.of());
+        } catch (ReferenceChecks.FailedCheck failed) {
+            market.note(RareCase.ELECTED_ORDER_FAILED);
+            market.cancel(
+                    order,
+                    failed.reason == RejectReason.BOUND_REACHED
+                            ? CancelReason.POSITION_BOUND
+                            : CancelReason.valueOf(failed.reason.name()));
+            return true;
+        }
+        order.open = active.open;
+        order.price = active.price;
+        return false;
+    }
+}

@@ -1,0 +1,142 @@
+package org.tallystick.engine.reference;
+
+import static java.math.BigInteger.ZERO;
+import static org.tallystick.engine.reference.ReferenceContract.big;
+import static org.tallystick.engine.reference.ReferenceInstrument.those;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import org.tallystick.engine.reference.ReferenceLedger.Place;
+
+/**
+ * What one account needs in one asset, worked out anew for each question: sections 4 and 9 of {@code docs/clearing.md}.
+ *
+ * @param orders its orders that count, as they are or as they would be
+ */
+record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List<ReferenceOrder> orders) {
+    /** With the orders that are live. */
+    static ReferenceMargins of(ReferenceMarket market, int accountId, int assetId) {
+        return new ReferenceMargins(market, accountId, assetId, market.funds.countedOrders(accountId));
+    }
+
+    private BigInteger overDerivatives(Function<ReferenceInstrument, BigInteger> figure) {
+        return market.instruments.values().stream()
+                .filter(each ->
+                        each.isDerivative() && each.contract.quoteAssetId == assetId && each.contract.mark != null)
+                .map(figure)
+                .reduce(ZERO, BigInteger::add);
+    }
+
+    private static BigInteger overOrders(List<ReferenceOrder> some, Function<ReferenceOrder, BigInteger> figure) {
+        return some.stream().map(figure).reduce(ZERO, BigInteger::add);
+    }
+
+    private List<ReferenceOrder> ordersIn(ReferenceInstrument instrument) {
+        return those(orders, order -> order.request.instrumentId() == instrument.id);
+    }
+
+    BigInteger quantity(ReferenceInstrument derivative) {
+        return derivative.contract.position(accountId).quantity();
+    }
+
+    BigInteger open(ReferenceInstrument derivative, boolean buys) {
+        return ReferenceInstrument.sum(those(ordersIn(derivative), order -> order.isBuy() == buys));
+    }
+
+    BigInteger hold() {
+        return overOrders(
+                those(
+                        orders,
+                        order -> !market.instrumentOf(order).isDerivative() && market.funds.assetOf(order) == assetId),
+                market.funds::holdOf);
+    }
+
+    /** Cash and hold together. */
+    BigInteger balance() {
+        return market.ledger
+                .balance(Place.cash(assetId, accountId))
+                .add(market.ledger.balance(Place.hold(assetId, accountId)));
+    }
+
+    BigInteger cash() {
+        return balance().subtract(hold());
+    }
+
+    BigInteger maintenance(ReferenceInstrument derivative) {
+        ReferenceContract contract = derivative.contract;
+        return contract.maintenance(contract.value(quantity(derivative).abs(), contract.mark));
+    }
+
+    BigInteger initial(ReferenceInstrument derivative) {
+        ReferenceContract contract = derivative.contract;
+        BigInteger longest = quantity(derivative).add(open(derivative, true));
+        BigInteger shortest = open(derivative, false).subtract(quantity(derivative));
+        return contract.initial(contract.value(longest.max(shortest), contract.mark));
+    }
+
+    /** What a quantity would lose against the mark at the limit of an order. */
+    private BigInteger loss(ReferenceOrder order, BigInteger quantity) {
+        ReferenceContract contract = market.instrumentOf(order).contract;
+        BigInteger dearer = contract.value(quantity, order.limit()).subtract(contract.value(quantity, contract.mark));
+        return (order.isBuy() ? dearer : dearer.negate()).max(ZERO);
+    }
+
+    BigInteger orderLoss(ReferenceInstrument derivative) {
+        return overOrders(ordersIn(derivative), order -> loss(order, big(order.open)));
+    }
+
+    private BigInteger unsettledLoss(ReferenceInstrument derivative) {
+        return derivative
+                .contract
+                .unsettled(accountId, derivative.contract.mark)
+                .negate()
+                .max(ZERO);
+    }
+
+    BigInteger unsettledLosses() {
+        return overDerivatives(this::unsettledLoss);
+    }
+
+    BigInteger margin() {
+        return overDerivatives(this::initial)
+                .add(overDerivatives(this::orderLoss))
+                .add(unsettledLosses());
+    }
+
+    BigInteger available() {
+        return cash().subtract(margin());
+    }
+
+    BigInteger backing(ReferenceInstrument derivative) {
+        return cash().subtract(unsettledLosses())
+                .subtract(overDerivatives(this::maintenance))
+                .add(maintenance(derivative));
+    }
+
+    /** Whether one of the orders reduces: step 7 of section 5. */
+    boolean reduces(ReferenceOrder order) {
+        ReferenceInstrument instrument = market.instrumentOf(order);
+        BigInteger opposed = order.isBuy() ? quantity(instrument).negate() : quantity(instrument);
+        if (!instrument.isDerivative() || open(instrument, order.isBuy()).compareTo(opposed) > 0) {
+            return false;
+        }
+        BigInteger ownLoss = loss(order, big(order.open));
+        BigInteger closing = loss(order, opposed)
+                .add(instrument.contract.takerFee(instrument.contract.value(opposed, order.limit())));
+        BigInteger otherLosses = overDerivatives(this::orderLoss).subtract(ownLoss);
+        return ownLoss.signum() == 0 || closing.compareTo(backing(instrument).subtract(otherLosses)) <= 0;
+    }
+
+    /** Null where there is none. */
+    Long liquidationPrice(ReferenceInstrument derivative) {
+        BigInteger quantity = quantity(derivative);
+        ReferenceContract contract = derivative.contract;
+        BigInteger besides = backing(derivative).add(unsettledLoss(derivative));
+        LongPredicate closesOut = mark -> besides.add(contract.unsettled(accountId, mark))
+                        .compareTo(contract.maintenance(contract.value(quantity.abs(), mark)))
+                < 0;
+        return quantity.signum() == 0 ? null : derivative.furthestPrice(quantity.signum() > 0, closesOut);
+    }
+}

@@ -1,0 +1,136 @@
+package org.tallystick.engine.reference;
+
+import static java.math.BigInteger.ZERO;
+import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
+import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
+
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.PayoutSource;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.reference.ReferenceLedger.Cause;
+import org.tallystick.engine.reference.ReferenceLedger.Place;
+
+/** The commands that move money: section 3 of {@code docs/clearing.md}. */
+final class ReferencePayments {
+    private static final long DAY_NS = 24 * 3_600 * ReferenceStep.SECOND_NS;
+
+    private record Reference(int participantId, long number) {}
+
+    private record Use(Fields command, long timeNs) {}
+
+    private final ReferenceMarket market;
+    private final Map<Reference, Use> used = new LinkedHashMap<>();
+
+    ReferencePayments(ReferenceMarket market) {
+        this.market = market;
+    }
+
+    void pay(int sender, Fields command) {
+        boolean isTransfer = "TransferRequest".equals(command.message());
+        refuseIf(!isTransfer && sender != VenueAccess.OPERATOR, RejectReason.NOT_AUTHORIZED);
+        Reference reference = new Reference(VenueAccess.participantOf(sender), command.number("reference", 0));
+        if (command.has("reference")) {
+            forgetOldReferences();
+        }
+        Use earlier = used.get(reference);
+        if (earlier != null) {
+            blameIf(
+                    true,
+                    earlier.command.equals(command) ? RejectReason.DUPLICATE_REQUEST : RejectReason.REQUEST_KEY_REUSED,
+                    "reference");
+        }
+        switch (command.message()) {
+            case "DepositRequest" -> bookIn(command, cash(command, "accountId"), TransferKind.DEPOSIT);
+            case "WithdrawalRequest" -> bookOut(command, cash(command, "accountId"), TransferKind.WITHDRAWAL);
+            case "InsuranceRequest" -> bookIn(command, pool(command), TransferKind.INSURANCE);
+            case "PayoutRequest" -> bookOut(command, source(command), TransferKind.PAYOUT);
+            default -> transfer(sender, command);
+        }
+        if (command.has("reference")) {
+            used.put(reference, new Use(command, market.nowNs));
+        }
+    }
+
+    /** As with request keys, a step forgets a bounded number, the oldest first. */
+    void forgetOldReferences() {
+        List<Reference> old = used.keySet().stream()
+                .filter(each -> market.nowNs - used.get(each).timeNs >= DAY_NS)
+                .limit(market.terms.maxWorkPerStep())
+                .toList();
+        old.forEach(used::remove);
+    }
+
+    private Place cash(Fields command, String accountField) {
+        int asset = command.id("assetId");
+        blameIf(market.instruments.containsKey(asset), RejectReason.UNSUPPORTED, "assetId");
+        blameIf(!market.assets.containsKey(asset), RejectReason.UNKNOWN_ASSET, "assetId");
+        blameIf(command.id(accountField) > market.terms.accounts(), RejectReason.UNKNOWN_ACCOUNT, accountField);
+        return Place.cash(asset, command.id(accountField));
+    }
+
+    private Place pool(Fields command) {
+        if (market.assets.containsKey(command.id("instrumentId"))) {
+            return Place.of(command.id("instrumentId"), LedgerAccount.COMMON_POOL);
+        }
+        ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
+        blameIf(!instrument.isDerivative(), RejectReason.UNSUPPORTED, "instrumentId");
+        return Place.pool(instrument);
+    }
+
+    private Place source(Fields command) {
+        Place pool = pool(command);
+        if (command.choice("source", PayoutSource.class) == PayoutSource.POOL) {
+            return pool;
+        }
+        blameIf(pool.kind() == LedgerAccount.POOL, RejectReason.UNSUPPORTED, "instrumentId");
+        return Place.of(pool.assetId(), LedgerAccount.FEES);
+    }
+
+    private void transfer(int sender, Fields command) {
+        Place from = cash(command, "accountId");
+        int owner = VenueAccess.sessionOf(from.accountId());
+        blameIf(
+                sender != VenueAccess.OPERATOR && VenueAccess.participantOf(sender) != owner,
+                RejectReason.NOT_OWNER,
+                "accountId");
+        Place to = cash(command, "toAccountId");
+        blameIf(VenueAccess.sessionOf(to.accountId()) != owner, RejectReason.NOT_OWNER, "toAccountId");
+        blameIf(from.equals(to), RejectReason.BAD_VALUE, "toAccountId");
+        book(command, from, to, TransferKind.TRANSFER);
+    }
+
+    private void bookIn(Fields command, Place to, TransferKind kind) {
+        book(command, Place.of(to.assetId(), LedgerAccount.OUTSIDE), to, kind);
+    }
+
+    private void bookOut(Fields command, Place from, TransferKind kind) {
+        book(command, from, Place.of(from.assetId(), LedgerAccount.OUTSIDE), kind);
+    }
+
+    private void book(Fields command, Place from, Place to, TransferKind kind) {
+        BigInteger amount = command.wide("amount");
+        blameIf(amount.signum() <= 0, RejectReason.BAD_VALUE, "amount");
+        BigInteger most = switch (from.kind()) {
+            case OUTSIDE -> ReferenceContract.GREATEST.add(market.ledger.balance(from));
+            case CASH ->
+                ReferenceMargins.of(market, from.accountId(), from.assetId())
+                        .available()
+                        .max(ZERO);
+            default -> market.ledger.balance(from);
+        };
+        RejectReason tooMuch =
+                from.kind() == LedgerAccount.OUTSIDE ? RejectReason.BOUND_REACHED : RejectReason.INSUFFICIENT_FUNDS;
+        blameIf(amount.compareTo(most) > 0, tooMuch, "amount", most.longValueExact());
+        boolean isOfPool = from.kind() == LedgerAccount.POOL || to.kind() == LedgerAccount.POOL;
+        market.ledger.move(
+                amount,
+                from,
+                to,
+                new Cause(kind, isOfPool ? command.id("instrumentId") : null, command.number("reference")));
+    }
+}

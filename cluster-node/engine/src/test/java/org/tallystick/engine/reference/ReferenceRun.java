@@ -1,0 +1,261 @@
+package org.tallystick.engine.reference;
+
+import static java.math.BigInteger.ZERO;
+import static org.tallystick.engine.reference.ReferenceContract.big;
+import static org.tallystick.engine.reference.ReferenceInstrument.those;
+
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.reference.ReferenceLedger.Cause;
+import org.tallystick.engine.reference.ReferenceLedger.Place;
+
+/** One run of a derivative: section 8 of {@code docs/clearing.md}. */
+final class ReferenceRun {
+    private final ReferenceMarket market;
+    private final ReferenceInstrument instrument;
+    private final ReferenceContract contract;
+    private final MarkKind kind;
+    private final Cause cause;
+    private final Place settlement;
+    private final Place pool;
+    private final Place commonPool;
+
+    ReferenceRun(ReferenceMarket market, ReferenceInstrument instrument, MarkKind kind) {
+        this.market = market;
+        this.instrument = instrument;
+        this.kind = kind;
+        contract = instrument.contract;
+        cause = new Cause(
+                kind == MarkKind.FUNDING ? TransferKind.FUNDING : TransferKind.SETTLEMENT, instrument.id, null);
+        settlement = Place.of(contract.quoteAssetId, LedgerAccount.SETTLEMENT);
+        pool = Place.pool(instrument);
+        commonPool = Place.of(contract.quoteAssetId, LedgerAccount.COMMON_POOL);
+    }
+
+    /** The rate is null unless funding was given one. */
+    void run(long mark, Long rate, BigInteger fundingPerLot) {
+        begin(mark, rate, fundingPerLot);
+        settle(fundingPerLot);
+        List<Integer> closedOut = new ArrayList<>();
+        for (int account : market.funds.accountsIn(instrument)) {
+            if (closeOut(account)) {
+                closedOut.add(account);
+            }
+        }
+        cancel(those(instrument.live, order -> closedOut.contains(order.request.accountId())), CancelReason.CLOSE_OUT);
+        market.funds.accountsIn(instrument).forEach(this::callForMargin);
+        tradeForHouse();
+    }
+
+    void expire(long price) {
+        cancel(instrument.live, CancelReason.FINAL_PRICE);
+        begin(price, null, ZERO);
+        settle(ZERO);
+        for (int account : List.copyOf(contract.positions.keySet())) {
+            market.clearing.changePosition(
+                    instrument, account, contract.position(account).quantity().negate(), atMark(PositionCause.EXPIRY));
+        }
+        market.ledger.move(market.ledger.balance(pool), pool, commonPool, cause.as(TransferKind.POOL_MERGE));
+        contract.expired = true;
+        market.schedules.leaveCalendar(instrument);
+        if (instrument.phase != TradingPhase.CLOSED) {
+            market.phases.enter(instrument, TradingPhase.CLOSED, null, null);
+            market.schedules.tellNext(instrument);
+        }
+    }
+
+    private void begin(long mark, Long rate, BigInteger fundingPerLot) {
+        contract.mark = mark;
+        contract.lastRunNs = market.nowNs;
+        market.tell(event("MarkSet")
+                .with("price", mark)
+                .with("markKind", kind)
+                .with("rate", rate)
+                .with("fundingPerLot", fundingPerLot));
+    }
+
+    private Fields event(String message) {
+        return Fields.of(message).with("instrumentId", instrument.id);
+    }
+
+    private Fields atMark(PositionCause why) {
+        return Fields.of("PositionChanged").with("price", contract.mark).with("positionCause", why);
+    }
+
+    private Place cash(int account) {
+        return Place.cash(contract.quoteAssetId, account);
+    }
+
+    private static BigInteger sum(Map<Integer, BigInteger> amounts) {
+        return amounts.values().stream().reduce(ZERO, BigInteger::add);
+    }
+
+    /** Collects and distributes. */
+    private void settle(BigInteger fundingPerLot) {
+        Set<Integer> accounts = market.funds.accountsIn(instrument);
+        Map<Integer, BigInteger> losses = new TreeMap<>();
+        Map<Integer, BigInteger> gains = new TreeMap<>();
+        for (int account : accounts) {
+            BigInteger lots = contract.position(account).quantity().divide(big(instrument.lot));
+            BigInteger due = contract.unsettled(account, contract.mark).subtract(lots.multiply(fundingPerLot));
+            (due.signum() < 0 ? losses : gains).put(account, due.abs());
+        }
+        Map.copyOf(contract.positions)
+                .forEach((account, position) -> contract.position(account, position.settled(contract)));
+
+        losses.forEach((account, due) -> {
+            BigInteger paid = due.min(market.ledger.balance(cash(account)));
+            market.ledger.move(paid, cash(account), settlement, cause);
+            tellIfShort("LossUnpaid", account, due, paid);
+        });
+        BigInteger allGains = sum(gains);
+        BigInteger collected = market.ledger.balance(settlement);
+        BigInteger fromPool = cover(pool, allGains);
+        BigInteger fromCommonPool = cover(commonPool, allGains);
+        BigInteger money = market.ledger.balance(settlement);
+        gains.forEach((account, due) -> {
+            BigInteger paid =
+                    money.compareTo(allGains) < 0 ? due.multiply(money).divide(allGains) : due;
+            market.ledger.move(paid, settlement, cash(account), cause);
+            tellIfShort("HaircutApplied", account, due, paid);
+        });
+        BigInteger left = market.ledger.balance(settlement);
+        market.ledger.move(left, settlement, pool, cause.as(TransferKind.SURPLUS));
+        if (allGains.compareTo(ReferenceContract.GREATEST) > 0) {
+            market.note(RareCase.GAINS_BEYOND_63_BITS);
+        }
+        market.tell(event("RunSettled")
+                .with("price", contract.mark)
+                .with("positions", accounts.size())
+                .with("losses", sum(losses))
+                .with("gains", allGains)
+                .with("collected", collected)
+                .with("fromPool", fromPool)
+                .with("fromCommonPool", fromCommonPool)
+                .with("paid", money.subtract(left))
+                .with("pool", market.ledger.balance(pool)));
+    }
+
+    private void tellIfShort(String message, int account, BigInteger due, BigInteger paid) {
+        if (!paid.equals(due)) {
+            market.tell(
+                    event(message).with("accountId", account).with("due", due).with("paid", paid));
+        }
+    }
+
+    /** Answers what a pool has added. */
+    private BigInteger cover(Place from, BigInteger gains) {
+        BigInteger added =
+                gains.subtract(market.ledger.balance(settlement)).max(ZERO).min(market.ledger.balance(from));
+        market.ledger.move(added, from, settlement, cause.as(TransferKind.COVER));
+        if (added.signum() > 0 && from.equals(commonPool)) {
+            market.note(RareCase.COMMON_POOL_COVERS);
+        }
+        return added;
+    }
+
+    private boolean closeOut(int account) {
+        ReferenceMargins margins = ReferenceMargins.of(market, account, contract.quoteAssetId);
+        BigInteger quantity = margins.quantity(instrument);
+        BigInteger backing = margins.backing(instrument);
+        if (quantity.signum() == 0 || backing.compareTo(margins.maintenance(instrument)) >= 0) {
+            return false;
+        }
+        if (!backing.equals(margins.cash())) {
+            market.note(RareCase.CLOSE_OUT_WITH_OTHER_POSITIONS);
+        }
+        market.tell(event("ClosedOut")
+                .with("accountId", account)
+                .with("price", contract.mark)
+                .with("position", quantity)
+                .with("cash", margins.cash())
+                .with("backing", backing)
+                .with("maintenance", margins.maintenance(instrument)));
+        market.clearing.changePosition(instrument, account, quantity.negate(), atMark(PositionCause.CLOSE_OUT));
+        market.clearing.changePosition(instrument, VenueAccess.HOUSE, quantity, atMark(PositionCause.CLOSE_OUT));
+        market.ledger.move(backing.max(ZERO), cash(account), pool, cause.as(TransferKind.CLOSE_OUT));
+        return true;
+    }
+
+    /** By account and order id. */
+    private void cancel(List<ReferenceOrder> orders, CancelReason reason) {
+        List<ReferenceOrder> sorted = new ArrayList<>(orders);
+        sorted.sort(Comparator.comparing((ReferenceOrder order) -> order.request.accountId())
+                .thenComparing(order -> order.id));
+        for (ReferenceOrder order : sorted) {
+            if (order.open > 0) {
+                market.cancel(order, reason);
+            }
+        }
+    }
+
+    private void callForMargin(int account) {
+        ReferenceMargins margins = ReferenceMargins.of(market, account, contract.quoteAssetId);
+        if (margins.available().signum() >= 0) {
+            return;
+        }
+        List<ReferenceOrder> counted = those(margins.orders(), order -> order.request.instrumentId() == instrument.id);
+        List<ReferenceOrder> lost = those(counted, order -> !margins.reduces(order));
+        if (lost.size() < counted.size()) {
+            market.note(RareCase.REDUCING_ORDER_STAYS);
+        }
+        if (!lost.isEmpty()) {
+            market.tell(event("MarginCalled")
+                    .with("accountId", account)
+                    .with("available", margins.available())
+                    .with("orders", lost.size()));
+            cancel(lost, CancelReason.INSUFFICIENT_FUNDS);
+        }
+    }
+
+    private void tradeForHouse() {
+        BigInteger position = contract.position(VenueAccess.HOUSE).quantity();
+        if (position.signum() == 0 || instrument.phase != TradingPhase.CONTINUOUS || instrument.dueOrdersLeft) {
+            return;
+        }
+        boolean buys = position.signum() < 0;
+        BigInteger mark = instrument.ticksOf(contract.mark);
+        BigInteger range =
+                ReferenceContract.share(mark, contract.houseRangePpm(), ReferenceContract.MILLION, RoundingMode.DOWN);
+        BigInteger limit = buys ? mark.add(range).min(instrument.ticksOf(Long.MAX_VALUE)) : mark.subtract(range);
+        long quantity = position.abs()
+                .min(big(Long.MAX_VALUE - Long.MAX_VALUE % instrument.lot))
+                .longValueExact();
+        long id = ++market.lastOrderId;
+        ReferenceOrder order = new ReferenceOrder(
+                id,
+                new Request.New(
+                        VenueAccess.HOUSE,
+                        VenueAccess.HOUSE,
+                        instrument.id,
+                        id,
+                        buys ? Side.BUY : Side.SELL,
+                        OrdType.LIMIT,
+                        TimeInForce.IOC,
+                        instrument.priceOf(limit),
+                        quantity,
+                        0,
+                        StatedTerms.NONE));
+        market.add(order);
+        market.events.add(new Event.Accepted(order.state()));
+        market.trading.place(order);
+        if (order.filled > 0) {
+            market.note(RareCase.HOUSE_TRADED);
+        }
+    }
+}
