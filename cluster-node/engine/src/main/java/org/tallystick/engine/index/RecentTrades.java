@@ -94,7 +94,7 @@ public final class RecentTrades {
 
     /** Notes the fees of the newest trade. */
     public void fees(long buyFee, long sellFee) {
-        for (; feeRows < capacity && (buyFee | sellFee) != 0; feeRows++) {
+        for (; feeRows < rows && (feeRows | buyFee | sellFee) != 0; feeRows++) {
             fees.allocate();
         }
         if (feeRows > 0) {
