@@ -30,8 +30,11 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
             for (at = 1; isBracket(requests) && at < requests.size(); at++) {
                 checkLeg(requests, at);
             }
+            // Limits count an order as it was asked for, before the check of money cuts it or gives it a limit.
+            List<ReferenceOrder> asked =
+                    orders.stream().map(ReferenceOrder::copy).toList();
             for (at = 0; at < requests.size(); at++) {
-                checkControls(orders.get(at), orders.subList(0, at));
+                checkControls(orders.get(at), asked.subList(0, at));
             }
         } catch (ReferenceChecks.FailedCheck failed) {
             for (int i = 0; i < requests.size(); i++) {
