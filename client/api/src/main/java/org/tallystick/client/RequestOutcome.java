@@ -99,7 +99,7 @@ public final class RequestOutcome {
     }
 
     /**
-     * {@return what the limit, block or collar says that refused the request, or null} Of a mass quote, it is about the first
+     * {@return what the limit, block, collar or check of money says that refused the request, or null} Of a mass quote, it is about the first
      * side that one of them refused. A mass quote counts as {@code REFUSED} only if all its sides are.
      */
     public Refusal refusal() {

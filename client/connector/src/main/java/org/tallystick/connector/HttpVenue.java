@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.tallystick.client.protection.Refusal;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Ending;
 import org.tallystick.codecs.DecimalText;
@@ -104,6 +105,9 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
             }
             if (ticket.isPostOnly()) {
                 body.put("postOnly", true);
+            }
+            if (ticket.isReduceOnly()) {
+                body.put("reduceOnly", true);
             }
             if (account != null) {
                 body.put("account", account);

@@ -11,11 +11,22 @@ import org.tallystick.codecs.types.TimeInForce;
  * @param price the limit; {@link Dialog#ABSENT} for a market order
  */
 public record OrderTicket(
-        String symbol, Side side, long quantity, long price, TimeInForce timeInForce, boolean isPostOnly) {
+        String symbol,
+        Side side,
+        long quantity,
+        long price,
+        TimeInForce timeInForce,
+        boolean isPostOnly,
+        boolean isReduceOnly) {
     public OrderTicket {
         Objects.requireNonNull(symbol, "symbol");
         Objects.requireNonNull(side, "side");
         Objects.requireNonNull(timeInForce, "timeInForce");
+    }
+
+    public OrderTicket(
+            String symbol, Side side, long quantity, long price, TimeInForce timeInForce, boolean isPostOnly) {
+        this(symbol, side, quantity, price, timeInForce, isPostOnly, false);
     }
 
     /** A limit order for the day. */
@@ -28,10 +39,15 @@ public record OrderTicket(
     }
 
     public OrderTicket timeInForce(TimeInForce value) {
-        return new OrderTicket(symbol, side, quantity, price, value, isPostOnly);
+        return new OrderTicket(symbol, side, quantity, price, value, isPostOnly, isReduceOnly);
     }
 
     public OrderTicket postOnly() {
-        return new OrderTicket(symbol, side, quantity, price, timeInForce, true);
+        return new OrderTicket(symbol, side, quantity, price, timeInForce, true, isReduceOnly);
+    }
+
+    /** The exchange cuts it to the opposite position in a derivative. For an order that cannot rest. */
+    public OrderTicket reduceOnly() {
+        return new OrderTicket(symbol, side, quantity, price, timeInForce, isPostOnly, true);
     }
 }

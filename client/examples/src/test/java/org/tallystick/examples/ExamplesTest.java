@@ -1,6 +1,7 @@
 package org.tallystick.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -64,6 +65,16 @@ class ExamplesTest {
                     "OwnCount[orders=0, fills=0, ends=0, position=0]",
                     run(MarketMaker::main, "0").get(2));
             assertEquals(List.of("nobody sells ABC now"), run(Taker::main, "1"));
+
+            assertLinesMatch(
+                    List.of(
+                            "100 at 10.00 need a margin of 100.00 and a fee of 0.50",
+                            "100 ABC-PERP: unrealised 20.00, liquidation price 8.42",
+                            "closed 100",
+                            "DEPOSIT 200.00, cash 200.00",
+                            ">> fee and gain >>",
+                            "FEE -0.51, cash 218.99"),
+                    run(MarginTrader::main));
 
             MarketMaker.OwnCount own = quoteThroughKills(cluster, exchange);
 

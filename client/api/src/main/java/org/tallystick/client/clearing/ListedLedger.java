@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
 import org.tallystick.codecs.entry.ListedBalanceDecoder;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
@@ -21,6 +22,7 @@ import org.tallystick.codecs.entry.ListedPositionDecoder;
  */
 public final class ListedLedger implements LedgerView {
     private final boolean isSupported;
+    private final long eventSeq;
     private final Map<Integer, Asset> assets = new HashMap<>();
     private final Map<Integer, ClearedInstrument> instruments = new HashMap<>();
     private final List<Balance> balances;
@@ -30,6 +32,10 @@ public final class ListedLedger implements LedgerView {
 
     ListedLedger(LedgerListing listing) {
         isSupported = listing.isSupported();
+        eventSeq = listing.entries(ListEndDecoder::new)
+                .mapToLong(ListEndDecoder::eventSeq)
+                .max()
+                .orElse(0);
         listing.entries(ListedAssetDecoder::new)
                 .forEach(each -> assets.put(each.assetId(), new Asset(each.assetId(), each.symbol(), each.decimals())));
         Map<Integer, ListedInstrumentDecoder> definitions = new HashMap<>();
@@ -91,6 +97,11 @@ public final class ListedLedger implements LedgerView {
     /** {@return whether the exchange knows clearing; if not, it needs {@code tally cluster upgrade}} */
     public boolean isSupported() {
         return isSupported;
+    }
+
+    /** {@return the number of the newest event when the last page was made} */
+    public long eventSeq() {
+        return eventSeq;
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
+import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -17,6 +18,7 @@ import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.NextPhaseSetDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
@@ -27,6 +29,7 @@ import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.Side;
 
 /** What a feed knows, and how a transaction changes it. Events wait for their commit, so nobody sees half of one. */
@@ -48,6 +51,8 @@ final class FeedState implements EventHandler {
     private final ProtectionSetDecoder protection = new ProtectionSetDecoder();
     private final ReferencePriceSetDecoder reference = new ReferencePriceSetDecoder();
     private final NextPhaseSetDecoder nextPhase = new NextPhaseSetDecoder();
+    private final PositionChangedDecoder change = new PositionChangedDecoder();
+    private final ExactNumber rest = new ExactNumber();
     private int waitingBytes;
     private int waitingEvents;
 
@@ -216,6 +221,7 @@ final class FeedState implements EventHandler {
                 subscribers.onNextPhase(market.book(
                         nextPhase.wrapAndApplyHeader(buffer, offset, header).instrumentId()));
             case TradeBustedDecoder.TEMPLATE_ID -> applyBust(buffer, offset);
+            case PositionChangedDecoder.TEMPLATE_ID -> applyHandover(change.wrapAndApplyHeader(buffer, offset, header));
             default -> dropCopy.onEvent(templateId, buffer, offset);
         }
         return templateId;
@@ -241,6 +247,20 @@ final class FeedState implements EventHandler {
         positions.open(sell.accountId, sell.book).fill(trade.price(), -trade.quantity());
         dropCopy.onFill(trade, sell);
         subscribers.onTrade(buy.book, trade.tradeId(), trade.price(), trade.quantity(), trade.aggressor());
+    }
+
+    /** A close-out or an expiry moves a position without a trade. That position may be wider than any fill. */
+    private void applyHandover(PositionChangedDecoder event) {
+        if (event.positionCause() == PositionCause.CLOSE_OUT || event.positionCause() == PositionCause.EXPIRY) {
+            rest.read(event.buffer(), event.offset() + PositionChangedDecoder.changeEncodingOffset());
+            while (rest.signum() != 0) {
+                long part = rest.saturated();
+                positions
+                        .open(event.accountId(), market.book(event.instrumentId()))
+                        .fill(event.price(), part);
+                rest.add(-part);
+            }
+        }
     }
 
     private void applyBust(DirectBuffer buffer, int offset) {

@@ -13,6 +13,7 @@ import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.MarketHash;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
@@ -83,6 +84,7 @@ public final class MarketReplica {
     MarketReplica(boolean ordered, BookChanges journal) {
         this.ordered = ordered;
         this.journal = journal;
+        accountNames.put(Contract.HOUSE, Contract.HOUSE_NAME);
     }
 
     /**
@@ -321,7 +323,7 @@ public final class MarketReplica {
     /**
      * Name of an account.
      *
-     * @param accountId of an account that was defined
+     * @param accountId of an account that was defined, or of the house
      * @return its name, empty for an anonymous one; null where it was not defined
      */
     public String accountName(int accountId) {

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** The positions of all accounts, from all their trades. A position that became flat stays, with its profit. */
+/** The positions of all accounts, from all their trades, close-outs and expiries. A position that became flat stays, with its profit. */
 public final class Positions {
     private final Int2ObjectHashMap<Int2ObjectHashMap<AccountPosition>> byAccount = new Int2ObjectHashMap<>();
 

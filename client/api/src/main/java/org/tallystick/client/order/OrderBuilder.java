@@ -156,6 +156,12 @@ public final class OrderBuilder {
         return type(type == OrdType.NULL_VAL ? OrdType.LIMIT : type == OrdType.STOP ? OrdType.STOP_LIMIT : type);
     }
 
+    /** Only reduces a position in a derivative, and is cut to it. For an order that cannot rest; of several, for the one said last. */
+    public OrderBuilder reduceOnly() {
+        order.flags().reduceOnly(true);
+        return this;
+    }
+
     /** A market order. */
     public OrderBuilder market() {
         return type(OrdType.MARKET);

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.client.clearing.Asset;
 
 /** The instruments of one venue and the participant's accounts there, by the names that the user writes. */
 final class Catalogue {
@@ -13,6 +14,8 @@ final class Catalogue {
 
     /** What follows each name: a dot and the venue at a router, else nothing. */
     final String suffix;
+
+    final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
 
     private final Map<String, Tradable> bySymbol = new LinkedHashMap<>();
     private final Int2ObjectHashMap<Tradable> byId = new Int2ObjectHashMap<>();

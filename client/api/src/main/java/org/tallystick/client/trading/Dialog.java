@@ -33,10 +33,10 @@ public interface Dialog {
 
     Side side();
 
-    /** The limit; of a pegged order, its present price. */
+    /** The limit; of a pegged order, its present price. A cleared market order has the worst price that its money allows. */
     long price();
 
-    /** The total quantity, the filled part included. */
+    /** The total quantity, the filled part included. The exchange cuts that of a reduce-only order to the position. */
     long quantity();
 
     long filled();
@@ -49,6 +49,16 @@ public interface Dialog {
     /** Mean price of the fills whose price this client has seen; NaN without any. */
     default double averagePrice() {
         return Double.NaN;
+    }
+
+    /** The fee of the newest fill, in the smallest unit of the quote asset; negative for a rebate. Absent where it is not known. */
+    default long lastFee() {
+        return ABSENT;
+    }
+
+    /** The sum of the fees that this client has seen, capped at 63 bits; absent where the venue tells none. */
+    default long fees() {
+        return ABSENT;
     }
 
     /** Whether the exchange has accepted the order. Stays true after its end. */
@@ -74,7 +84,7 @@ public interface Dialog {
     /** Why it was {@link Ending#REJECTED}; otherwise null. */
     RejectReason rejectReason();
 
-    /** What the limit, block or collar says that refused the order, or its newest change; otherwise null. Allocates. */
+    /** What the limit, block, collar or check of money says that refused the order, or its newest change; otherwise null. Allocates. */
     default Refusal refusal() {
         return null;
     }

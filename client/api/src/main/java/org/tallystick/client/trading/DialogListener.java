@@ -11,7 +11,7 @@ public interface DialogListener {
     /** The exchange has accepted the order; or it was {@linkplain Dialog#isRecovered found} there, perhaps with fills. */
     default void onPlaced(Dialog order) {}
 
-    /** The order has traded. The price is {@link Dialog#ABSENT} for the sum of fills whose reports are lost. */
+    /** The order has traded. The price is {@link Dialog#ABSENT} for the sum of fills whose reports are lost. See also {@link Dialog#lastFee}. */
     default void onFill(Dialog order, long price, long quantity) {}
 
     /** The order was replaced or reduced, or the exchange has restated it. */

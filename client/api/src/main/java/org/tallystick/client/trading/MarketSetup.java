@@ -19,8 +19,12 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.SessionLease;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.LedgerListing;
+import org.tallystick.client.clearing.Treasury;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
@@ -49,6 +53,7 @@ public final class MarketSetup implements AutoCloseable {
 
     private final ExchangeEndpoint exchange;
     private final BlockingClient<TradingException> client;
+    private final Treasury<TradingException> treasury;
     private final List<Trader> traders = new ArrayList<>();
 
     /** The ids of the list that was read last, by name. */
@@ -57,7 +62,7 @@ public final class MarketSetup implements AutoCloseable {
     private ExchangeSession session;
     private SessionLease lease;
 
-    /** What is being waited for. */
+    /** What is being waited for; null between calls, where the treasury says it itself. */
     private String subject = "the genesis";
 
     private MarketSetup(ExchangeEndpoint exchange, String operator) {
@@ -66,7 +71,8 @@ public final class MarketSetup implements AutoCloseable {
                 exchange.connect(operator, new ConnectionListener() {}),
                 exchange.idleStrategy()::idle,
                 TIMEOUT,
-                why -> noAnswer());
+                this::noAnswer);
+        treasury = new Treasury<>(client);
     }
 
     /** An empty exchange gets a genesis with the default bounds and the operator that {@code tally} uses. */
@@ -96,6 +102,7 @@ public final class MarketSetup implements AutoCloseable {
         session = client.attach(SessionConfig.of(genesis.operator(), lease.name()), new SessionListener() {});
         // Ignored with the clock of the log; it leaves the clock of a flow where it is.
         session.transactTimeNs(0);
+        subject = null;
     }
 
     /** An instrument in continuous trading, with prices in cents and whole quantities. */
@@ -105,12 +112,42 @@ public final class MarketSetup implements AutoCloseable {
 
     /** An instrument in continuous trading. Tick and lot are in the smallest unit of their decimals. */
     public MarketSetup instrument(String symbol, int priceDecimals, long tick, int qtyDecimals, long lot) {
-        long maxQty = MAX_QUANTITY - MAX_QUANTITY % Math.max(1, lot);
-        if (define(
-                ListKind.INSTRUMENTS,
-                checked(symbol),
+        return open(
+                symbol,
                 id -> session.defineInstrument(
-                        id, symbol, "", InstrumentKind.SPOT, priceDecimals, tick, qtyDecimals, lot, lot, maxQty))) {
+                        id, symbol, "", InstrumentKind.SPOT, priceDecimals, tick, qtyDecimals, lot, lot, maxQty(lot)));
+    }
+
+    /** An asset, whose id the terms of a cleared instrument need. */
+    public Asset asset(String symbol, int decimals) {
+        return treasury.defineAsset(checked(symbol), decimals);
+    }
+
+    /** A cleared instrument in continuous trading, with prices in cents and whole quantities. A derivative still needs a mark. */
+    public MarketSetup instrument(String symbol, ClearingTerms terms) {
+        return instrument(symbol, 2, 1, 0, 1, terms);
+    }
+
+    /** The same with units of your own. */
+    public MarketSetup instrument(
+            String symbol, int priceDecimals, long tick, int qtyDecimals, long lot, ClearingTerms terms) {
+        return open(
+                symbol,
+                id -> session.defineClearedInstrument(
+                        id, symbol, "", priceDecimals, tick, qtyDecimals, lot, lot, maxQty(lot), terms));
+    }
+
+    /** For deposits, marks and the operator's other commands about money. */
+    public Treasury<TradingException> treasury() {
+        return treasury;
+    }
+
+    private static long maxQty(long lot) {
+        return MAX_QUANTITY - MAX_QUANTITY % Math.max(1, lot);
+    }
+
+    private MarketSetup open(String symbol, IntToLongFunction definition) {
+        if (define(ListKind.INSTRUMENTS, checked(symbol), definition)) {
             ask("the opening of " + symbol, () -> session.tradingPhase(ids.get(symbol), TradingPhase.CONTINUOUS));
         }
         return this;
@@ -184,6 +221,10 @@ public final class MarketSetup implements AutoCloseable {
         for (int attempt = 1; !read(kind).containsKey(name); attempt++) {
             BitSet taken = new BitSet();
             ids.values().forEach(taken::set);
+            if (kind == ListKind.INSTRUMENTS && attempt > 1) {
+                // Assets have ids of instruments, but seldom low ones.
+                LedgerListing.ofDefinitions(session).read(client).assets().forEach(asset -> taken.set(asset.id()));
+            }
             int id = taken.nextClearBit(1);
             try {
                 ask("the definition of " + name, () -> definition.applyAsLong(id));
@@ -218,16 +259,22 @@ public final class MarketSetup implements AutoCloseable {
         subject = what;
         RequestOutcome outcome = client.request(request);
         check(outcome.reason());
+        subject = null;
         return outcome;
     }
 
     private void check(RejectReason answer) {
         if (answer != RejectReason.NONE && answer != RejectReason.GENESIS_EXISTS) {
-            throw new TradingException("the exchange refused " + subject, answer);
+            String refused = subject;
+            subject = null;
+            throw new TradingException("the exchange refused " + refused, answer);
         }
     }
 
-    private TradingException noAnswer() {
+    private TradingException noAnswer(String why) {
+        if (subject == null) {
+            return new TradingException(why);
+        }
         Enum<?> end = client.session() == null ? null : client.session().endReason();
         return end instanceof RejectReason refusal
                 ? new TradingException("the exchange refused " + subject, refusal)

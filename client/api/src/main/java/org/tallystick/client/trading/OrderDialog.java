@@ -17,6 +17,8 @@ final class OrderDialog implements Dialog {
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();
     private double pricedValue;
     private long pricedQuantity;
+    private long lastFee;
+    private long fees;
     private boolean hasReport;
 
     /** Null until an order that this object stood for was refused by a limit, a block or a collar. */
@@ -77,6 +79,8 @@ final class OrderDialog implements Dialog {
         filled = 0;
         pricedValue = 0;
         pricedQuantity = 0;
+        lastFee = ABSENT;
+        fees = 0;
         hasReport = false;
         hasRefusal = false;
         isQuote = false;
@@ -124,7 +128,7 @@ final class OrderDialog implements Dialog {
         }
     }
 
-    /** Says what the limit, block or collar says, where one of them is the reason. */
+    /** Says what the limit, block, collar or check of money says, where one of them is the reason. */
     TradingException refused(String what, RejectReason reason) {
         Refusal refusal = refusal();
         return new TradingException(refusal == null ? what : what + "; " + text(refusal), reason, refusal);
@@ -132,7 +136,8 @@ final class OrderDialog implements Dialog {
 
     private String text(Refusal refusal) {
         Tradable instrument = catalogue.instrument(instrumentId);
-        return refusal.text(instrument == null ? 0 : instrument.priceDecimals());
+        return refusal.text(
+                instrument == null ? 0 : instrument.priceDecimals(), catalogue.assets.get(refusal.assetId()));
     }
 
     /** The future of a side that was kept completes with the order that stands for it. */
@@ -144,10 +149,18 @@ final class OrderDialog implements Dialog {
 
     void fill(long fillPrice, long fillQuantity) {
         filled += fillQuantity;
+        lastFee = ABSENT;
         if (fillPrice != ABSENT) {
+            lastFee = report.fee() == ABSENT ? 0 : report.fee();
+            fees = saturatedSum(fees, lastFee);
             pricedValue += (double) fillPrice * fillQuantity;
             pricedQuantity += fillQuantity;
         }
+    }
+
+    private static long saturatedSum(long first, long second) {
+        long sum = first + second;
+        return ((first ^ sum) & (second ^ sum)) < 0 ? Long.signum(first) * Long.MAX_VALUE : sum;
     }
 
     /** Each caller gets a copy, which he may cancel or let time out. */
@@ -237,6 +250,16 @@ final class OrderDialog implements Dialog {
     @Override
     public double averagePrice() {
         return pricedValue / pricedQuantity;
+    }
+
+    @Override
+    public long lastFee() {
+        return lastFee;
+    }
+
+    @Override
+    public long fees() {
+        return fees;
     }
 
     @Override

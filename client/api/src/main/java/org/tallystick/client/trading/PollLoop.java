@@ -156,7 +156,7 @@ final class PollLoop {
         RequestQueue queue = venue.queue;
         long before;
         do {
-            await(() -> venue.maySend() && queue.size() == 0 && queue.sendBarrier());
+            await(() -> venue.maySend() && queue.size() + venue.money.openRequests() == 0 && queue.sendBarrier());
             before = requests;
             await(() -> venue.maySend() && queue.barrierEventSeq() >= 0);
         } while (requests != before);

@@ -60,6 +60,10 @@ final class RequestQueue {
         return held.size() >= maxHeld;
     }
 
+    boolean isHolding() {
+        return !held.isEmpty();
+    }
+
     int size() {
         return held.size() + sent.size();
     }

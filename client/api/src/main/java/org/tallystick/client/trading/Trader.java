@@ -120,6 +120,19 @@ public sealed class Trader implements AutoCloseable permits Router {
         return venueOf(name).catalogue.accountId(name);
     }
 
+    /** Balances, positions and statement of the default account. A router with several venues needs the account's name. */
+    public final Funds funds() {
+        if (venues.length != 1) {
+            throw new IllegalStateException("say which account, with its venue: funds(account)");
+        }
+        return venues[0].funds(0);
+    }
+
+    /** The same for an account of the participant, named as for {@link #accountId}. */
+    public final Funds funds(String account) {
+        return venueOf(account).funds(accountId(account));
+    }
+
     /** Reads instruments, accounts, alerts and live orders again. A router leaves out the venues that are down. */
     public final CompletableFuture<Void> refresh() {
         CompletableFuture<Void> all = newFuture();
@@ -268,7 +281,7 @@ public sealed class Trader implements AutoCloseable permits Router {
     public final int pendingRequests() {
         int requests = 0;
         for (VenueSession venue : venues) {
-            requests += venue.queue.size();
+            requests += venue.queue.size() + venue.money.openRequests();
         }
         return requests;
     }

@@ -48,7 +48,7 @@ public final class TradingException extends RuntimeException {
         return reason;
     }
 
-    /** What the limit, block or collar says that refused; null for other reasons. */
+    /** What the limit, block, collar or check of money says that refused; null for other reasons. */
     public Refusal refusal() {
         return refusal;
     }

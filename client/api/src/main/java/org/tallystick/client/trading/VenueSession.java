@@ -12,6 +12,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AlertReportDecoder;
@@ -20,6 +21,7 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
+import org.tallystick.codecs.entry.ListedAssetDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
@@ -47,6 +49,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     final RequestQueue queue;
     final RequestWriter writer;
     final VenueBooks books;
+    final VenueMoney money;
 
     /** As of the last comparison. */
     Rules rules = new Rules(0);
@@ -84,6 +87,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
         books = new VenueBooks(endpoint, catalogue.suffix);
         lists = List.of(
                 ListKind.INSTRUMENTS,
+                ListKind.ASSETS,
                 ListKind.ACCOUNTS,
                 ListKind.ALERTS,
                 config.isWholeParticipant ? ListKind.PARTICIPANT_ORDERS : ListKind.SESSION_ORDERS);
@@ -99,6 +103,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
         queue = new RequestQueue(trader, session, dialogs, alerts, config.maxHeld);
         quotes = new Quotes(dialogs, queue);
         writer = new RequestWriter(this, session, callbacks);
+        money = new VenueMoney(this, session, endpoint);
     }
 
     int poll() {
@@ -107,7 +112,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
             close();
             return work;
         }
-        work += queue.flush(maySend());
+        work += queue.flush(maySend()) + money.poll();
         if (wantedRefresh != null && maySend()) {
             runningRefresh = wantedRefresh;
             wantedRefresh = null;
@@ -143,6 +148,19 @@ final class VenueSession implements SessionListener, ConnectionListener {
                 ? dialogs.quoted(accountId, catalogue.instrument(symbol).id(), side)
                 : null;
         return order == null || order.isHidden ? null : order;
+    }
+
+    boolean hasClearing() {
+        return rules.has(Rules.Feature.CONTROLS);
+    }
+
+    /** Of the default account, for the id 0. */
+    Funds funds(int ofAccountId) {
+        if (accountId == 0) {
+            throw new TradingException(
+                    hasBeenReady ? this + " has no account: define one, then call refresh().join()" : state());
+        }
+        return new Funds(this, ofAccountId == 0 ? accountId : ofAccountId);
     }
 
     boolean takesRequests() {
@@ -212,6 +230,11 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     @Override
+    public void onListedAsset(ListedAssetDecoder report) {
+        catalogue.assets.put(report.assetId(), new Asset(report.assetId(), report.symbol(), report.decimals()));
+    }
+
+    @Override
     public void onListedAccount(ListedAccountDecoder report) {
         if (report.participantId() == participantId) {
             catalogue.addAccount(report.name(), report.accountId());
@@ -229,8 +252,9 @@ final class VenueSession implements SessionListener, ConnectionListener {
         if (end.clockMode() == ClockMode.FLOW) {
             // Such an exchange wants a time, and this one leaves its clock where the flow has put it.
             writer.transactTimeNs(0);
+            session.transactTimeNs(0);
         }
-        int next = lists.indexOf(list) + 1;
+        int next = lists.indexOf(list == ListKind.INSTRUMENTS && !hasClearing() ? ListKind.ASSETS : list) + 1;
         if (!listing.isComplete()) {
             isPageDue = true;
         } else if (next < lists.size()) {
@@ -421,6 +445,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
         stop("is closed", null);
         connection.close();
         books.close();
+        money.close();
     }
 
     private void stop(String what, RejectReason reason) {

@@ -1,0 +1,58 @@
+package org.tallystick.client.clearing;
+
+import java.math.BigDecimal;
+import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.codecs.types.RejectReason;
+
+/** The exchange has refused a command about money, and has booked nothing. */
+public final class MoneyRefusedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /** Why. */
+    private final RejectReason reason;
+
+    /** Null where the answer states none. */
+    private final BigDecimal most;
+
+    /**
+     * Puts an answer into words.
+     *
+     * @param what    was asked, such as "the withdrawal of 50 USD"
+     * @param outcome that is {@code REFUSED}
+     * @param asset   of the command's amount; null without one
+     */
+    public MoneyRefusedException(String what, RequestOutcome outcome, Asset asset) {
+        super("the exchange refused " + what + " (" + outcome.reason() + ")" + detail(outcome, asset));
+        reason = outcome.reason();
+        most = most(outcome, asset);
+    }
+
+    private static BigDecimal most(RequestOutcome outcome, Asset asset) {
+        boolean isStated = asset != null
+                && "amount".equals(outcome.badField())
+                && outcome.badFieldBound() != ExchangeCommands.ABSENT;
+        return isStated ? asset.amount(outcome.badFieldBound()) : null;
+    }
+
+    private static String detail(RequestOutcome outcome, Asset asset) {
+        BigDecimal most = most(outcome, asset);
+        if (most != null) {
+            return ": the amount may be at most " + asset.text(most);
+        }
+        if (outcome.reason() == RejectReason.UNSUPPORTED_RULES) {
+            return ": its rules are too old for it; run 'tally cluster upgrade'";
+        }
+        return outcome.badField() == null ? "" : ": check " + outcome.badField();
+    }
+
+    /** {@return why it was refused} */
+    public RejectReason reason() {
+        return reason;
+    }
+
+    /** {@return the greatest amount that would have passed; null where the amount was not the cause} */
+    public BigDecimal most() {
+        return most;
+    }
+}

@@ -1,0 +1,295 @@
+package org.tallystick.client.clearing;
+
+import java.math.BigDecimal;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.PayoutSource;
+import org.tallystick.codecs.types.RejectReason;
+
+/**
+ * The operator's commands about money, by symbol and with decimal numbers. Each waits for its answer. They need a key with
+ * the role {@code money}; defining an asset needs {@code market}.
+ *
+ * <pre>{@code
+ * Treasury<IOException> money = new Treasury<>(client);
+ * money.deposit("USD", accountId, new BigDecimal("1000"), paymentNumber);
+ * money.mark("ABC-PERP", new BigDecimal("10.05"));
+ * }</pre>
+ *
+ * <p>A refusal is a {@link MoneyRefusedException}. An unknown symbol, or a number that would have to be rounded, is an
+ * {@link IllegalArgumentException}. In both cases nothing was booked.
+ *
+ * @param <E> what the client throws where the outcome is not known; repeat the command with the same reference then
+ */
+public final class Treasury<E extends Exception> {
+    /** A command without a reference takes effect each time that it is given. */
+    public static final long NO_REFERENCE = OperatorCommand.ABSENT;
+
+    private static final String INSTRUMENT = "instrumentId";
+    private static final String ACCOUNT = "accountId";
+
+    private final BlockingClient<E> client;
+
+    /** Null until a symbol is looked up. */
+    private ListedLedger definitions;
+
+    /**
+     * Sends on the newest session of a client.
+     *
+     * @param client that has attached a session
+     */
+    public Treasury(BlockingClient<E> client) {
+        this.client = client;
+    }
+
+    /**
+     * {@return all balances and positions that the session may see now}
+     *
+     * @throws E where a list does not come
+     */
+    public ListedLedger ledger() throws E {
+        return ListedLedger.read(client);
+    }
+
+    /**
+     * Defines an asset, with the highest free id. One that exists with these decimals stays as it is.
+     *
+     * @param symbol   that no instrument has
+     * @param decimals of its smallest unit, 0 to 18
+     * @return the asset
+     * @throws E where the outcome is not known
+     */
+    public Asset defineAsset(String symbol, int decimals) throws E {
+        Asset known = definitionsWith(symbol).asset(symbol);
+        if (known == null || known.decimals() != decimals) {
+            ask(
+                    "the definition of " + symbol,
+                    OperatorCommand.of("AssetDefinition").set("symbol", symbol).set("decimals", decimals),
+                    null);
+        }
+        return asset(symbol);
+    }
+
+    /**
+     * Books money from outside into an account.
+     *
+     * @param asset     its symbol
+     * @param accountId that receives
+     * @param amount    positive
+     * @param reference makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @return false where this reference was booked before
+     * @throws E where the outcome is not known
+     */
+    public boolean deposit(String asset, int accountId, BigDecimal amount, long reference) throws E {
+        return move(
+                "deposit", ofAsset("DepositRequest", asset).set(ACCOUNT, accountId), asset(asset), amount, reference);
+    }
+
+    /**
+     * Books available money of an account to outside.
+     *
+     * @param asset     its symbol
+     * @param accountId that pays
+     * @param amount    positive
+     * @param reference makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @return false where this reference was booked before
+     * @throws E where the outcome is not known
+     */
+    public boolean withdraw(String asset, int accountId, BigDecimal amount, long reference) throws E {
+        return move(
+                "withdrawal",
+                ofAsset("WithdrawalRequest", asset).set(ACCOUNT, accountId),
+                asset(asset),
+                amount,
+                reference);
+    }
+
+    /**
+     * Moves available money between two accounts of one participant, which may also ask for it with the role {@code trade}.
+     *
+     * @param asset         its symbol
+     * @param fromAccountId that pays
+     * @param toAccountId   that receives
+     * @param amount        positive
+     * @param reference     makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @return false where this reference was booked before
+     * @throws E where the outcome is not known
+     */
+    public boolean transfer(String asset, int fromAccountId, int toAccountId, BigDecimal amount, long reference)
+            throws E {
+        OperatorCommand command =
+                ofAsset("TransferRequest", asset).set(ACCOUNT, fromAccountId).set("toAccountId", toAccountId);
+        return move("transfer", command, asset(asset), amount, reference);
+    }
+
+    /**
+     * Books money from outside into a pool.
+     *
+     * @param symbol    of a derivative for its pool, or of an asset for the common pool
+     * @param amount    positive
+     * @param reference makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @return false where this reference was booked before
+     * @throws E where the outcome is not known
+     */
+    public boolean insure(String symbol, BigDecimal amount, long reference) throws E {
+        return moveOwn("insurance", OperatorCommand.of("InsuranceRequest"), symbol, amount, reference);
+    }
+
+    /**
+     * Books fees or pool money to outside.
+     *
+     * @param source    the fees or a pool
+     * @param symbol    of an asset for its fees or its common pool, or of a derivative for its pool
+     * @param amount    positive
+     * @param reference makes it safe to repeat for 24 hours; or {@link #NO_REFERENCE}
+     * @return false where this reference was booked before
+     * @throws E where the outcome is not known
+     */
+    public boolean payout(PayoutSource source, String symbol, BigDecimal amount, long reference) throws E {
+        return moveOwn(
+                "payout", OperatorCommand.of("PayoutRequest").set("source", source.value()), symbol, amount, reference);
+    }
+
+    /**
+     * Sets a mark, which starts a run.
+     *
+     * @param derivative its symbol
+     * @param price      null lets the exchange compute it from the book and the last trade
+     * @throws E where the outcome is not known
+     */
+    public void mark(String derivative, BigDecimal price) throws E {
+        price("mark", "MarkRequest", derivative, price);
+    }
+
+    /**
+     * Sets an index price.
+     *
+     * @param perpetual its symbol
+     * @param price     on the tick
+     * @throws E where the outcome is not known
+     */
+    public void index(String perpetual, BigDecimal price) throws E {
+        price("index", "IndexRequest", perpetual, price);
+    }
+
+    /**
+     * Lets longs and shorts pay each other.
+     *
+     * @param perpetual its symbol
+     * @param rate      the share of their value that longs pay, such as 0.0001; null for the mean of mark less index
+     * @throws E where the outcome is not known
+     */
+    public void funding(String perpetual, BigDecimal rate) throws E {
+        long digits = rate == null ? OperatorCommand.ABSENT : Steps.of("a rate", rate, FieldKind.RATE_DECIMALS, 1);
+        ask(
+                "the funding of " + perpetual,
+                OperatorCommand.of("FundingRequest")
+                        .set(INSTRUMENT, instrument(perpetual).id())
+                        .set("rate", digits),
+                null);
+    }
+
+    /**
+     * Settles a derivative for the last time, and closes it for ever.
+     *
+     * @param derivative its symbol
+     * @param price      on the tick
+     * @throws E where the outcome is not known
+     */
+    public void finalPrice(String derivative, BigDecimal price) throws E {
+        price("final price", "FinalPriceRequest", derivative, price);
+    }
+
+    /**
+     * Sets a participant's own fee rates. Each applies where it is below the instrument's.
+     *
+     * @param participantId number of the participant
+     * @param makerFeePpm   negative for a rebate; {@link ClearingTerms#ABSENT} for the instrument's
+     * @param takerFeePpm   0 to 1,000,000; likewise
+     * @throws E where the outcome is not known
+     */
+    public void feeRates(int participantId, int makerFeePpm, int takerFeePpm) throws E {
+        OperatorCommand command = OperatorCommand.of("FeeRatesRequest")
+                .set("participantId", participantId)
+                .set("makerFeePpm", makerFeePpm == ClearingTerms.ABSENT ? OperatorCommand.ABSENT : makerFeePpm)
+                .set("takerFeePpm", takerFeePpm == ClearingTerms.ABSENT ? OperatorCommand.ABSENT : takerFeePpm);
+        ask("the fee rates of participant " + participantId, command, null);
+    }
+
+    private void price(String what, String message, String symbol, BigDecimal price) throws E {
+        ClearedInstrument instrument = instrument(symbol);
+        long units = price == null
+                ? OperatorCommand.ABSENT
+                : instrument.ticks(price) * instrument.contract().units().tickSize();
+        ask(
+                "the " + what + " of " + symbol,
+                OperatorCommand.of(message).set(INSTRUMENT, instrument.id()).set("price", units),
+                null);
+    }
+
+    private OperatorCommand ofAsset(String message, String symbol) throws E {
+        return OperatorCommand.of(message).set("assetId", asset(symbol).id());
+    }
+
+    /** Moves the exchange's money, which belongs to an asset or to a derivative. */
+    private boolean moveOwn(String what, OperatorCommand command, String symbol, BigDecimal amount, long reference)
+            throws E {
+        ClearedInstrument instrument = definitionsWith(symbol).instrument(symbol);
+        Asset asset = instrument == null ? asset(symbol) : instrument.quote();
+        return move(
+                what,
+                command.set(INSTRUMENT, instrument == null ? asset.id() : instrument.id()),
+                asset,
+                amount,
+                reference);
+    }
+
+    private boolean move(String what, OperatorCommand command, Asset asset, BigDecimal amount, long reference)
+            throws E {
+        command.set("amount", asset.units(amount)).set("reference", reference);
+        return ask("the " + what + " of " + asset.text(amount), command, asset);
+    }
+
+    private boolean ask(String what, OperatorCommand command, Asset asset) throws E {
+        RequestOutcome outcome = client.request(() -> client.session().command(command));
+        if (outcome.reason() == RejectReason.DUPLICATE_REQUEST) {
+            return false;
+        }
+        if (outcome.status() == RequestOutcome.Status.REFUSED) {
+            throw new MoneyRefusedException(what, outcome, asset);
+        }
+        if (outcome.status() != RequestOutcome.Status.APPLIED) {
+            throw client.failure("no answer to " + what + " (" + outcome.status() + ")");
+        }
+        return true;
+    }
+
+    private Asset asset(String symbol) throws E {
+        return known(definitionsWith(symbol).asset(symbol), "asset", symbol);
+    }
+
+    private ClearedInstrument instrument(String symbol) throws E {
+        return known(definitionsWith(symbol).instrument(symbol), "cleared instrument", symbol);
+    }
+
+    private <T> T known(T found, String kind, String symbol) {
+        if (found == null) {
+            throw new IllegalArgumentException("there is no " + kind + " '" + symbol + "'"
+                    + (definitions.isSupported()
+                            ? ""
+                            : ": the exchange's rules are too old; run 'tally cluster upgrade'"));
+        }
+        return found;
+    }
+
+    /** Definitions never change, so they are read again only for a new symbol. */
+    private ListedLedger definitionsWith(String symbol) throws E {
+        if (definitions == null || definitions.asset(symbol) == null && definitions.instrument(symbol) == null) {
+            definitions = LedgerListing.ofDefinitions(client.session()).read(client);
+        }
+        return definitions;
+    }
+}

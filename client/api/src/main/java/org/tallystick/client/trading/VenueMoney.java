@@ -1,0 +1,156 @@
+package org.tallystick.client.trading;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RequestClient;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.clearing.LedgerListing;
+import org.tallystick.client.clearing.ListedLedger;
+import org.tallystick.client.clearing.Statement;
+import org.tallystick.client.clearing.StatementEntry;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.RejectReason;
+
+/** The questions about money at one venue. Its requests wait behind the trader's held ones, so they see what those have done. */
+final class VenueMoney {
+    private final VenueSession venue;
+    private final ExchangeSession session;
+    private final ExchangeEndpoint endpoint;
+    private final RequestClient requests;
+    private final List<StatementReading> statements = new ArrayList<>();
+
+    VenueMoney(VenueSession venue, ExchangeSession session, ExchangeEndpoint endpoint) {
+        this.venue = venue;
+        this.session = session;
+        this.endpoint = endpoint;
+        requests = new RequestClient(session, venue.config.timeout, System::nanoTime);
+    }
+
+    int openRequests() {
+        return requests.openRequests();
+    }
+
+    int poll() {
+        int work = requests.openRequests() == 0 ? 0 : requests.work();
+        for (int i = statements.size() - 1; i >= 0; i--) {
+            StatementReading statement = statements.get(i);
+            work += statement.poll();
+            if (statement.result.isDone()) {
+                statements.remove(i).reader.close();
+            }
+        }
+        return work;
+    }
+
+    CompletableFuture<ListedLedger> read(Function<ExchangeSession, LedgerListing> lists) {
+        CompletableFuture<ListedLedger> result = venue.trader.newFuture();
+        if (!venue.hasClearing()) {
+            result.completeExceptionally(new TradingException(
+                    "money needs version 3 of the rules: run 'tally cluster upgrade', then call refresh().join()",
+                    RejectReason.UNSUPPORTED_RULES));
+            return result;
+        }
+        lists.apply(session).submit(this::submit).whenComplete((ledger, cause) -> {
+            if (cause == null) {
+                result.complete(ledger);
+            } else {
+                result.completeExceptionally(
+                        venue.failure() == null ? new TradingException(cause.getMessage()) : venue.failure());
+            }
+        });
+        return result;
+    }
+
+    CompletableFuture<RequestOutcome> send(OperatorCommand command) {
+        return submit(() -> session.command(command));
+    }
+
+    private CompletableFuture<RequestOutcome> submit(LongSupplier writer) {
+        if (venue.failure() != null) {
+            return CompletableFuture.failedFuture(venue.failure());
+        }
+        return requests.submit(
+                () -> venue.maySend() && !venue.queue.isHolding() ? writer.getAsLong() : RequestClient.HELD);
+    }
+
+    CompletableFuture<Long> statement(int accountId, long fromSeq, Consumer<StatementEntry> entries) {
+        CompletableFuture<Long> result = venue.trader.newFuture();
+        read(LedgerListing::ofDefinitions)
+                .thenAccept(ledger -> {
+                    if (fromSeq > ledger.eventSeq()) {
+                        result.complete(fromSeq);
+                    } else {
+                        statements.add(new StatementReading(
+                                new Statement(accountId, ledger.assets(), entries),
+                                fromSeq,
+                                ledger.eventSeq(),
+                                result));
+                    }
+                })
+                .exceptionally(cause -> {
+                    result.completeExceptionally(cause);
+                    return null;
+                });
+        return result;
+    }
+
+    /** Fails all that is open. */
+    void close() {
+        requests.abandon();
+        while (!statements.isEmpty()) {
+            StatementReading statement = statements.remove(statements.size() - 1);
+            statement.reader.close();
+            statement.result.completeExceptionally(venue.failure());
+        }
+    }
+
+    /** A reader of its own, up to an event. */
+    private final class StatementReading implements EventHandler {
+        private final Statement statement;
+        private final long lastSeq;
+        private final CompletableFuture<Long> result;
+        private final EventStreamReader reader;
+
+        StatementReading(Statement statement, long fromSeq, long lastSeq, CompletableFuture<Long> result) {
+            this.statement = statement;
+            this.lastSeq = lastSeq;
+            this.result = result;
+            reader = new EventStreamReader(endpoint.eventStreamConfig().fromSeq(fromSeq), this);
+        }
+
+        @SuppressWarnings("PMD.AvoidCatchingGenericException") // What the user's consumer throws belongs to the future.
+        int poll() {
+            try {
+                return reader.poll();
+            } catch (RuntimeException e) {
+                result.completeExceptionally(e);
+                return 0;
+            }
+        }
+
+        @Override
+        public void onBegin(FrameHeaderDecoder header) {
+            statement.onBegin(header);
+        }
+
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+            if (!result.isDone()) {
+                statement.onEvent(seq, topic, templateId, buffer, offset, length);
+            }
+            if (seq == lastSeq) {
+                result.complete(lastSeq + 1);
+            }
+        }
+    }
+}

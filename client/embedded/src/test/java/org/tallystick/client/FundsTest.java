@@ -1,0 +1,231 @@
+package org.tallystick.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.client.clearing.Balance;
+import org.tallystick.client.clearing.MoneyRefusedException;
+import org.tallystick.client.clearing.OrderCost;
+import org.tallystick.client.clearing.Position;
+import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.trading.Dialog;
+import org.tallystick.client.trading.Funds;
+import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TradingException;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.PayoutSource;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.node.Durability;
+
+/** Money as a trader and an operator use it, with the two examples of docs/clearing.md. Each test has assets of its own. */
+class FundsTest {
+    private static final long ONCE = Treasury.NO_REFERENCE;
+
+    private static EmbeddedExchange exchange;
+
+    private MarketSetup market;
+    private Treasury<TradingException> treasury;
+
+    @BeforeAll
+    static void launch() {
+        exchange = EmbeddedExchange.launch(
+                EmbeddedConfig.defaults().durability(Durability.MEMORY).threading(EmbeddedConfig.Threading.CALLER));
+    }
+
+    @AfterAll
+    static void stop() {
+        exchange.close();
+    }
+
+    @BeforeEach
+    void connect() {
+        market = MarketSetup.on(exchange);
+        treasury = market.treasury();
+    }
+
+    @AfterEach
+    void disconnect() {
+        market.close();
+    }
+
+    private Trader funded(String name, String asset, String amount) {
+        Trader trader = market.trader(name);
+        treasury.deposit(asset, trader.funds().accountId(), new BigDecimal(amount), ONCE);
+        return trader;
+    }
+
+    @Test
+    void shouldShowCostFeeBalanceAndStatementOfASpotTrade() {
+        String usd = "USD";
+        String spot = "ABC/USD";
+        market.instrument(
+                spot,
+                ClearingTerms.spot(
+                        market.asset("ABC", 0).id(), market.asset(usd, 2).id(), 1_000, 2_500));
+        Trader ann = funded("ANN", usd, "1000");
+        Trader bob = funded("BOB", "ABC", "4");
+        bob.place(bob.order(spot).sell(4).limit(10_00)).join();
+
+        OrderCost cost = ann.funds().cost(spot, Side.BUY, 10, 10_01).join();
+        assertEquals("100.10 0.26 100.40 899.60", text(cost.value(), cost.takerFee(), cost.needed(), cost.available()));
+
+        long id = ann.order(spot).buy(10).limit(10_01).send();
+        Balance balance = ann.funds().balances().join().get(1);
+        assertEquals("959.90 60.24 899.66", text(balance.balance(), balance.hold(), balance.available()));
+        assertEquals("10 10", text(ann.dialog(id).lastFee(), ann.dialog(id).fees()));
+        assertEquals(new BigDecimal("39.96"), bob.funds().available(usd).join());
+
+        TradingException refused = assertThrows(
+                TradingException.class,
+                () -> ann.await(ann.place(ann.order(spot).buy(100).limit(9_00))));
+        assertTrue(refused.getMessage().contains("the account lacks 3.34 USD"), refused::getMessage);
+
+        List<String> entries = new ArrayList<>();
+        long next = ann.funds()
+                .statement(
+                        1, entry -> entries.add(text(entry.kind(), entry.asset().text(entry.amount()))))
+                .join();
+        assertEquals(
+                List.of(
+                        "DEPOSIT 1000.00 USD",
+                        "HOLD -100.40 USD",
+                        "RELEASE 40.16 USD",
+                        "TRADE 4 ABC",
+                        "TRADE -40.00 USD",
+                        "FEE -0.10 USD"),
+                entries);
+        entries.clear();
+        ann.cancel(id);
+        ann.funds()
+                .statement(next, entry -> entries.add(text(entry.kind(), entry.cash())))
+                .join();
+        assertEquals(List.of("RELEASE 959.90"), entries);
+    }
+
+    @Test
+    void shouldShowAPositionAndCloseIt() {
+        String eur = "EUR";
+        String future = "FUT";
+        market.instrument(
+                future,
+                0,
+                1,
+                0,
+                1,
+                ClearingTerms.derivative(
+                        ClearingKind.FUTURE,
+                        market.asset(eur, 0).id(),
+                        0,
+                        0,
+                        List.of(new ClearingTerms.Tier(0, 100_000, 50_000))));
+        treasury.mark(future, new BigDecimal("100"));
+        Trader cy = funded("CY", eur, "100");
+        Trader di = funded("DI", eur, "1000");
+        di.place(di.order(future).sell(10).limit(100)).join();
+        cy.execute(cy.order(future).buy(10).market()).join();
+
+        Position position = cy.funds().positions().join().get(0);
+        assertEquals(
+                "10 100 50 94",
+                text(position.quantity(), position.initial(), position.maintenance(), position.liquidationPrice()));
+
+        di.place(di.order(future).buy(15).limit(100)).join();
+        Dialog cut = cy.execute(cy.order(future).sell(3).market().reduceOnly()).join();
+        assertEquals("3 7", text(cut.filled(), cy.funds().close(future).join().filled()));
+        assertEquals(List.of(), cy.funds().positions().join());
+        assertEquals(
+                RejectReason.NOT_REDUCING,
+                assertThrows(TradingException.class, () -> cy.await(cy.funds().close(future)))
+                        .reason());
+    }
+
+    @Test
+    void shouldBookAReferenceOnceAndSayWhatWouldHavePassed() {
+        String chf = "CHF";
+        market.asset(chf, 2);
+        Trader eve = market.participant("EVE", "main", "hedge").trader("EVE");
+        Funds main = eve.funds();
+        Funds hedge = eve.funds("hedge");
+
+        assertTrue(treasury.deposit(chf, main.accountId(), BigDecimal.TEN, 7));
+        assertFalse(treasury.deposit(chf, main.accountId(), BigDecimal.TEN, 7));
+        assertEquals(
+                RejectReason.REQUEST_KEY_REUSED,
+                assertThrows(
+                                MoneyRefusedException.class,
+                                () -> treasury.deposit(chf, main.accountId(), BigDecimal.ONE, 7))
+                        .reason());
+        assertTrue(main.transfer(chf, hedge, BigDecimal.ONE, 7).join());
+        assertFalse(main.transfer(chf, hedge, BigDecimal.ONE, 7).join());
+        assertEquals(
+                "9.00 1.00",
+                text(main.available(chf).join(), hedge.available(chf).join()));
+
+        MoneyRefusedException refused = assertThrows(
+                MoneyRefusedException.class, () -> treasury.withdraw(chf, main.accountId(), BigDecimal.TEN, ONCE));
+        assertEquals(
+                "the exchange refused the withdrawal of 10 CHF (INSUFFICIENT_FUNDS): the amount may be at most 9.00 CHF",
+                refused.getMessage());
+        assertTrue(treasury.withdraw(chf, main.accountId(), refused.most(), ONCE));
+        assertEquals(
+                RejectReason.INSUFFICIENT_FUNDS,
+                assertThrows(TradingException.class, () -> eve.await(main.transfer(chf, hedge, BigDecimal.ONE, ONCE)))
+                        .reason());
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> treasury.deposit(chf, main.accountId(), new BigDecimal("0.001"), ONCE));
+        assertThrows(IllegalArgumentException.class, () -> eve.await(main.available("XXX")));
+
+        treasury.insure(chf, BigDecimal.TEN, ONCE);
+        treasury.payout(PayoutSource.POOL, chf, BigDecimal.ONE, ONCE);
+        assertEquals(
+                List.of("CASH 1.00", "COMMON_POOL 9.00"),
+                treasury.ledger().balances().stream()
+                        .filter(each -> chf.equals(each.asset().symbol()))
+                        .map(each -> text(each.kind(), each.balance()))
+                        .toList());
+        assertEquals(1, eve.funds("hedge").ledger().join().balances().size());
+    }
+
+    @Test
+    void shouldGiveNoInstrumentTheIdOfAnAsset() {
+        try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
+                exchange.connect("OPERATOR", new ConnectionListener() {}),
+                exchange.idleStrategy()::idle,
+                Duration.ofSeconds(30),
+                IllegalStateException::new)) {
+            ExchangeSession session = client.attach(SessionConfig.of("OPERATOR", "assets"), new SessionListener() {});
+            int free = treasury.ledger().instruments().size() + 1;
+            assertEquals(
+                    RejectReason.NONE,
+                    client.request(() -> session.defineAsset(free, "LOW", 0)).reason());
+
+            market.instrument(
+                    "NEXT", ClearingTerms.spot(free, market.asset("GBP", 2).id(), 0, 0));
+
+            assertEquals(free + 1, treasury.ledger().instrument("NEXT").id());
+        }
+    }
+
+    private static String text(Object... figures) {
+        return Stream.of(figures).map(String::valueOf).collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,234 @@
+package org.tallystick.client;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.LedgerListener;
+import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.clearing.ListedLedger;
+import org.tallystick.client.clearing.MoneyRefusedException;
+import org.tallystick.client.clearing.Position;
+import org.tallystick.client.clearing.Statement;
+import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.market.AccountPosition;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.client.trading.TradingException;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.schema.Name;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.RejectReason;
+
+/** What the events say of money, against what the engine lists and reports. */
+class LedgerReplicaTest {
+    private static final int SEEDS = Integer.getInteger("tallystick.seeds", 3);
+    private static final int STEPS = 1200;
+    private static final int STEPS_A_CHECK = 10;
+    private static final String WIDE = ClearedVenue.symbol(ClearedVenue.WIDE);
+
+    private final Set<String> seen = new HashSet<>();
+
+    /** Knows only what it was told to read again, and the statement of one account. */
+    private static final class Watcher implements LedgerListener {
+        private final LedgerReplica ledger;
+        private final Map<Integer, List<Object>> rows = new HashMap<>();
+        private final Map<Asset, BigDecimal> cash = new HashMap<>();
+
+        Watcher(MarketFeed feed) {
+            ledger = feed.ledger();
+            ledger.subscribe(this);
+            feed.tap(new Statement(
+                    1,
+                    ledger.assets(),
+                    entry -> assertEquals(entry.cash(), cash.merge(entry.asset(), entry.amount(), BigDecimal::add))));
+        }
+
+        @Override
+        public void onAccount(int accountId) {
+            rows.put(accountId, rows(ledger, accountId));
+        }
+
+        private static List<Object> rows(LedgerView view, int accountId) {
+            return List.of(view.balances(accountId), view.positions(accountId));
+        }
+
+        void assertKnows(ListedLedger listed, String when) {
+            for (int id = Contract.HOUSE; id <= ClearedVenue.ACCOUNTS; id++) {
+                assertEquals(rows(listed, id), rows.getOrDefault(id, List.of(List.of(), List.of())), when);
+            }
+            listed.balances(1).forEach(each -> assertEquals(each.cash(), cash.get(each.asset()), when));
+        }
+    }
+
+    @Test
+    void shouldEqualTheListsAndTheReportsThroughRandomTrading() {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            trade(seed);
+        }
+        assertEquals(
+                Set.of(),
+                Stream.of("ClosedOut", "MarginCalled", "TradeBusted", "LossUnpaid", "house trade")
+                        .filter(kind -> !seen.contains(kind))
+                        .collect(Collectors.toSet()),
+                "what never happened");
+    }
+
+    private void trade(int seed) {
+        Random random = new Random(seed);
+        try (ClearedVenue venue = new ClearedVenue(random)) {
+            Watcher watcher = new Watcher(venue.feed);
+            venue.feed.tap((seq, topic, templateId, buffer, offset, length) ->
+                    seen.add(WireSchema.events().message(templateId).name()));
+            RandomClearing trading = new RandomClearing(random, venue);
+            for (int step = 0; step < STEPS / 2; step++) {
+                step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);
+            }
+            MarketFeed resumed = MarketFeed.restore(venue.feed.save());
+            venue.assertListsEqual(resumed.ledger(), "restored, seed " + seed);
+            venue.feed.tap(resumed.input());
+            for (int step = STEPS / 2; step < STEPS; step++) {
+                step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);
+            }
+            venue.treasury.finalPrice(ClearedVenue.symbol(ClearedVenue.FUTURE), BigDecimal.TEN);
+
+            watcher.assertKnows(
+                    venue.assertListsEqual(resumed.ledger(), "expired, seed " + seed), "expired, seed " + seed);
+            assertQuantitiesAgree(venue.feed);
+            assertEquals(
+                    venue.feed.market().marketHash(),
+                    venue.client
+                            .request(venue.session::hash)
+                            .first(HashReportDecoder::new)
+                            .marketHash());
+            assertArrayEquals(venue.feed.save(), resumed.save(), "seed " + seed);
+            assertIterableEquals(venue.reports, venue.copies, "seed " + seed);
+            assertEquals(0, venue.feed.dropCopy().lastReportSeq(Name.NO_PARTICIPANT), "the house has no reports");
+        }
+    }
+
+    private void step(ClearedVenue venue, RandomClearing trading, Watcher watcher, String when, boolean isChecked) {
+        assertDoesNotThrow(trading::step, when);
+        if (isChecked) {
+            watcher.assertKnows(venue.assertListsEqual(venue.feed.ledger(), when), when);
+            assertQuantitiesAgree(venue.feed);
+        }
+        if (venue.feed.positions().of(Contract.HOUSE).stream()
+                .anyMatch(each -> each.netQty() == 0 && each.cash().signum() != 0)) {
+            seen.add("house trade");
+        }
+    }
+
+    private static void assertQuantitiesAgree(MarketFeed feed) {
+        for (AccountPosition each : feed.positions().all()) {
+            if (each.book().instrumentId() != ClearedVenue.SPOT) {
+                Position cleared =
+                        feed.ledger().position(each.accountId(), each.book().instrumentId());
+                assertEquals(cleared == null ? BigDecimal.ZERO : cleared.quantity(), each.quantity());
+            }
+        }
+    }
+
+    @Test
+    void shouldKeepNumbersBeyond63BitsExact() {
+        try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+            venue.treasury.mark(WIDE, BigDecimal.TEN);
+            for (int accountId = 1; accountId <= 2; accountId++) {
+                venue.treasury.deposit(ClearedVenue.POINTS, accountId, new BigDecimal("1e16"), Treasury.NO_REFERENCE);
+            }
+            for (int i = 0; i < 3; i++) {
+                venue.apply(() -> venue.session
+                        .order(ClearedVenue.WIDE)
+                        .account(1)
+                        .buy(Long.MAX_VALUE)
+                        .limit(10_00)
+                        .send());
+                venue.apply(() -> venue.session
+                        .order(ClearedVenue.WIDE)
+                        .account(2)
+                        .sell(Long.MAX_VALUE)
+                        .market()
+                        .send());
+            }
+            BigDecimal whole = BigDecimal.valueOf(Long.MAX_VALUE).multiply(BigDecimal.valueOf(3));
+            Position position = venue.assertListsEqual(
+                            MarketFeed.restore(venue.feed.save()).ledger(), "open")
+                    .position(1, ClearedVenue.WIDE);
+            assertEquals(whole, position.quantity());
+            assertEquals(whole.multiply(new BigDecimal("10.00")), position.cost());
+
+            venue.treasury.mark(WIDE, new BigDecimal("9.00"));
+
+            ListedLedger after = venue.assertListsEqual(venue.feed.ledger(), "closed out");
+            assertEquals(
+                    whole, after.position(Contract.HOUSE, ClearedVenue.WIDE).quantity());
+            assertEquals(
+                    whole,
+                    after.position(2, ClearedVenue.WIDE)
+                            .unrealised()
+                            .stripTrailingZeros()
+                            .setScale(0));
+            assertQuantitiesAgree(venue.feed);
+        }
+    }
+
+    @Test
+    void shouldSayThatItIsIncompleteWhereItHasMissedTheDefinitions() {
+        try (ClearedVenue venue = new ClearedVenue(new Random(1))) {
+            LedgerReplica late = new LedgerReplica();
+            venue.feed.tap(late);
+
+            venue.treasury.deposit(ClearedVenue.USD, 1, BigDecimal.TEN, Treasury.NO_REFERENCE);
+
+            assertFalse(late.isComplete());
+            assertEquals(List.of(), late.balances());
+        }
+    }
+
+    @Test
+    void shouldListNothingAndAskForAnUpgradeUnderOlderRules() {
+        LossyVenue venue = new LossyVenue(new Random(1), 65_536, 2);
+        try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
+                venue.open("operator", new ConnectionListener() {}),
+                venue::idle,
+                Duration.ofSeconds(30),
+                IllegalStateException::new)) {
+            client.attach(SessionConfig.of("operator", "desk"), new SessionListener() {});
+            Treasury<IllegalStateException> treasury = new Treasury<>(client);
+
+            assertFalse(treasury.ledger().isSupported());
+            assertEquals(
+                    RejectReason.UNSUPPORTED_RULES,
+                    assertThrows(MoneyRefusedException.class, () -> treasury.defineAsset("USD", 2))
+                            .reason());
+        }
+        try (Trader trader = Trader.connect(venue, TraderConfig.of("operator", "trader"))) {
+            assertEquals(
+                    RejectReason.UNSUPPORTED_RULES,
+                    assertThrows(
+                                    TradingException.class,
+                                    () -> trader.await(trader.funds().balances()))
+                            .reason());
+            assertTrue(trader.isReady());
+        }
+    }
+}

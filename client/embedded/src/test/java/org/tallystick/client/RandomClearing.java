@@ -1,0 +1,181 @@
+package org.tallystick.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Random;
+import org.tallystick.client.clearing.OrderCost;
+import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.client.market.ReplicaLevel;
+import org.tallystick.client.market.ReplicaOrder;
+import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.PegType;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+
+/** Random orders of all types, marks, funding, busts and payments on a {@link ClearedVenue}. */
+final class RandomClearing {
+    private static final int[] TICKS = {0, 0, 1, 1, 5};
+    private static final int[] LOTS = {0, 0, 1, 1, 10};
+
+    private final Random random;
+    private final ClearedVenue venue;
+    private final ExchangeSession session;
+    private final long[] middle = {0, 0, 1000, 1000, 200};
+
+    // Of the step at hand.
+    private int instrument;
+    private int account;
+
+    RandomClearing(Random random, ClearedVenue venue) {
+        this.random = random;
+        this.venue = venue;
+        session = venue.session;
+        for (instrument = ClearedVenue.FUTURE; instrument <= ClearedVenue.PERPETUAL; instrument++) {
+            mark();
+        }
+        for (account = 1; account <= ClearedVenue.ACCOUNTS; account++) {
+            deposit();
+        }
+    }
+
+    void step() {
+        instrument = ClearedVenue.SPOT + random.nextInt(3);
+        account = 1 + random.nextInt(ClearedVenue.ACCOUNTS);
+        switch (random.nextInt(20)) {
+            case 0, 1 -> move();
+            case 2 -> deposit();
+            case 3 -> operate();
+            case 4, 5, 6 -> change();
+            case 7, 8, 9, 10, 11 -> venue.client.request(withTerms(order())::send);
+            default -> sendAsForetold();
+        }
+    }
+
+    private void move() {
+        middle[instrument] = Math.max(100, middle[instrument] * (92 + random.nextInt(17)) / 100);
+        if (instrument != ClearedVenue.SPOT) {
+            mark();
+        }
+    }
+
+    private void mark() {
+        venue.treasury.mark(
+                ClearedVenue.symbol(instrument), BigDecimal.valueOf(middle[instrument] * TICKS[instrument], 2));
+    }
+
+    private void deposit() {
+        venue.treasury.deposit(
+                ClearedVenue.USD, account, BigDecimal.valueOf(1 + random.nextInt(150_00), 2), Treasury.NO_REFERENCE);
+        venue.treasury.deposit(
+                ClearedVenue.COIN, account, BigDecimal.valueOf(1 + random.nextInt(9_000), 3), Treasury.NO_REFERENCE);
+    }
+
+    private void operate() {
+        String perpetual = ClearedVenue.symbol(ClearedVenue.PERPETUAL);
+        switch (random.nextInt(8)) {
+            case 0 -> venue.treasury.funding(perpetual, BigDecimal.valueOf(random.nextInt(41) - 20, 3));
+            case 1 -> {
+                venue.treasury.index(perpetual, BigDecimal.valueOf(5 * middle[ClearedVenue.PERPETUAL] + 10, 2));
+                venue.treasury.funding(perpetual, null);
+            }
+            case 2 ->
+                venue.treasury.insure(
+                        random.nextBoolean() ? perpetual : ClearedVenue.USD, BigDecimal.ONE, Treasury.NO_REFERENCE);
+            case 3 -> venue.treasury.feeRates(1, random.nextInt(2_000) - 500, random.nextInt(3_000));
+            default -> {
+                long trades = venue.feed.market().books().stream()
+                        .mapToLong(ReplicaBook::trades)
+                        .sum();
+                for (int id = ClearedVenue.SPOT; id <= ClearedVenue.PERPETUAL; id++) {
+                    OperatorCommand bust = OperatorCommand.of("TradeBustRequest")
+                            .set("instrumentId", id)
+                            .set("tradeId", 1 + trades);
+                    venue.client.request(() -> session.command(bust));
+                }
+            }
+        }
+    }
+
+    private void change() {
+        ReplicaBook book = venue.feed.market().book(instrument);
+        ReplicaLevel level = random.nextBoolean() ? book.bestBid() : book.bestAsk();
+        List<ReplicaOrder> waiting = book.waitingOrders();
+        ReplicaOrder order = level == null || random.nextInt(3) == 0
+                ? waiting.stream().findFirst().orElse(null)
+                : level.first();
+        if (order != null) {
+            ChangeBuilder change =
+                    session.change(instrument).account(order.accountId()).orderId(order.orderId());
+            venue.client.request(
+                    switch (random.nextInt(3)) {
+                        case 0 -> change::cancel;
+                        case 1 -> () -> change.reduce(LOTS[instrument]);
+                        default -> change.limit(price())::replace;
+                    });
+        }
+    }
+
+    private OrderBuilder order() {
+        OrderBuilder order = session.order(instrument).account(account);
+        return random.nextBoolean() ? order.buy(quantity()) : order.sell(quantity());
+    }
+
+    private OrderBuilder withTerms(OrderBuilder order) {
+        return switch (random.nextInt(9)) {
+            case 0, 1 -> order.market();
+            case 2 -> order.market().reduceOnly();
+            case 3 -> order.stop(price()).reduceOnly();
+            case 4 -> order.stop(price()).limit(price());
+            case 5 -> order.limit(price()).display(LOTS[instrument]);
+            case 6 -> order.pegged(PegType.MID).limit(price());
+            case 7 -> order.limit(price()).or().limit(price()).oneReducesOther();
+            default -> order.limit(price()).takeProfit(price());
+        };
+    }
+
+    /** A limit order, whose answer must be what its cost says. */
+    private void sendAsForetold() {
+        Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
+        long quantity = quantity();
+        long price = price();
+        boolean isReduceOnly = random.nextInt(8) == 0;
+        OrderCost cost = OrderCost.of(
+                venue.feed.ledger(),
+                account,
+                instrument,
+                side,
+                BigDecimal.valueOf(quantity),
+                BigDecimal.valueOf(price, 2),
+                isReduceOnly);
+        OrderBuilder order = session.order(instrument).account(account).limit(price);
+        if (isReduceOnly) {
+            order.immediateOrCancel().reduceOnly();
+        }
+        RequestOutcome outcome =
+                venue.client.request((side == Side.BUY ? order.buy(quantity) : order.sell(quantity))::send);
+
+        assertEquals(cost.reason(), outcome.reason(), cost::toString);
+        if (cost.passes()) {
+            assertEquals(
+                    cost.quantity().longValueExact(),
+                    outcome.first(ExecutionReportDecoder::new).orderQty());
+        } else if (cost.reason() == RejectReason.INSUFFICIENT_FUNDS) {
+            assertEquals(cost.shortfall(), cost.asset().amount(outcome.refusal().shortfall()));
+            assertEquals(cost.asset().id(), outcome.refusal().assetId());
+        }
+    }
+
+    private long quantity() {
+        return (1L + random.nextInt(instrument == ClearedVenue.SPOT ? 8 : 60)) * LOTS[instrument];
+    }
+
+    private long price() {
+        return middle[instrument] * (970 + random.nextInt(61)) / 1000 * TICKS[instrument];
+    }
+}
