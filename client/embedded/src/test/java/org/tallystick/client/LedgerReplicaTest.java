@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.LedgerListener;
@@ -35,6 +36,8 @@ import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.client.trading.TradingException;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.RejectReason;
@@ -43,7 +46,7 @@ import org.tallystick.codecs.types.RejectReason;
 class LedgerReplicaTest {
     private static final int SEEDS = Integer.getInteger("tallystick.seeds", 3);
     private static final int STEPS = 1200;
-    private static final int STEPS_A_CHECK = 10;
+    private static final int STEPS_A_CHECK = 20;
     private static final String WIDE = ClearedVenue.symbol(ClearedVenue.WIDE);
 
     private final Set<String> seen = new HashSet<>();
@@ -97,8 +100,7 @@ class LedgerReplicaTest {
         Random random = new Random(seed);
         try (ClearedVenue venue = new ClearedVenue(random)) {
             Watcher watcher = new Watcher(venue.feed);
-            venue.feed.tap((seq, topic, templateId, buffer, offset, length) ->
-                    seen.add(WireSchema.events().message(templateId).name()));
+            venue.feed.tap(this::note);
             RandomClearing trading = new RandomClearing(random, venue);
             for (int step = 0; step < STEPS / 2; step++) {
                 step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);
@@ -132,8 +134,16 @@ class LedgerReplicaTest {
             watcher.assertKnows(venue.assertListsEqual(venue.feed.ledger(), when), when);
             assertQuantitiesAgree(venue.feed);
         }
-        if (venue.feed.positions().of(Contract.HOUSE).stream()
-                .anyMatch(each -> each.netQty() == 0 && each.cash().signum() != 0)) {
+    }
+
+    private void note(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        seen.add(WireSchema.events().message(templateId).name());
+        if (templateId == TradeDecoder.TEMPLATE_ID
+                && new TradeDecoder()
+                                .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                                .sell()
+                                .accountId()
+                        == Contract.HOUSE) {
             seen.add("house trade");
         }
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import org.tallystick.client.clearing.OrderCost;
 import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.market.ReplicaOrder;
@@ -14,6 +15,7 @@ import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
@@ -28,6 +30,8 @@ final class RandomClearing {
     private final ExchangeSession session;
     private final long[] middle = {0, 0, 1000, 1000, 200};
 
+    private final long[] lastTradeIds = {1, 1, 1, 1, 1};
+
     // Of the step at hand.
     private int instrument;
     private int account;
@@ -36,6 +40,12 @@ final class RandomClearing {
         this.random = random;
         this.venue = venue;
         session = venue.session;
+        venue.feed.subscribe(new MarketListener() {
+            @Override
+            public void onTrade(ReplicaBook book, long tradeId, long price, long quantity, AggressorSide aggressor) {
+                lastTradeIds[book.instrumentId()] = tradeId;
+            }
+        });
         for (instrument = ClearedVenue.FUTURE; instrument <= ClearedVenue.PERPETUAL; instrument++) {
             mark();
         }
@@ -58,7 +68,9 @@ final class RandomClearing {
     }
 
     private void move() {
-        middle[instrument] = Math.max(100, middle[instrument] * (92 + random.nextInt(17)) / 100);
+        int percent = random.nextInt(10) == 0 ? 50 : 8;
+        middle[instrument] =
+                Math.max(100, Math.min(2000, middle[instrument] * (100 + random.nextInt(-percent, percent + 1)) / 100));
         if (instrument != ClearedVenue.SPOT) {
             mark();
         }
@@ -89,15 +101,10 @@ final class RandomClearing {
                         random.nextBoolean() ? perpetual : ClearedVenue.USD, BigDecimal.ONE, Treasury.NO_REFERENCE);
             case 3 -> venue.treasury.feeRates(1, random.nextInt(2_000) - 500, random.nextInt(3_000));
             default -> {
-                long trades = venue.feed.market().books().stream()
-                        .mapToLong(ReplicaBook::trades)
-                        .sum();
-                for (int id = ClearedVenue.SPOT; id <= ClearedVenue.PERPETUAL; id++) {
-                    OperatorCommand bust = OperatorCommand.of("TradeBustRequest")
-                            .set("instrumentId", id)
-                            .set("tradeId", 1 + trades);
-                    venue.client.request(() -> session.command(bust));
-                }
+                OperatorCommand bust = OperatorCommand.of("TradeBustRequest")
+                        .set("instrumentId", instrument)
+                        .set("tradeId", lastTradeIds[instrument]);
+                venue.client.request(() -> session.command(bust));
             }
         }
     }
