@@ -469,7 +469,8 @@ final class EventTextTest {
                         .sessionId(7)
                         .refTemplateId(refTemplateId)
                         .reason(RejectReason.BAD_VALUE)
-                        .badField(""));
+                        .badField("")
+                        .badFieldBound(CommandRejectedEncoder.badFieldBoundNullValue()));
     }
 
     @Test

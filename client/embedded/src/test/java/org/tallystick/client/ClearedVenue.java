@@ -35,7 +35,6 @@ final class ClearedVenue implements AutoCloseable {
     static final String COIN = "COIN";
     static final String POINTS = "POINTS";
 
-    /** So small that a list takes several pages. */
     private static final long RING_BYTES = 65_536;
 
     final MarketFeed feed;
@@ -49,7 +48,11 @@ final class ClearedVenue implements AutoCloseable {
     final List<String> copies = new ArrayList<>();
 
     ClearedVenue(Random random) {
-        LossyVenue venue = new LossyVenue(random, RING_BYTES, Rules.NEWEST.version());
+        this(random, RING_BYTES);
+    }
+
+    ClearedVenue(Random random, long ringBytes) {
+        LossyVenue venue = new LossyVenue(random, ringBytes, Rules.NEWEST.version());
         feed = venue.feed;
         feed.dropCopy().subscribeAll((participantId, report) -> copies.add(fields(report)));
         client = new BlockingClient<>(

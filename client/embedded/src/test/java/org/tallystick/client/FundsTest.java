@@ -20,6 +20,7 @@ import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.MoneyRefusedException;
 import org.tallystick.client.clearing.OrderCost;
 import org.tallystick.client.clearing.Position;
+import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.clearing.Treasury;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Funds;
@@ -118,6 +119,9 @@ class FundsTest {
                 .statement(next, entry -> entries.add(text(entry.kind(), entry.cash())))
                 .join();
         assertEquals(List.of("RELEASE 959.90"), entries);
+        assertThrows(
+                UnsupportedOperationException.class,
+                () -> ann.await(ann.funds().statement(1, List.<StatementEntry>of()::add)));
     }
 
     @Test

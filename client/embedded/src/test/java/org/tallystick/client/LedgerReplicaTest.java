@@ -36,10 +36,12 @@ import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.client.trading.TradingException;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.entry.HashReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /** What the events say of money, against what the engine lists and reports. */
@@ -100,7 +102,7 @@ class LedgerReplicaTest {
         Random random = new Random(seed);
         try (ClearedVenue venue = new ClearedVenue(random)) {
             Watcher watcher = new Watcher(venue.feed);
-            venue.feed.tap(this::note);
+            venue.feed.tap((seq, topic, templateId, buffer, offset, length) -> note(templateId, buffer, offset));
             RandomClearing trading = new RandomClearing(random, venue);
             for (int step = 0; step < STEPS / 2; step++) {
                 step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);
@@ -136,7 +138,7 @@ class LedgerReplicaTest {
         }
     }
 
-    private void note(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+    private void note(int templateId, DirectBuffer buffer, int offset) {
         seen.add(WireSchema.events().message(templateId).name());
         if (templateId == TradeDecoder.TEMPLATE_ID
                 && new TradeDecoder()
@@ -198,6 +200,26 @@ class LedgerReplicaTest {
                             .stripTrailingZeros()
                             .setScale(0));
             assertQuantitiesAgree(venue.feed);
+        }
+    }
+
+    @Test
+    void shouldReadAListOfSeveralPages() {
+        try (ClearedVenue venue = new ClearedVenue(new Random(1), 8_192)) {
+            List<String> assets = List.of(ClearedVenue.USD, ClearedVenue.COIN, ClearedVenue.POINTS);
+            for (int accountId = 1; accountId <= ClearedVenue.ACCOUNTS; accountId++) {
+                for (String asset : assets) {
+                    venue.treasury.deposit(asset, accountId, BigDecimal.valueOf(accountId), Treasury.NO_REFERENCE);
+                }
+            }
+            RequestOutcome first = venue.client.request(venue.session.listing().begin(ListKind.BALANCES)::requestPage);
+            assertEquals(0, first.first(ListEndDecoder::new).lastPage());
+
+            assertEquals(
+                    assets.size() * ClearedVenue.ACCOUNTS,
+                    venue.assertListsEqual(venue.feed.ledger(), "paged")
+                            .balances()
+                            .size());
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigDecimal;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
@@ -20,6 +21,7 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.clearing.Treasury;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
@@ -68,6 +70,25 @@ class EmbeddedKeysTest implements ConnectionListener, SessionListener {
             long id = viewer.order("ABC").buy(1).limit(10_00).send();
             viewer.await(() -> viewer.dialog(id).isEnded());
             assertEquals(RejectReason.MISSING_ROLE, viewer.dialog(id).rejectReason());
+        }
+    }
+
+    @Test
+    void shouldShowATradingKeyItsOwnFunds() {
+        ClientKey key = ClientKey.generate();
+        try (MarketSetup market = MarketSetup.on(admin).participant("ALICE").participant("BOB")) {
+            market.asset("USD", 2);
+            market.treasury().deposit("USD", 1, BigDecimal.TEN, Treasury.NO_REFERENCE);
+            market.treasury().deposit("USD", 2, BigDecimal.ONE, Treasury.NO_REFERENCE);
+        }
+        ExchangeSession operator = session();
+        operator.registerKey("ALICE", "desk", key.publicKey(), Set.of(KeyRole.TRADE));
+        await(connection, () -> operator.unacknowledged() == 0);
+
+        try (Trader alice = Trader.connect(exchange.withKey(key), TraderConfig.of("ALICE", "desk"))) {
+            assertEquals(new BigDecimal("10.00"), alice.funds().available("USD").join());
+
+            assertEquals(1, alice.funds().ledger().join().balances().size());
         }
     }
 

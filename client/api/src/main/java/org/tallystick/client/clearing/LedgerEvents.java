@@ -173,8 +173,8 @@ final class LedgerEvents {
             return;
         }
         switch (ledger) {
-            case CASH -> ReplicaAccount.put(state.account(accountId).cash, assetId, balance);
-            case HOLD -> ReplicaAccount.put(state.account(accountId).holds, assetId, balance);
+            case CASH -> ReplicaAccount.put(state.account(accountId).amounts, assetId, balance);
+            case HOLD -> ReplicaAccount.put(state.account(accountId).amounts, -assetId, balance);
             case FEES, COMMON_POOL -> {
                 ReplicaAccount.put(ledger == LedgerAccount.FEES ? state.fees : state.commonPools, assetId, balance);
                 state.changedAssets.add(assetId);

@@ -16,9 +16,8 @@ import org.tallystick.codecs.types.LedgerAccount;
 final class ReplicaAccount {
     final int id;
 
-    // By asset. They have no zeros.
-    final Long2LongHashMap cash = new Long2LongHashMap(0);
-    final Long2LongHashMap holds = new Long2LongHashMap(0);
+    /** Cash by the id of its asset, and holds by the negated id; no zeros. One map, because there may be very many accounts. */
+    final Long2LongHashMap amounts = new Long2LongHashMap(0);
 
     final Int2ObjectHashMap<ReplicaPosition> positions = new Int2ObjectHashMap<>();
 
@@ -42,8 +41,7 @@ final class ReplicaAccount {
             return List.of();
         }
         Map<Integer, ExactNumber> margins = new HashMap<>();
-        cash.forEachLong((assetId, amount) -> margins.put((int) assetId, new ExactNumber()));
-        holds.forEachLong((assetId, amount) -> margins.put((int) assetId, new ExactNumber()));
+        amounts.forEachLong((key, amount) -> margins.put((int) Math.abs(key), new ExactNumber()));
         for (ReplicaPosition each : positions.values()) {
             margins.computeIfAbsent(each.instrument.quote.id(), assetId -> new ExactNumber())
                     .add(each.initial())
@@ -58,8 +56,8 @@ final class ReplicaAccount {
     }
 
     private Balance balance(Asset asset, ExactNumber margin) {
-        long free = cash.get(asset.id());
-        long hold = holds.get(asset.id());
+        long free = amounts.get(asset.id());
+        long hold = amounts.get(-asset.id());
         return new Balance(
                 LedgerAccount.CASH,
                 id,
@@ -75,7 +73,8 @@ final class ReplicaAccount {
         Map<Integer, ExactNumber> spare = new HashMap<>();
         for (ReplicaPosition each : positions.values()) {
             spare.computeIfAbsent(
-                            each.instrument.quote.id(), assetId -> new ExactNumber().set(cash.get(assetId.longValue())))
+                            each.instrument.quote.id(),
+                            assetId -> new ExactNumber().set(amounts.get(assetId.longValue())))
                     .subtract(each.unsettledLoss())
                     .subtract(each.maintenance());
         }

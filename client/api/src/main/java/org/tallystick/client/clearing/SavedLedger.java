@@ -21,7 +21,7 @@ final class SavedLedger {
         out.writeInt(state.accounts.size());
         for (int accountId : new TreeSet<>(state.accounts.keySet())) {
             out.writeInt(accountId);
-            writeMaps(out, state.accounts.get(accountId).cash, state.accounts.get(accountId).holds);
+            writeMaps(out, state.accounts.get(accountId).amounts);
         }
         out.writeInt(state.instruments.size());
         for (int instrumentId : new TreeSet<>(state.instruments.keySet())) {
@@ -44,7 +44,7 @@ final class SavedLedger {
         readMaps(in, state.fees, state.commonPools, state.makerFeesPpm, state.takerFeesPpm);
         for (int left = in.getInt(); left > 0; left--) {
             ReplicaAccount account = state.account(in.getInt());
-            readMaps(in, account.cash, account.holds);
+            readMaps(in, account.amounts);
         }
         for (int left = in.getInt(); left > 0; left--) {
             ReplicaInstrument instrument = state.instruments.get(in.getInt());

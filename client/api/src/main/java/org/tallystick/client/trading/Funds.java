@@ -142,7 +142,7 @@ public final class Funds {
 
     /**
      * Gives every change of the account's cash from an event on, 1 being the first, and completes when it has reached the present.
-     * Its result is the event to go on from. It reads the event stream, so the key must be allowed to.
+     * Its result is the event to go on from. It reads the event stream, so the key needs the role view.
      */
     public CompletableFuture<Long> statement(long fromSeq, Consumer<StatementEntry> entries) {
         return venue.money.statement(accountId, fromSeq, entries);
