@@ -23,6 +23,12 @@ public final class Contract {
     private final Units units;
     private final long tickValue;
     private final long lotAmount;
+    /** By side, what a spot lot holds: so much for each tick of its limit, and so much at any price. */
+    private final long[] heldPerTick;
+
+    private final long[] heldPerLot;
+    private final int takerFeePpm;
+
     private final Tiers initial;
     private final Tiers maintenance;
 
@@ -89,6 +95,9 @@ public final class Contract {
         this.units = units;
         tickValue = units.tickValue(terms.multiplier()).longValueExact();
         lotAmount = terms.isDerivative() ? 0 : units.lotAmount().longValueExact();
+        heldPerTick = new long[] {tickValue, 0};
+        heldPerLot = new long[] {0, lotAmount};
+        takerFeePpm = terms.takerFeePpm();
         initial = new Tiers(terms.tiers(), ClearingTerms.Tier::initialPpm);
         maintenance = new Tiers(terms.tiers(), ClearingTerms.Tier::maintenancePpm);
     }
@@ -146,15 +155,21 @@ public final class Contract {
 
     /** Turns lots into what a spot order holds: a buy of the quote asset, a sell of the base asset. */
     public ExactNumber hold(ExactNumber lots, boolean isBuy, long limitTicks) {
-        if (!isBuy) {
-            return lots.multiply(lotAmount);
-        }
-        long value = limitTicks * tickValue;
-        boolean fits = Math.multiplyHigh(limitTicks, tickValue) == 0 && value >>> Long.SIZE - 2 == 0;
-        if (fits) {
-            return lots.multiply(value + fee(value, terms.takerFeePpm()));
-        }
-        return lots.multiply(fee(value(new ExactNumber().set(1), limitTicks), MILLION + terms.takerFeePpm()));
+        long perLot = hold(1, isBuy ? 0 : 1, limitTicks);
+        return perLot >= 0
+                ? lots.multiply(perLot)
+                : lots.multiply(fee(value(new ExactNumber().set(1), limitTicks), MILLION + takerFeePpm));
+    }
+
+    /** The same, but negative where it exceeds 63 bits. Side 0 is a buy, side 1 a sell; no step branches on it. */
+    public long hold(long lots, int side, long limitTicks) {
+        long value = product(limitTicks, heldPerTick[side]);
+        return value < 0 ? value : product(lots, value + fee(value, takerFeePpm) + heldPerLot[side]);
+    }
+
+    /** Negative unless the product is 0 to 2^63 - 1. */
+    private static long product(long first, long second) {
+        return Math.multiplyHigh(first, second) == 0 ? first * second : -1;
     }
 
     /** Turns a value of 0 or more into the initial margin on it. */

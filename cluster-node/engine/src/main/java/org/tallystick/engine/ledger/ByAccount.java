@@ -33,6 +33,11 @@ public final class ByAccount<T> {
         return null;
     }
 
+    /** As {@link #get}, without a look at the value. */
+    boolean has(int accountId) {
+        return accountId >>> PAGE_BITS < used.length && (used[accountId >>> PAGE_BITS] & 1L << accountId) != 0;
+    }
+
     public int count() {
         return count;
     }

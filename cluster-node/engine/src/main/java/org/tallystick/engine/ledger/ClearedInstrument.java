@@ -34,6 +34,10 @@ public final class ClearedInstrument {
     private final boolean isDerivative;
     private final Asset quote;
     private final Asset base;
+
+    /** By side, the asset that a spot order holds. */
+    private final Asset[] held;
+
     private final Divisor tick;
     private final Divisor lot;
     private final Balance pool;
@@ -54,6 +58,7 @@ public final class ClearedInstrument {
         this.base = base;
         this.timedMarks = timedMarks;
         this.clock = clock;
+        held = new Asset[] {quote, base};
         isDerivative = contract.terms().isDerivative();
         tick = new Divisor(contract.units().tickSize());
         lot = new Divisor(contract.units().lotSize());
@@ -80,9 +85,14 @@ public final class ClearedInstrument {
         return base;
     }
 
-    /** The asset that a spot order holds. */
-    Asset heldBy(boolean isBuy) {
-        return isBuy ? quote : base;
+    /** The asset that a spot order holds. Side 0 is a buy, side 1 a sell. */
+    Asset heldBy(int side) {
+        return held[side];
+    }
+
+    /** What a spot order holds; negative where that exceeds 63 bits. A sell needs no limit. */
+    long hold(int side, long limit, long quantity) {
+        return contract.hold(lots(quantity), side, ticks(limit));
     }
 
     public Balance pool() {

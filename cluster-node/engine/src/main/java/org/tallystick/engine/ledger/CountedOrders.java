@@ -42,15 +42,24 @@ public final class CountedOrders {
     /** An order was accepted, has changed or has ended. */
     public void recount(ClearedInstrument instrument, int order) {
         if (instrument.isDerivative()) {
-            Position position = recountLots(instrument, order);
-            if (position != null) {
-                ledger.closeIfEmpty(instrument, position);
-            }
+            recountMargin(instrument, order);
         } else {
-            long change = recountHold(instrument, order);
-            if (change != 0) {
-                ledger.hold(holder(instrument, order), change, instrument.id(), orders.orderId(order));
-            }
+            recountHold(instrument, order);
+        }
+    }
+
+    private void recountMargin(ClearedInstrument instrument, int order) {
+        Position position = recountLots(instrument, order);
+        if (position != null) {
+            ledger.closeIfEmpty(instrument, position);
+        }
+    }
+
+    private void recountHold(ClearedInstrument instrument, int order) {
+        long before = of(order);
+        long hold = holdOf(instrument, order);
+        if (hold != before) {
+            ledger.hold(note(instrument, order, before, hold), hold - before, instrument.id(), orders.orderId(order));
         }
     }
 
@@ -58,19 +67,33 @@ public final class CountedOrders {
     public void restore(ClearedInstrument instrument, int order) {
         if (instrument.isDerivative()) {
             recountLots(instrument, order);
-            return;
-        }
-        long hold = recountHold(instrument, order);
-        if (hold != 0) {
-            Ledger.hold(holder(instrument, order), hold);
+        } else if (holdOf(instrument, order) != 0) {
+            Ledger.hold(note(instrument, order, 0, holdOf(instrument, order)), counted[order]);
         }
     }
 
+    /** Notes the hold of an order, and answers the balance that has it. */
+    private Balance note(ClearedInstrument instrument, int order, long before, long hold) {
+        if (before == 0) {
+            begin(instrument, order);
+        }
+        counted[order] = hold;
+        return ledger.open(instrument.heldBy(orders.sideIndex(order)), orders.accountId(order));
+    }
+
     /** An account gets both balances with its order, so that no trade lacks the room for one. */
-    private Balance holder(ClearedInstrument instrument, int order) {
-        boolean isBuy = orders.isBuy(order);
-        ledger.open(instrument.heldBy(!isBuy), orders.accountId(order));
-        return ledger.open(instrument.heldBy(isBuy), orders.accountId(order));
+    private void begin(ClearedInstrument instrument, int order) {
+        if (order >= counted.length) {
+            counted = grown(counted, order);
+        }
+        ledger.ensure(instrument.heldBy(1 - orders.sideIndex(order)), orders.accountId(order));
+    }
+
+    private long holdOf(ClearedInstrument instrument, int order) {
+        long open = orders.leavesQty(order);
+        return orders.hasTerms(order) || orders.price(order) == Orders.NO_PRICE
+                ? holdOfSpecial(instrument, order)
+                : instrument.hold(orders.sideIndex(order), orders.price(order), open);
     }
 
     private long limitOf(int order) {
@@ -85,23 +108,10 @@ public final class CountedOrders {
                 : 0;
     }
 
-    /** Answers by how much its hold changes. */
-    private long recountHold(ClearedInstrument instrument, int order) {
-        long lots = countedLots(instrument, order);
+    private long holdOfSpecial(ClearedInstrument instrument, int order) {
         long limit = limitOf(order);
-        boolean isBuy = orders.isBuy(order);
-        long hold = lots == 0 || isBuy && limit == Orders.NO_PRICE
-                ? 0
-                : instrument
-                        .contract()
-                        .hold(scratch.set(lots), isBuy, instrument.ticks(limit))
-                        .saturated();
-        if (order >= counted.length) {
-            counted = grown(counted, order);
-        }
-        long change = hold - counted[order];
-        counted[order] = hold;
-        return change;
+        boolean holds = countedLots(instrument, order) > 0 && (limit != Orders.NO_PRICE || !orders.isBuy(order));
+        return holds ? instrument.hold(orders.sideIndex(order), limit, orders.leavesQty(order)) : 0;
     }
 
     /** Answers the position that it has changed, which stays open, or null. */

@@ -58,16 +58,17 @@ public final class FundsCheck {
 
     /** Passes most plain spot orders and their moves with few steps. Only {@link #check} refuses. */
     public boolean certainlyCovers(
-            ClearedInstrument instrument, int accountId, int order, boolean isBuy, long price, long quantity) {
-        Balance balance = instrument.isDerivative()
-                ? null
-                : instrument.heldBy(isBuy).balances().get(accountId);
-        return balance != null
+            ClearedInstrument instrument, int accountId, int order, int side, long price, long quantity) {
+        return !instrument.isDerivative()
                 && ledger.balanceCount() < MessageLimits.MAX_BALANCES
-                && !instrument
-                        .contract()
-                        .hold(need.set(instrument.lots(quantity)), isBuy, instrument.ticks(price))
-                        .isAbove(balance.spare() + counted.of(order));
+                && covers(
+                        instrument.heldBy(side).balances().get(accountId),
+                        order,
+                        instrument.hold(side, price, quantity));
+    }
+
+    private boolean covers(Balance balance, int order, long hold) {
+        return balance != null && hold >= 0 && hold <= balance.spare() + counted.of(order);
     }
 
     /** Null where the order passes. The best opposite price is {@link Orders#NO_PRICE} where that side is empty. */
@@ -141,7 +142,7 @@ public final class FundsCheck {
         if (!ledger.hasRoom(order.accountId, instrument.quote(), instrument.base())) {
             return NO_ROOM;
         }
-        Asset asset = instrument.heldBy(order.side == 0);
+        Asset asset = instrument.heldBy(order.side);
         findAvailable(asset, order.accountId);
         instrument.contract().hold(need.set(instrument.lots(order.quantity)), order.side == 0, ticks);
         slack.set(available).subtract(earlier[order.side]).add(counted.of(order.order));

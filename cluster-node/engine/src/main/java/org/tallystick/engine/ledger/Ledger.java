@@ -96,7 +96,7 @@ public final class Ledger {
     }
 
     private static int lacks(int accountId, Asset asset) {
-        return asset != null && asset.balances().get(accountId) == null ? 1 : 0;
+        return asset != null && !asset.balances().has(accountId) ? 1 : 0;
     }
 
     /** Whether a derivative can have so many positions more. */
@@ -111,6 +111,13 @@ public final class Ledger {
     Balance open(Asset asset, int accountId) {
         Balance balance = asset.balances().get(accountId);
         return balance == null ? begin(asset, accountId) : balance;
+    }
+
+    /** The same for who does not need it yet. */
+    void ensure(Asset asset, int accountId) {
+        if (!asset.balances().has(accountId)) {
+            begin(asset, accountId);
+        }
     }
 
     private Balance begin(Asset asset, int accountId) {
@@ -145,20 +152,28 @@ public final class Ledger {
 
     /** Moves cash. An amount of 0, or a payment to oneself, is no movement. */
     void transfer(Balance from, Balance to, long amount, TransferKind kind, LedgerEvents.Cause cause) {
-        if (amount == 0 || from.equals(to)) {
-            return;
+        if (amount != 0 && !from.equals(to)) {
+            move(from, to, amount);
+            trialBalance.onTransfer(from, to, amount);
+            events.transferBooked(from, to, amount, kind, cause);
         }
-        boolean isCovered = amount > 0
-                && (from.cash >= amount
-                        || from.kind() == LedgerAccount.OUTSIDE && from.cash >= amount - Long.MAX_VALUE);
-        if (!isCovered || from.assetId() != to.assetId()) {
-            throw broken(
-                    from, "cannot pay " + amount + " to " + to.kind() + " of asset " + to.assetId() + " as " + kind);
+    }
+
+    private static void move(Balance from, Balance to, long amount) {
+        if (amount < 0 || from.cash < amount || from.assetId() != to.assetId()) {
+            requireFromOutside(from, to, amount);
         }
         from.cash -= amount;
         to.cash += amount;
-        trialBalance.onTransfer(from, to, amount);
-        events.transferBooked(from, to, amount, kind, cause);
+    }
+
+    private static void requireFromOutside(Balance from, Balance to, long amount) {
+        if (amount < 0
+                || from.kind() != LedgerAccount.OUTSIDE
+                || from.cash < amount - Long.MAX_VALUE
+                || from.assetId() != to.assetId()) {
+            throw broken(from, "cannot pay " + amount + " to " + to.kind() + " of asset " + to.assetId());
+        }
     }
 
     /** Moves cash to the hold, or back if the change is negative. */

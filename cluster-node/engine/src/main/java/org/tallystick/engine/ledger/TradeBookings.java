@@ -114,8 +114,10 @@ public final class TradeBookings {
             return -Math.min(
                     paidBefore,
                     scratch.set(value).multiply(-rate).divide(MILLION).saturated());
-        } else {
+        } else if (instrument.isDerivative()) {
             Contract.fee(scratch.set(value), rate);
+        } else {
+            return Contract.fee(value.saturated(), rate);
         }
         if (!instrument.isDerivative()) {
             return scratch.saturated();

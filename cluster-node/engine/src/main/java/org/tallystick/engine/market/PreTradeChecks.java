@@ -114,7 +114,7 @@ public final class PreTradeChecks {
                                 instrument.cleared(),
                                 request.accountId,
                                 Orders.NONE,
-                                side == 0,
+                                side,
                                 request.price,
                                 request.quantity));
     }
@@ -128,7 +128,7 @@ public final class PreTradeChecks {
                 && (limits.isEmpty() || limits.certainlyAllow(order, valuePrice(instrument, side, request.price), open))
                 && (instrument.cleared() == null
                         || funds.certainlyCovers(
-                                instrument.cleared(), request.accountId, order, side == 0, request.price, open));
+                                instrument.cleared(), request.accountId, order, side, request.price, open));
     }
 
     private boolean isUnhindered(int accountId, Instrument instrument, int side, long price) {
