@@ -52,6 +52,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {"0:done", "1:the flow cannot be read, or the exchange failed"},
         footer = {
             "  tally paper day.csv --speed 10x --web",
+            "  tally paper day.csv --cash 10000 --taker-fee-ppm 500 --initial-ppm 100000",
             "  tally paper day.csv --step --dir target/paper --account ANN --account BEN"
         })
 public final class PaperCommand extends TallyCommand {
@@ -66,6 +67,9 @@ public final class PaperCommand extends TallyCommand {
 
     @Mixin
     private FlowProtectionOptions options;
+
+    @Mixin
+    private PaperMoneyOptions money;
 
     @Option(
             names = "--account",
@@ -128,6 +132,10 @@ public final class PaperCommand extends TallyCommand {
         }
         try (PaperFlow flow = PaperFlow.of(file, instruments.of(file))) {
             flow.protect(options.protection());
+            checked("", () -> money.fund(flow));
+            if (flow.instruments().hasAssets() && !money.hasCash()) {
+                warn("the flow has assets, but the paper accounts have no money: give them some with --cash");
+            }
             return untilCtrlC(() -> isStopped = true, LocalCluster.TIMEOUT, () -> run(flow));
         }
     }

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.tallystick.client.clearing.Position;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
@@ -23,12 +24,16 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.Side;
-import org.tallystick.flow.run.FlowGenesis;
+import org.tallystick.flow.paper.PaperStatement;
+import org.tallystick.flow.paper.PaperStatement.CloseOut;
+import org.tallystick.flow.paper.PaperStatement.Funds;
+import org.tallystick.flow.paper.PaperStatements;
 import org.tallystick.terminal.console.TextTable;
 
 /** What {@code tally paper} prints: how to join, and the fills and positions of everybody but the flow. */
 final class PaperScreen implements DropCopyListener, MarketListener {
     private final MarketFeed feed;
+    private final PaperStatements statements;
     private final boolean json;
     private final Consumer<List<String>> out;
     private final Set<AccountPosition> changed = new LinkedHashSet<>();
@@ -37,6 +42,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         this.feed = feed;
         this.json = json;
         this.out = out;
+        statements = PaperStatements.of(feed, this::onCloseOut);
         feed.subscribe(this).dropCopy().subscribeAll(this);
     }
 
@@ -70,7 +76,7 @@ final class PaperScreen implements DropCopyListener, MarketListener {
 
     @Override
     public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
-        if (report.execType() == ExecType.TRADE && isPaper(report.accountId())) {
+        if (report.execType() == ExecType.TRADE && statements.isPaper(report.accountId())) {
             AccountPosition position = feed.positions().of(report.accountId(), report.instrumentId());
             Name instrument = feed.names().instrument(report.instrumentId());
             String quantity = instrument.quantity(report.lastQty());
@@ -79,15 +85,42 @@ final class PaperScreen implements DropCopyListener, MarketListener {
                     .put("side", report.side().name())
                     .put("qty", quantity)
                     .put("price", price);
+            String fee = "";
+            if (report.fee() != ExecutionReportDecoder.feeNullValue()) {
+                Name asset = feed.names().asset(report.instrumentId());
+                event.put("fee", asset.quantity(report.fee()));
+                fee = ", fee " + asset.quantity(report.fee()) + " " + asset.text();
+            }
             describe(position, event.putObject("position"));
             String deed =
                     feed.names().accountName(report.accountId()) + (report.side() == Side.BUY ? " bought " : " sold ");
             show(
                     event,
                     List.of(EngineTime.text(feed.timeNs()) + "  " + deed + quantity + " " + instrument.text() + " at "
-                            + price));
+                            + price + fee));
             changed.add(position);
         }
+    }
+
+    private void onCloseOut(CloseOut closeOut, int accountId) {
+        show(describe(closeOut, accountId, event("close_out")), List.of(line(closeOut, accountId)));
+    }
+
+    private String line(CloseOut closeOut, int accountId) {
+        return EngineTime.text(closeOut.timeNs()) + "  " + feed.names().accountName(accountId) + " was closed out of "
+                + closeOut.quantity().toPlainString() + " " + closeOut.symbol() + " at "
+                + closeOut.price().toPlainString() + ", and forfeited "
+                + closeOut.forfeited().toPlainString() + " " + closeOut.asset();
+    }
+
+    private ObjectNode describe(CloseOut closeOut, int accountId, ObjectNode to) {
+        return to.put("time", EngineTime.text(closeOut.timeNs()))
+                .put("account", feed.names().accountName(accountId))
+                .put("symbol", closeOut.symbol())
+                .put("qty", closeOut.quantity().toPlainString())
+                .put("price", closeOut.price().toPlainString())
+                .put("forfeited", closeOut.forfeited().toPlainString())
+                .put("asset", closeOut.asset());
     }
 
     /** One line for a position, however many fills the transaction had. */
@@ -114,17 +147,74 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         TextTable table =
                 new TextTable("account", "symbol", "qty", "average", "last", "realized", "unrealized", "profit");
         for (AccountPosition position : feed.positions().all()) {
-            if (isPaper(position.accountId())) {
-                List<String> cells = new ArrayList<>();
-                describe(position, positions.addObject())
-                        .forEach(cell -> cells.add(cell.isNull() ? "-" : cell.asText()));
-                table.row(cells.toArray());
+            if (statements.isPaper(position.accountId())) {
+                table.row(cells(describe(position, positions.addObject())));
             }
         }
         List<String> lines = new ArrayList<>(table.isEmpty() ? List.of() : table.lines("account", "symbol"));
         lines.add(
                 0, EngineTime.text(feed.timeNs()) + "  after row " + rows + (table.isEmpty() ? ", no positions" : ""));
+        if (!statements.accounts().isEmpty()) {
+            addMoney(event, lines);
+        }
         show(event, lines);
+    }
+
+    private void addMoney(ObjectNode event, List<String> lines) {
+        ArrayNode balances = event.putArray("balances");
+        ArrayNode margins = event.putArray("margins");
+        ArrayNode closeOuts = event.putArray("close_outs");
+        TextTable money = new TextTable(
+                "account", "asset", "deposited", "balance", "change", "fees", "hold", "margin", "available");
+        TextTable risks =
+                new TextTable("account", "symbol", "mark", "unsettled", "initial", "maintenance", "liquidation");
+        List<String> closed = new ArrayList<>();
+        for (int id : statements.accounts()) {
+            PaperStatement statement = statements.statement(id);
+            String name = feed.names().accountName(id);
+            statement
+                    .funds()
+                    .forEach(funds ->
+                            money.row(cells(describe(funds, balances.addObject().put("account", name)))));
+            statement
+                    .positions()
+                    .forEach(position -> risks.row(
+                            cells(describe(position, margins.addObject().put("account", name)))));
+            for (CloseOut closeOut : statement.closeOuts()) {
+                describe(closeOut, id, closeOuts.addObject());
+                closed.add(line(closeOut, id));
+            }
+        }
+        lines.addAll(risks.isEmpty() ? List.of() : risks.lines("account", "symbol"));
+        lines.addAll(money.lines("account", "asset"));
+        lines.addAll(closed);
+    }
+
+    private static Object[] cells(ObjectNode row) {
+        List<String> cells = new ArrayList<>();
+        row.forEach(cell -> cells.add(cell.isNull() ? "-" : cell.asText()));
+        return cells.toArray();
+    }
+
+    private static ObjectNode describe(Funds funds, ObjectNode to) {
+        return to.put("asset", funds.balance().asset().symbol())
+                .put("deposited", funds.deposited().toPlainString())
+                .put("balance", funds.balance().balance().toPlainString())
+                .put("change", funds.change().toPlainString())
+                .put("fees", funds.fees().toPlainString())
+                .put("hold", funds.balance().hold().toPlainString())
+                .put("margin", funds.balance().margin().toPlainString())
+                .put("available", funds.balance().available().toPlainString());
+    }
+
+    private static ObjectNode describe(Position position, ObjectNode to) {
+        BigDecimal liquidation = position.liquidationPrice();
+        return to.put("symbol", position.symbol())
+                .put("mark", position.mark().toPlainString())
+                .put("unsettled", position.unsettled().toPlainString())
+                .put("initial", position.initial().toPlainString())
+                .put("maintenance", position.maintenance().toPlainString())
+                .put("liquidation_price", liquidation == null ? null : liquidation.toPlainString());
     }
 
     private ObjectNode describe(AccountPosition position, ObjectNode to) {
@@ -146,12 +236,6 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         }
         int decimals = json ? value.scale() : Math.min(value.scale(), book.priceDecimals() + 2);
         return value.setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
-    }
-
-    private boolean isPaper(int accountId) {
-        return !feed.names()
-                .participantName(feed.names().account(accountId).participantId())
-                .equals(FlowGenesis.OPERATOR);
     }
 
     private ObjectNode event(String kind) {

@@ -3,6 +3,7 @@ package org.tallystick.flow.paper;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
@@ -17,11 +18,13 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.flow.run.FlowProtection;
 import org.tallystick.flow.run.ImpliedRows;
@@ -101,11 +104,19 @@ public final class FlowPlayer implements AutoCloseable {
                 return clock == ClockMode.LOG && timeNs != FlowRow.ABSENT ? timeOfDay(timeNs) : timeNs;
             }
         };
+        if (flow.clearing != null) {
+            book("money of the paper market", flow.clearing.opening(OPERATOR_ID));
+        }
         for (int i = 0; i < flow.instruments.count(); i++) {
-            int index = i;
-            require(
-                    "instrument " + flow.instruments.get(i).symbol(),
-                    ask(() -> sender.define(flow.instruments, index)));
+            int id = i + 1;
+            InstrumentSpec spec = flow.clearing == null ? flow.instruments.get(i) : flow.clearing.instrument(i);
+            require("instrument " + spec.symbol(), ask(() -> sender.define(spec, id)));
+        }
+    }
+
+    private void book(String what, List<OperatorCommand> commands) throws IOException {
+        for (OperatorCommand command : commands) {
+            require(what, ask(() -> session.command(command)));
         }
     }
 
@@ -117,6 +128,9 @@ public final class FlowPlayer implements AutoCloseable {
                     lastParticipant,
                     id -> session.defineParticipant(id, name, Participant.TRADER));
             paperAccounts.put(name, defineAccount(lastParticipant, name));
+            if (flow.clearing != null) {
+                book("cash of " + name, flow.clearing.paperAccount(lastAccount));
+            }
         }
         return paperAccounts.get(name);
     }
@@ -187,11 +201,19 @@ public final class FlowPlayer implements AutoCloseable {
 
         while (flowAccounts.size() <= (next.command == null ? next.account : flow.accounts.count() - 1)) {
             flowAccounts.addInt(defineAccount(OPERATOR_ID, flow.accounts.name(flowAccounts.size())));
+            if (flow.clearing != null) {
+                book(
+                        "money of a recorded account",
+                        flow.clearing.recordedAccount(flowAccounts.size() - 1, lastAccount));
+            }
         }
         for (FlowRow row : implied.before(next)) {
             require("calendar or the price bands", ask(() -> sender.sendTimed(row)));
         }
         session.transactTimeNs(next.timeNs);
+        if (flow.clearing != null) {
+            prepareClearing();
+        }
         if (RowSender.isSent(next)) {
 
             if (next.action != FlowAction.PHASE) {
@@ -201,11 +223,23 @@ public final class FlowPlayer implements AutoCloseable {
                 client.send(() -> session.uncross(next.instrument + 1, ExchangeCommands.ABSENT));
                 client.send(() -> sender.sendTimed(next));
             }
+        } else if (flow.instruments.hasAssets() && next.endsMessage()) {
+            client.send(() -> sender.sendTimed(RowSender.waitInstead(next, flow.instruments)));
         }
         rowsPlayed++;
         // A row that cannot be read ends the flow.
         hasNext = false;
         hasNext = flow.rows.read(next);
+    }
+
+    private void prepareClearing() throws IOException {
+        OperatorCommand mark = flow.clearing.firstMark(next);
+        if (mark != null) {
+            client.send(() -> session.command(mark));
+        }
+        if (next.endsMessage()) {
+            next.message().forEach(flow.clearing::limit);
+        }
     }
 
     /** Under the time of day, an expiry or a step is as far away as recorded, at the present speed. */

@@ -47,6 +47,7 @@ public final class PaperExchange implements ExchangeEndpoint, AutoCloseable {
     private final List<Trader> traders = new ArrayList<>();
     private final Map<String, Integer> accounts = new HashMap<>();
     private final MarketFeed feed = new MarketFeed();
+    private final PaperStatements statements = PaperStatements.of(feed, (closeOut, accountId) -> {});
     private EmbeddedExchange exchange;
     private FlowPlayer player;
 
@@ -197,12 +198,22 @@ public final class PaperExchange implements ExchangeEndpoint, AutoCloseable {
 
     /** The positions and profit of a paper account by symbol, with all fills so far. */
     public List<AccountPosition> positions(String name) throws IOException {
+        return feed.positions().of(caughtUp(name));
+    }
+
+    /** The balances, fees, margins and close-outs of a paper account, with all fills so far. Empty without {@link PaperFlow#money}. */
+    public PaperStatement statement(String name) throws IOException {
+        return statements.statement(caughtUp(name));
+    }
+
+    /** The number of a paper account, once the feed has all events. */
+    private int caughtUp(String name) throws IOException {
         if (!accounts.containsKey(name)) {
             throw new IllegalArgumentException(
                     "there is no paper account " + name + "; there are: " + accounts.keySet());
         }
         read(player.sync());
-        return feed.positions().of(accounts.get(name));
+        return accounts.get(name);
     }
 
     @Override

@@ -28,6 +28,7 @@ public final class PaperFlow implements Closeable {
     final Rows rows;
     private final Closeable source;
     ImpliedRows implied;
+    PaperClearing clearing;
 
     private PaperFlow(Instruments instruments, NameTable accounts, Rows rows, Closeable source) {
         this.instruments = instruments;
@@ -72,6 +73,16 @@ public final class PaperFlow implements Closeable {
     /** Lets the market follow a calendar file, or keep the price bands of its instruments. Call it before the flow is played. */
     public PaperFlow protect(FlowProtection protection) throws IOException {
         implied = new ImpliedRows(instruments, protection);
+        return this;
+    }
+
+    /**
+     * Gives each paper account money. Call it before the flow is played.
+     *
+     * @throws IllegalArgumentException where the money does not fit the flow's instruments
+     */
+    public PaperFlow money(PaperMoney money) {
+        clearing = new PaperClearing(instruments, money);
         return this;
     }
 

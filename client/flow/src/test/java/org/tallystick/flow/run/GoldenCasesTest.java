@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.testing.Golden;
 
 /**
- * The rules of {@code docs/matching-rules.md} and {@code docs/protection.md} at work, one case a file: {@code name.flow.csv} must do what
+ * The rules of {@code docs/matching-rules.md}, {@code docs/protection.md} and {@code docs/clearing.md} at work, one case a file: {@code name.flow.csv} must do what
  * {@code name.events.txt} says, which begins with the rule in words. The expected files are the specification: with
  * {@code -Dtallystick.golden.update=true} they are written anew, and then every changed line is to be checked by hand.
  */
@@ -50,7 +50,7 @@ final class GoldenCasesTest {
     void shouldHaveTheCasesThatTheRulesName() throws IOException {
         List<String> names = Pattern.compile("`([a-z-]+/[a-z-]+)`")
                 .matcher(Files.readString(Path.of("../../docs/matching-rules.md"))
-                        + Files.readString(Path.of("../../docs/protection.md")))
+                        + Files.readString(Path.of("../../docs/protection.md")) + Files.readString(Path.of("../../docs/clearing.md")))
                 .results()
                 .map(found -> found.group(1))
                 .filter(name -> !Files.isDirectory(Path.of("../..", name)))
@@ -59,11 +59,11 @@ final class GoldenCasesTest {
         names.forEach(name -> assertTrue(Files.exists(ROOT.resolve(name + FLOW)), name));
     }
 
-    private List<String> filesOfARun(Path flow) throws IOException {
+    private List<String> filesOfARun(Path flow, String... names) throws IOException {
         RunFixture fixture = new RunFixture(folder);
         RunSummary summary = fixture.runEngine(flow, flow.resolveSibling("instruments.csv"), 1);
         List<String> lines = new ArrayList<>();
-        for (String name : List.of("trades.csv", "busts.csv", "book.csv", "depth.csv")) {
+        for (String name : names) {
             if (Files.exists(fixture.engineFile(name))) {
                 lines.add("# " + name);
                 lines.addAll(Files.readAllLines(fixture.engineFile(name)));
@@ -84,8 +84,12 @@ final class GoldenCasesTest {
         assertTrue(!found.isEmpty(), () -> events + " must begin with the rule, behind \"" + RULE + "\"");
         found.addAll(GoldenStory.of(flow, flow.resolveSibling("instruments.csv")));
         if (flow.getParent().endsWith("run-files")) {
-            found.addAll(filesOfARun(flow));
-        }
+            found.addAll(filesOfARun(flow, "trades.csv", "busts.csv", "book.csv", "depth.csv"));
+} else if (flow.endsWith("clearing/bad-input" + FLOW) || flow.endsWith("clearing/close-out" + FLOW)) {
+found.addAll(filesOfARun(flow, "trades.csv", "refusals.csv", "balances.csv", "positions.csv"));
+} else if (flow.getParent().endsWith("clearing")) {
+found.addAll(filesOfARun(flow, "balances.csv", "positions.csv"));
+}
         Golden.check(events, String.join("\n", found) + "\n");
     }
 

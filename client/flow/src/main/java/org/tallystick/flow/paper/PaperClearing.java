@@ -1,0 +1,242 @@
+package org.tallystick.flow.paper;
+
+import static org.tallystick.flow.paper.PaperMoney.check;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.ClearingTerms.Tier;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.InstrumentKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.InstrumentSpec;
+import org.tallystick.flow.Instruments;
+import org.tallystick.flow.RowDetail;
+
+/**
+ * Gives a paper market its money. A flow without assets gets one, and its instruments become futures. Its recorded orders
+ * must then do what they did without money, so their accounts get far more than they can need.
+ */
+final class PaperClearing {
+    private static final int MARK_INTERVAL_MS = 1000;
+    private static final int LEAST_DECIMALS = 2;
+
+    // An asset has less than 2^63 units in all. These shares of it leave room for 32 paper accounts with the most cash.
+    private static final long OF_RECORDED_ACCOUNTS = 1L << 62;
+    private static final long LEAST_OF_RECORDED_ACCOUNT = 1L << 41;
+    private static final long OF_POOL = 1L << 59;
+    private static final long MOST_CASH = 1L << 56;
+
+    /** Beyond so many times what a paper account can buy, the margin is next to nothing. Only recorded accounts get there. */
+    private static final int REACH = 1000;
+
+    private final Instruments instruments;
+    private final PaperMoney money;
+
+    /** The smallest units that a paper account gets, by the asset's number in the exchange. */
+    private final Map<Integer, Long> cash = new TreeMap<>();
+
+    /** The asset that a recorded flow gets; null if the flow has its own. */
+    private final InstrumentSpec added;
+
+    private final Map<Integer, Recorded> recorded = new HashMap<>();
+
+    /** What the rows have said of an instrument so far. Prices are in ticks, and 0 before the first. */
+    private static final class Recorded {
+        long lowest;
+        long highest;
+        TimeInForce auction;
+    }
+
+    /** An {@link IllegalArgumentException} where the money does not fit the flow. */
+    PaperClearing(Instruments instruments, PaperMoney money) {
+        this.instruments = instruments;
+        this.money = money;
+        if (instruments.hasAssets()) {
+            check(!money.hasTerms(), "the flow has assets, so its instruments file sets the fees and the margins");
+            added = null;
+            money.cash().forEach((symbol, amount) -> {
+                int index = instruments.find(symbol);
+                check(
+                        index >= 0 && instruments.get(index).isAsset(),
+                        "the flow has no asset " + symbol + "; it has " + assets());
+                cash.put(index + 1, units(amount, instruments.get(index), Long.MAX_VALUE));
+            });
+        } else {
+            check(
+                    money.cash().size() == 1,
+                    "the flow has no assets, so the cash must be in one asset, not "
+                            + money.cash().size());
+            String symbol = money.cash().keySet().iterator().next();
+            check(
+                    instruments.find(symbol) < 0,
+                    symbol + " is an instrument of the flow: name another asset for the cash");
+            added = InstrumentSpec.asset(symbol, decimals());
+            cash.put(addedId(), units(money.cash().get(symbol), added, MOST_CASH));
+        }
+    }
+
+    private String assets() {
+        return instruments.all().stream()
+                .filter(InstrumentSpec::isAsset)
+                .map(InstrumentSpec::symbol)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Enough for a lot at one tick of each instrument to have a whole value. */
+    private int decimals() {
+        int decimals = LEAST_DECIMALS;
+        for (InstrumentSpec spec : instruments.all()) {
+            int needed = new Contract.Units(
+                            spec.tickSize(), spec.lotSize(), spec.priceDecimals(), spec.qtyDecimals(), 0, 0)
+                    .tickValue(BigDecimal.ONE)
+                    .stripTrailingZeros()
+                    .scale();
+            if (spec.kind() == InstrumentKind.SPOT) {
+                check(
+                        needed <= DecimalText.MAX_DECIMALS,
+                        "a lot of " + spec.symbol() + " at one tick needs " + needed
+                                + " decimals, but money has at most 18");
+                decimals = Math.max(decimals, needed);
+            }
+        }
+        return decimals;
+    }
+
+    private static long units(BigDecimal amount, InstrumentSpec asset, long most) {
+        int decimals = asset.qtyDecimals();
+        check(
+                amount.stripTrailingZeros().scale() <= decimals
+                        && amount.compareTo(BigDecimal.valueOf(most, decimals)) <= 0,
+                "the cash in " + asset.symbol() + " may have " + decimals + " decimals and be "
+                        + DecimalText.toString(most, decimals) + " at most, not " + amount);
+        return amount.movePointRight(decimals).longValueExact();
+    }
+
+    private int addedId() {
+        return instruments.count() + 1;
+    }
+
+    /** The commands that come before the flow's instruments. */
+    List<OperatorCommand> opening(int operatorId) {
+        if (added == null) {
+            return List.of();
+        }
+        // A rebate is at most what the taker pays, so recorded takers pay that much.
+        return List.of(
+                OperatorCommand.of("AssetDefinition")
+                        .set("newId", addedId())
+                        .set("symbol", added.symbol())
+                        .set("decimals", added.qtyDecimals()),
+                OperatorCommand.of("FeeRatesRequest")
+                        .set("participantId", operatorId)
+                        .set("makerFeePpm", 0)
+                        .set("takerFeePpm", Math.max(0, -money.makerFeePpm())),
+                OperatorCommand.of("InsuranceRequest")
+                        .set("instrumentId", addedId())
+                        .set("amount", OF_POOL));
+    }
+
+    /** An instrument of the flow as the exchange is to have it. */
+    InstrumentSpec instrument(int index) {
+        if (!isCleared(index)) {
+            return instruments.get(index);
+        }
+        long reach = BigInteger.valueOf(cash.get(addedId()))
+                .multiply(BigInteger.valueOf((long) REACH * Contract.MILLION / money.initialPpm()))
+                .min(BigInteger.valueOf(OF_POOL))
+                .longValue();
+        List<Tier> tiers = List.of(new Tier(0, money.initialPpm(), money.maintenancePpm()), new Tier(reach, 2, 1));
+        return instruments
+                .get(index)
+                .cleared(ClearingTerms.derivative(
+                                ClearingKind.FUTURE, addedId(), money.makerFeePpm(), money.takerFeePpm(), tiers)
+                        .withMarkInterval(MARK_INTERVAL_MS));
+    }
+
+    private boolean isCleared(int index) {
+        return added != null && index >= 0 && instruments.get(index).kind() == InstrumentKind.SPOT;
+    }
+
+    List<OperatorCommand> paperAccount(int accountId) {
+        return cash.entrySet().stream()
+                .map(each -> deposit(each.getKey(), accountId, each.getValue()))
+                .toList();
+    }
+
+    /** The number of accounts is unknown, so they get 1/2, 1/6, 1/12 and so on of their share, which adds up to all of it. */
+    List<OperatorCommand> recordedAccount(int index, int accountId) {
+        long amount = Math.max(LEAST_OF_RECORDED_ACCOUNT, OF_RECORDED_ACCOUNTS / (index + 1) / (index + 2));
+        return added == null ? List.of() : List.of(deposit(addedId(), accountId, amount));
+    }
+
+    private static OperatorCommand deposit(int assetId, int accountId, long amount) {
+        return OperatorCommand.of("DepositRequest")
+                .set("assetId", assetId)
+                .set("accountId", accountId)
+                .set("amount", amount);
+    }
+
+    /** Notes a row, and answers the first mark of its instrument if it has the first price; else null. */
+    OperatorCommand firstMark(FlowRow row) {
+        if (row.command != null || !isCleared(row.symbol())) {
+            return null;
+        }
+        Recorded seen = recorded.computeIfAbsent(row.instrument, index -> new Recorded());
+        if (row.action == FlowAction.PHASE) {
+            seen.auction = switch (row.phase) {
+                case PRE_OPEN, OPENING_AUCTION -> TimeInForce.AT_THE_OPENING;
+                case CLOSING_AUCTION -> TimeInForce.AT_THE_CLOSE;
+                default -> null;
+            };
+        }
+        long tick = instruments.get(row.instrument).tickSize();
+        long price = row.detail instanceof RowDetail.Quote quote
+                ? Math.max(quote.bidPrice(), quote.askPrice())
+                : row.price > 0 ? row.price : row.stopPrice;
+        if (price < tick) {
+            return null;
+        }
+        boolean isFirst = seen.highest == 0;
+        seen.lowest = isFirst ? price / tick : Math.min(seen.lowest, price / tick);
+        seen.highest = Math.max(seen.highest, price / tick);
+        return isFirst
+                ? OperatorCommand.of("MarkRequest")
+                        .set("instrumentId", row.instrument + 1L)
+                        .set("price", seen.highest * tick)
+                : null;
+    }
+
+    /** Gives a limit that is not in their way to the orders that a cleared instrument refuses without one. */
+    void limit(FlowRow row) {
+        Recorded seen =
+                row.action == FlowAction.NEW && row.price == FlowRow.ABSENT ? recorded.get(row.instrument) : null;
+        if (seen == null || seen.highest == 0) {
+            return;
+        }
+        long tick = instruments.get(row.instrument).tickSize();
+        boolean isBuy = row.side == Side.BUY;
+        boolean isForOneAuction = row.tif == TimeInForce.AT_THE_OPENING || row.tif == TimeInForce.AT_THE_CLOSE;
+        boolean rests = row.tif != TimeInForce.IOC && row.tif != TimeInForce.FOK;
+        if (row.type == OrdType.PEGGED) {
+            row.price =
+                    tick * (isBuy ? seen.highest + Math.min(seen.highest, Long.MAX_VALUE / tick - seen.highest) : 1);
+        } else if (row.type == OrdType.MARKET && (isForOneAuction || rests && seen.auction != null)) {
+            row.type = OrdType.LIMIT;
+            row.tif = isForOneAuction ? row.tif : seen.auction;
+            row.price = tick * (isBuy ? seen.highest : seen.lowest);
+        }
+    }
+}

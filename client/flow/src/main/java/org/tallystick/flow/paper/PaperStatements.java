@@ -1,0 +1,119 @@
+package org.tallystick.flow.paper;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.flow.paper.PaperStatement.CloseOut;
+import org.tallystick.flow.paper.PaperStatement.Funds;
+import org.tallystick.flow.run.FlowGenesis;
+
+/** Adds up the deposits, fees and close-outs of paper accounts, which a feed does not keep. */
+public final class PaperStatements implements EventHandler {
+    private final MarketFeed feed;
+    private final ObjIntConsumer<CloseOut> listener;
+    private final Map<Integer, Sums> byAccount = new TreeMap<>();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+
+    private static final class Sums {
+        final Map<Asset, BigDecimal> deposited = new TreeMap<>(Comparator.comparing(Asset::symbol));
+        final Map<Asset, BigDecimal> fees = new HashMap<>();
+        final List<CloseOut> closeOuts = new ArrayList<>();
+    }
+
+    private PaperStatements(MarketFeed feed, ObjIntConsumer<CloseOut> listener) {
+        this.feed = feed;
+        this.listener = listener;
+    }
+
+    /** Follows a feed that has read nothing yet. The listener hears each close-out, with the number of its account. */
+    public static PaperStatements of(MarketFeed feed, ObjIntConsumer<CloseOut> listener) {
+        PaperStatements statements = new PaperStatements(feed, listener);
+        feed.tap(statements);
+        return statements;
+    }
+
+    /** Whether an account is neither the flow's nor the house. */
+    public boolean isPaper(int accountId) {
+        return accountId != Contract.HOUSE
+                && !FlowGenesis.OPERATOR.equals(feed.names()
+                        .participantName(feed.names().account(accountId).participantId()));
+    }
+
+    /** The numbers of the paper accounts that have ever had money. */
+    public List<Integer> accounts() {
+        return List.copyOf(byAccount.keySet());
+    }
+
+    /** The statement of an account, as of the feed's last event. */
+    public PaperStatement statement(int accountId) {
+        Sums sums = byAccount.getOrDefault(accountId, new Sums());
+        List<Funds> funds = new ArrayList<>();
+        sums.deposited.forEach((asset, deposited) -> funds.add(new Funds(
+                feed.ledger().balance(accountId, asset.id()),
+                deposited,
+                sums.fees.getOrDefault(asset, asset.amount(0)))));
+        return new PaperStatement(funds, feed.ledger().positions(accountId), List.copyOf(sums.closeOuts));
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (templateId == TransferBookedDecoder.TEMPLATE_ID) {
+            transfer.wrapAndApplyHeader(buffer, offset, header);
+            if (transfer.fromLedger() == LedgerAccount.CASH) {
+                add(transfer.fromAccountId(), -transfer.amount(), transfer.toLedger());
+            }
+            if (transfer.toLedger() == LedgerAccount.CASH) {
+                add(transfer.toAccountId(), transfer.amount(), transfer.fromLedger());
+            }
+        } else if (templateId == ClosedOutDecoder.TEMPLATE_ID) {
+            onClosedOut(new ClosedOutDecoder().wrapAndApplyHeader(buffer, offset, header));
+        }
+    }
+
+    private void add(int accountId, long units, LedgerAccount other) {
+        if (isPaper(accountId)) {
+            Asset asset = feed.ledger().asset(transfer.assetId());
+            Sums sums = byAccount.computeIfAbsent(accountId, id -> new Sums());
+            sums.deposited.merge(asset, asset.amount(other == LedgerAccount.OUTSIDE ? units : 0), BigDecimal::add);
+            sums.fees.merge(asset, asset.amount(other == LedgerAccount.FEES ? -units : 0), BigDecimal::add);
+        }
+    }
+
+    private void onClosedOut(ClosedOutDecoder event) {
+        if (!isPaper(event.accountId())) {
+            return;
+        }
+        ClearedInstrument instrument = feed.ledger().instrument(event.instrumentId());
+        Contract.Units units = instrument.contract().units();
+        ExactNumber position =
+                new ExactNumber().read(event.buffer(), event.offset() + ClosedOutDecoder.positionEncodingOffset());
+        ExactNumber backing =
+                new ExactNumber().read(event.buffer(), event.offset() + ClosedOutDecoder.backingEncodingOffset());
+        CloseOut closeOut = new CloseOut(
+                feed.timeNs(),
+                instrument.symbol(),
+                new BigDecimal(position.toBigInteger(), units.qtyDecimals()),
+                BigDecimal.valueOf(event.price(), units.priceDecimals()),
+                instrument.quote().amount(backing.atLeastZero()),
+                instrument.quote().symbol());
+        byAccount.computeIfAbsent(event.accountId(), id -> new Sums()).closeOuts.add(closeOut);
+        listener.accept(closeOut, event.accountId());
+    }
+}
