@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,12 +58,34 @@ final class PaperCommandTest {
     @Test
     @Tag("slow")
     void shouldShowTheFillsAndProfitOfAnotherClient() throws IOException {
+        trade();
+
+        assertTrue(
+                out.toString().replaceAll(" +", " ").strip().endsWith("PAPER ABC 60 10.00 10.25 10.00 15.00 25.00"),
+                out::toString);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldShowBalanceFeesAndMargin() throws IOException {
+        trade("--cash", "EUR=500", "--maker-fee-ppm", "1000", "--taker-fee-ppm", "2000", "--initial-ppm", "200000");
+
+        String text = out.toString().replaceAll(" +", " ");
+        assertTrue(text.contains("PAPER bought 100 ABC at 10.00, fee 2.00 EUR"), text);
+        assertTrue(text.contains("PAPER ABC 10.00 10.00 120.00 60.00 1.71"), text);
+        assertTrue(text.strip().endsWith("PAPER EUR 500.00 497.59 -2.41 2.41 0.00 120.00 377.59"), text);
+    }
+
+    private void trade(String... options) throws IOException {
+
         Path dir = folder.resolve("paper");
         Pipe keyboard = Pipe.open();
         InputStream realInput = System.in;
         System.setIn(Channels.newInputStream(keyboard.source()));
-        CompletableFuture<Integer> paper = CompletableFuture.supplyAsync(() ->
-                tally.execute("paper", flow, "--step", "--from", "2026-01-05T09:00:02Z", "--dir", dir.toString()));
+        CompletableFuture<Integer> paper = CompletableFuture.supplyAsync(() -> tally.execute(Stream.concat(
+                        Stream.of("paper", flow, "--step", "--from", "2026-01-05T09:00:02Z", "--dir", dir.toString()),
+                        Stream.of(options))
+                .toArray(String[]::new)));
         try (Pipe.SinkChannel keys = keyboard.sink()) {
             while (!out.toString().contains("is ready")) {
                 assertFalse(paper.isDone() || Thread.interrupted(), err::toString);
@@ -81,9 +104,6 @@ final class PaperCommandTest {
 
         assertEquals(ExitCodes.DONE, paper.join(), err::toString);
         assertTrue(out.toString().contains("2026-01-05T09:00:01Z  PAPER bought 100 ABC at 10.00"), out::toString);
-        assertTrue(
-                out.toString().replaceAll(" +", " ").strip().endsWith("PAPER ABC 60 10.00 10.25 10.00 15.00 25.00"),
-                out::toString);
         assertTrue(out.toString().contains("PAPER holds 60 ABC at 10.00, realized 10.00"), out::toString);
         assertEquals(Optional.empty(), LocalCluster.open(dir).leader());
     }
@@ -93,6 +113,9 @@ final class PaperCommandTest {
         assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--dir", folder.toString()));
         assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--account", "FLOW"));
         assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--step", "--speed", "2x"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--cash", "lots"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--cash", "0.001"));
+        assertEquals(ExitCodes.WRONG_USAGE, tally.execute("paper", flow, "--taker-fee-ppm", "500"));
         assertEquals(ExitCodes.FAILED, tally.execute("paper", flow + ".missing"));
         assertEquals("", out.toString());
     }

@@ -38,5 +38,10 @@ class SameFlowTest {
         RecordsComparison.Result records = cluster.assertSameRecords();
         assertEquals(found.stateHash(), records.nodes().get(0).stateHash());
         assertEquals(engine.marketHash(), records.nodes().get(0).marketHash());
+
+        TestFlow later = TestFlow.cleared(clusters.folder().resolve("later"), "close-out");
+        later.runEngine();
+        later.run(cluster);
+        later.assertMoneyAsByTheEngine(cluster);
     }
 }

@@ -33,6 +33,19 @@ final class TestFlow {
         return made;
     }
 
+    /** Copies a golden case of clearing into a new folder. */
+    static TestFlow cleared(Path folder, String name) throws IOException {
+        Path golden = Path.of("../../client/flow/src/test/resources/golden/clearing");
+        TestFlow made = new TestFlow(Files.createDirectories(folder));
+        Files.copy(golden.resolve(name + ".flow.csv"), made.flow);
+        Files.copy(golden.resolve("instruments.csv"), made.instruments);
+        return made;
+    }
+
+    void assertMoneyAsByTheEngine(TestCluster cluster) throws IOException {
+        assertSame(cluster, "balances.csv", "positions.csv", "refusals.csv");
+    }
+
     /** The flow with another folder for what comes of it. */
     FlowRun to(String name) {
         return new FlowRun(flow, instruments, folder.resolve(name), 0);
@@ -51,7 +64,11 @@ final class TestFlow {
         assertEquals(engine.marketHash(), found.marketHash());
         assertEquals(engine.rows(), found.rows());
         assertEquals(engine.accepted(), found.accepted());
-        for (String file : new String[] {"trades.csv", "book.csv"}) {
+        assertSame(cluster, "trades.csv", "book.csv");
+    }
+
+    private void assertSame(TestCluster cluster, String... files) throws IOException {
+        for (String file : files) {
             assertEquals(
                     -1,
                     Files.mismatch(

@@ -24,7 +24,8 @@ import org.tallystick.flow.RowRefusal;
  * @param decimals of that number
  * @param refusal null unless the row was refused before it was sent
  */
-record AskedRow(String action, InstrumentSpec symbol, String column, long number, int decimals, RowRefusal refusal) {
+record AskedRow(
+        long row, String action, InstrumentSpec symbol, String column, long number, int decimals, RowRefusal refusal) {
     private static final Set<FlowAction> TOLD_BY_EVENTS = EnumSet.of(
             FlowAction.NEW,
             FlowAction.CANCEL,
@@ -45,6 +46,7 @@ record AskedRow(String action, InstrumentSpec symbol, String column, long number
             if ((each.isAmount() || each.kind() == FieldKind.RATE)
                     && row.command.number(each) != OperatorCommand.ABSENT) {
                 return new AskedRow(
+                        row.number,
                         row.actionWord(),
                         symbol,
                         each.flow(),
@@ -53,7 +55,7 @@ record AskedRow(String action, InstrumentSpec symbol, String column, long number
                         null);
             }
         }
-        return new AskedRow(row.actionWord(), symbol, null, 0, 0, null);
+        return new AskedRow(row.number, row.actionWord(), symbol, null, 0, 0, null);
     }
 
     /** Of the row for whose number a message is not sent. */
@@ -61,7 +63,8 @@ record AskedRow(String action, InstrumentSpec symbol, String column, long number
         RowRefusal why = row.refusal == null
                 ? new RowRefusal(RowSender.whyNotSent(row), "a number has too many decimals")
                 : row.refusal;
-        return new AskedRow(row.actionWord(), row.symbol() < 0 ? null : instruments.get(row.symbol()), null, 0, 0, why);
+        return new AskedRow(
+                row.number, row.actionWord(), row.symbol() < 0 ? null : instruments.get(row.symbol()), null, 0, 0, why);
     }
 
     /** Says why a row was not sent. */

@@ -68,7 +68,7 @@ public final class EngineRunner {
             MoneyFiles money = new MoneyFiles(instruments, feed, session::list);
             relay.drain();
             money.write(run.out());
-            files.tellRefusals(listener);
+            files.endRefusals(listener);
             long marketHash = session.engine().marketHash();
             long stateHash = session.engine().stateHash();
             return files.finish("engine", feed, marketHash, stateHash, System.nanoTime() - beganNs, null);

@@ -36,6 +36,10 @@ final class RefusalsFile implements AutoCloseable {
         return text.event(templateId, buffer, offset);
     }
 
+    void addUnsent(AskedRow row) {
+        add(row.row(), row.refusal().reason(), row.text());
+    }
+
     void add(long row, RejectReason reason, String detail) {
         csv.number(row)
                 .text(reason.name())

@@ -2,6 +2,7 @@ package org.tallystick.flow.run;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /** Finds the row that a message was made from. One thread may send while another one asks. */
 final class RowLedger {
@@ -52,13 +53,21 @@ final class RowLedger {
         }
     }
 
-    /** What was noted for a message, or null; the numbers that are asked for rise. */
-    AskedRow noted(long clientSeq) {
-        while (!notes.isEmpty() && notes.peek().clientSeq < clientSeq) {
-            notes.remove();
+    /**
+     * What was noted for a message that was sent as its row says, or null; the numbers that are asked for rise. The rows up to
+     * it that were not sent go to the consumer, since the messages in their place may have no events.
+     */
+    AskedRow noted(long clientSeq, Consumer<AskedRow> unsent) {
+        AskedRow found = null;
+        while (!notes.isEmpty() && notes.peek().clientSeq <= clientSeq) {
+            Note note = notes.remove();
+            if (note.row.refusal() != null) {
+                unsent.accept(note.row);
+            } else if (note.clientSeq == clientSeq) {
+                found = note.row;
+            }
         }
-        Note next = notes.peek();
-        return next != null && next.clientSeq == clientSeq ? next.row : null;
+        return found;
     }
 
     /** Row of a message; the numbers that are asked for rise. */

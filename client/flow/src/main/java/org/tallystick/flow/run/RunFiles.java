@@ -146,10 +146,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
         row = isOurs ? ledger.row(frame.causeClientSeq()) : RowLedger.NONE;
 
         rowsTogether = isOurs ? ledger.rowsTogether(frame.causeClientSeq()) : 0;
-        asked = isOurs && refusals != null ? ledger.noted(frame.causeClientSeq()) : null;
-        if (asked != null && asked.refusal() != null) {
-            refusals.add(row, asked.refusal().reason(), asked.text());
-        }
+        asked = isOurs && refusals != null ? ledger.noted(frame.causeClientSeq(), refusals::addUnsent) : null;
     }
 
     @Override
@@ -308,8 +305,10 @@ final class RunFiles implements EventHandler, AutoCloseable {
         return reason;
     }
 
-    void tellRefusals(FlowRun.Listener listener) {
+    /** To be called after the last event. */
+    void endRefusals(FlowRun.Listener listener) {
         if (refusals != null) {
+            ledger.noted(Long.MAX_VALUE, refusals::addUnsent);
             listener.onFirstRefusals(refusals.first());
         }
     }

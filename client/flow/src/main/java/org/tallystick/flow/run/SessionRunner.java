@@ -138,7 +138,7 @@ public final class SessionRunner {
                 EventStreamReader events = exchange.events(files)) {
             readTo(last, events, exchange.patience, listener);
             money.write(run.out());
-            files.tellRefusals(listener);
+            files.endRefusals(listener);
             RunSummary.Log log = new RunSummary.Log(
                     exchange.durability, ratePerSecond, roundTrips.histogramNs, last, entry.earlier());
             return files.finish(exchange.mode, feed, roundTrips.marketHash(), roundTrips.stateHash(), wallNs, log);

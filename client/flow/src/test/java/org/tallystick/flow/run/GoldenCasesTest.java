@@ -50,7 +50,8 @@ final class GoldenCasesTest {
     void shouldHaveTheCasesThatTheRulesName() throws IOException {
         List<String> names = Pattern.compile("`([a-z-]+/[a-z-]+)`")
                 .matcher(Files.readString(Path.of("../../docs/matching-rules.md"))
-                        + Files.readString(Path.of("../../docs/protection.md")) + Files.readString(Path.of("../../docs/clearing.md")))
+                        + Files.readString(Path.of("../../docs/protection.md"))
+                        + Files.readString(Path.of("../../docs/clearing.md")))
                 .results()
                 .map(found -> found.group(1))
                 .filter(name -> !Files.isDirectory(Path.of("../..", name)))
@@ -85,11 +86,11 @@ final class GoldenCasesTest {
         found.addAll(GoldenStory.of(flow, flow.resolveSibling("instruments.csv")));
         if (flow.getParent().endsWith("run-files")) {
             found.addAll(filesOfARun(flow, "trades.csv", "busts.csv", "book.csv", "depth.csv"));
-} else if (flow.endsWith("clearing/bad-input" + FLOW) || flow.endsWith("clearing/close-out" + FLOW)) {
-found.addAll(filesOfARun(flow, "trades.csv", "refusals.csv", "balances.csv", "positions.csv"));
-} else if (flow.getParent().endsWith("clearing")) {
-found.addAll(filesOfARun(flow, "balances.csv", "positions.csv"));
-}
+        } else if (flow.endsWith("clearing/bad-input" + FLOW) || flow.endsWith("clearing/close-out" + FLOW)) {
+            found.addAll(filesOfARun(flow, "trades.csv", "refusals.csv", "balances.csv", "positions.csv"));
+        } else if (flow.getParent().endsWith("clearing")) {
+            found.addAll(filesOfARun(flow, "balances.csv", "positions.csv"));
+        }
         Golden.check(events, String.join("\n", found) + "\n");
     }
 

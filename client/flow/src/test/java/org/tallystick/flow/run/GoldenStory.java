@@ -72,7 +72,7 @@ final class GoldenStory implements EventHandler {
                 RejectReason reason = RowSender.whyNotSent(row);
                 if (reason != RejectReason.NONE) {
                     lines.add("NOT_SENT " + reason);
-exchange.run(row);
+                    exchange.run(row);
                 } else if (flow.endsWith(SENT_AS_IT_STANDS) && row.action == FlowAction.NEW) {
                     exchange.session
                             .order(row.instrument + 1)
