@@ -10,7 +10,8 @@ import org.tallystick.flow.Instruments;
 
 /**
  * What each paper account starts with, and on which terms it trades. The terms are for a flow without assets, whose
- * instruments become futures in the one asset of the cash. A flow with assets keeps its own terms.
+ * instruments become futures in the one asset of the cash. A flow with assets keeps its own terms. An {@link
+ * IllegalArgumentException} says which figure is out of range.
  *
  * <pre>{@code
  * PaperMoney.of("USD", new BigDecimal("10000")).fees(200, 500).margin(100_000, 50_000)
@@ -24,7 +25,7 @@ import org.tallystick.flow.Instruments;
  */
 public record PaperMoney(
         Map<String, BigDecimal> cash, int makerFeePpm, int takerFeePpm, int initialPpm, int maintenancePpm) {
-    /** An {@link IllegalArgumentException} says which figure is out of range. */
+
     public PaperMoney {
         cash = Collections.unmodifiableSortedMap(new TreeMap<>(cash));
         cash.forEach((asset, amount) -> {
