@@ -415,11 +415,24 @@ public final class ExchangeNode implements Agent {
             if (consensus.dutyCycleTracker() instanceof TermGuard guard) {
                 guard.install(consensusInvoker.agent());
             }
-            dutyCycle.add(CONSENSUS, 1, step(consensusInvoker, consensusInvoker::invoke));
+            dutyCycle.add(
+                    CONSENSUS,
+                    1,
+                    step(consensusInvoker, () -> mayWaitInVain(clusteredService) ? 0 : consensusInvoker.invoke()));
             // What the consensus module commits is applied in the same round.
             dutyCycle.moveToEnd(SERVICE);
         }
         dutyCycle.add("the statement of its rules", RULES_EVERY, () -> rules.poll(isReady()));
+    }
+
+    /**
+     * Whether the consensus module must not run now. An election waits for the service, which cannot answer while it drives the
+     * module from the middle of a transaction.
+     */
+    private boolean mayWaitInVain(ClusteredService service) {
+        return service instanceof ExchangeService exchange
+                && exchange.isInFrame()
+                && ElectionState.get(consensusModule.context().electionStateCounter()) != ElectionState.CLOSED;
     }
 
     private OwnConnection connect(NodeContexts contexts, String principal) {

@@ -23,6 +23,8 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.node.NodeStorage;
 import org.tallystick.node.storage.EventRecording;
@@ -36,6 +38,9 @@ import org.tallystick.node.storage.StorageException;
  * compared with the recording; what a snapshot is ahead of it comes from a peer.
  */
 final class EventPublication implements FrameSink, AutoCloseable {
+    /** A few milliseconds of the engine's work, also in code that is not compiled yet. */
+    private static final int FRAMES_A_TURN = 16;
+
     private final IdleStrategy idle;
     private final CountersReader counters;
     private final long archiveId;
@@ -43,6 +48,11 @@ final class EventPublication implements FrameSink, AutoCloseable {
     private final long recordingId;
     private final int recordingCounterId;
     private final long recordedEnd;
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final FrameHeaderDecoder frameHeader = new FrameHeaderDecoder();
+
+    /** Frames that the present transaction has given. */
+    private int frames;
 
     /** Not null while frames are given again that were recorded. */
     private FrameComparison comparison;
@@ -97,6 +107,21 @@ final class EventPublication implements FrameSink, AutoCloseable {
         position = end;
         if (comparison != null && end >= recordedEnd) {
             endComparison();
+        }
+        giveWay(buffer, offset);
+    }
+
+    /**
+     * Lets the other parts of the node work during a long transaction, such as a run over many positions. They may share this
+     * thread, and a leader that sends no heartbeats causes an election.
+     */
+    private void giveWay(DirectBuffer frame, int offset) {
+        if (frameHeader.wrapAndApplyHeader(frame, offset, messageHeader).flags().lastOfTransaction()) {
+            frames = 0;
+        } else if (++frames % FRAMES_A_TURN == 0) {
+            // Reports progress first: this is no wait that could time out.
+            idle.idle(1);
+            idle.idle();
         }
     }
 

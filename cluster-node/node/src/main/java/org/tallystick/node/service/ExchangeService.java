@@ -52,6 +52,7 @@ public final class ExchangeService implements ClusteredService {
     private SlicedSnapshots snapshots;
     private ServiceWatch watch;
     private ServiceTimer timer;
+    private boolean isInFrame;
 
     /** Written by one thread. */
     private volatile long firings;
@@ -266,6 +267,11 @@ public final class ExchangeService implements ClusteredService {
         return firings;
     }
 
+    /** Whether it is in the middle of a transaction, writing a frame of events. For the parts that it drives meanwhile. */
+    public boolean isInFrame() {
+        return isInFrame;
+    }
+
     public void onStall() {
         watch.onStall();
     }
@@ -277,10 +283,7 @@ public final class ExchangeService implements ClusteredService {
         timer = new ServiceTimer(cluster, isOnOwnThread);
         egress = new Egress(cluster, gate);
         // Frames come only with commands, when the stream is open.
-        engine = new ExchangeEngine(
-                (buffer, offset, length) -> events.onFrame(buffer, offset, length),
-                egress,
-                new SecureRandom().nextLong());
+        engine = new ExchangeEngine(this::onFrame, egress, new SecureRandom().nextLong());
         egress.engine(engine);
         if (snapshotImage != null) {
             long beganNs = System.nanoTime();
@@ -307,6 +310,12 @@ public final class ExchangeService implements ClusteredService {
             cluster.forEachClientSession(session -> gate.throttle().onConnection(engine, session.id()));
             engine.resumeEgress();
         }
+    }
+
+    private void onFrame(DirectBuffer buffer, int offset, int length) {
+        isInFrame = true;
+        events.onFrame(buffer, offset, length);
+        isInFrame = false;
     }
 
     private void watchMemory() {
