@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.tallystick.client.market.MarketReplica;
 
 /** The {@link Holdings} of a participant, and the channels of their balances and positions. */
@@ -16,33 +15,24 @@ final class Accounts {
     /** The market waits while a message or a page is computed, so they have about this many rows of the ledger at most. */
     private static final int MAX_ROWS = 5_000;
 
-    Span transfers = Span.EMPTY;
-    Span marginEvents = Span.EMPTY;
+    // Of all accounts together. Each Holdings keeps them up to date.
+    final Span transfers = new Span();
+    final Span marginEvents = new Span();
+    long balancesSeq;
+    long positionsSeq;
+    int computedRows;
 
     private final NavigableMap<Integer, Holdings> byId = new TreeMap<>();
     private final MarketReplica replica;
     private final View allBalances = new View(false, ALL);
     private final View allPositions = new View(true, ALL);
-    private long balancesSeq;
-    private long positionsSeq;
-    private int computedRows;
 
     Accounts(MarketReplica replica) {
         this.replica = replica;
     }
 
-    /** Applies a change to one account. */
-    void change(int accountId, Consumer<Holdings> change) {
-        Holdings holdings = of(accountId);
-        int before = holdings.computedRows();
-        change.accept(holdings);
-        computedRows += holdings.computedRows() - before;
-        balancesSeq = Math.max(balancesSeq, holdings.moneySeq);
-        positionsSeq = Math.max(positionsSeq, holdings.positionsSeq());
-    }
-
     Holdings of(int accountId) {
-        return byId.computeIfAbsent(accountId, id -> new Holdings(id, replica));
+        return byId.computeIfAbsent(accountId, id -> new Holdings(id, this, replica));
     }
 
     View balances(int accountId) {

@@ -42,14 +42,16 @@ public record AskedAccounts(int participantId, int accountId) {
 
     /** {@return where their transfers lie} */
     public Span transfers(MarketState market) {
-        return market.read(() ->
-                accountId == Accounts.ALL ? in(market).transfers : in(market).of(accountId).transfers);
+        return market.read(() -> accountId == Accounts.ALL
+                ? in(market).transfers.copy()
+                : in(market).of(accountId).transfers.copy());
     }
 
     /** {@return where their margin events lie} */
     public Span marginEvents(MarketState market) {
-        return market.read(() ->
-                accountId == Accounts.ALL ? in(market).marginEvents : in(market).of(accountId).marginEvents);
+        return market.read(() -> accountId == Accounts.ALL
+                ? in(market).marginEvents.copy()
+                : in(market).of(accountId).marginEvents.copy());
     }
 
     /** Only within {@link MarketState#read}. */

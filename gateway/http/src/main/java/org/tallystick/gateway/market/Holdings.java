@@ -30,11 +30,11 @@ final class Holdings {
     /** The last transaction that changed its money, its margin or a mark of its positions. */
     long moneySeq;
 
-    long tradedSeq;
-    Span transfers = Span.EMPTY;
-    Span marginEvents = Span.EMPTY;
+    final Span transfers = new Span();
+    final Span marginEvents = new Span();
 
     private final int accountId;
+    private final Accounts all;
     private final MarketReplica replica;
     private final NavigableMap<Integer, Traded> traded = new TreeMap<>();
     private final NavigableMap<Integer, Margined> margined = new TreeMap<>();
@@ -42,7 +42,13 @@ final class Holdings {
     /** All that it ever had, so that a reader hears of a balance that became 0. */
     private final NavigableMap<String, Currency> currencies = new TreeMap<>();
 
-    Holdings(int accountId, MarketReplica replica) {
+    private Currency lastCurrency;
+    private long tradedSeq;
+    private long marginedSeq;
+    private boolean hasDerivatives;
+
+    Holdings(int accountId, Accounts all, MarketReplica replica) {
+        this.all = all;
         this.accountId = accountId;
         this.replica = replica;
     }
@@ -53,7 +59,22 @@ final class Holdings {
     }
 
     long positionsSeq() {
-        return margined.isEmpty() ? tradedSeq : Math.max(tradedSeq, moneySeq);
+        return Math.max(tradedSeq, marginedSeq);
+    }
+
+    /** The transaction that ended with this event has changed the account in the ledger. */
+    void onCommit(long seq) {
+        moneySeq = seq;
+        all.balancesSeq = seq;
+        if (hasDerivatives) {
+            marginedSeq = seq;
+            all.positionsSeq = seq;
+        }
+    }
+
+    void onMarginEvent(long seq) {
+        marginEvents.add(seq);
+        all.marginEvents.add(seq);
     }
 
     void onFill(OwnFill fill) {
@@ -74,6 +95,7 @@ final class Holdings {
     private void put(Traded position) {
         traded.put(position.asset.id(), position);
         tradedSeq = position.seq;
+        all.positionsSeq = position.seq;
     }
 
     void onFinal(OwnFill fill) {
@@ -92,13 +114,20 @@ final class Holdings {
     }
 
     void onTransfer(Currency currency, long seq) {
-        currencies.put(currency.symbol(), currency);
-        transfers = transfers.with(seq);
+        // A run comes here for every position, and the map is rarely in the processor's cache.
+        if (!currency.equals(lastCurrency)) {
+            lastCurrency = currency;
+            all.computedRows += currencies.put(currency.symbol(), currency) == null ? 1 : 0;
+        }
+        transfers.add(seq);
+        all.transfers.add(seq);
     }
 
     /** A change that only enlarges a position adds its value to the cost. Any other difference is realized. */
     void onPosition(Asset asset, EventRow change) {
         Margined before = margined.getOrDefault(asset.id(), new Margined(asset, BigInteger.ZERO, BigDecimal.ZERO));
+        all.computedRows += margined.containsKey(asset.id()) ? 0 : 1;
+        hasDerivatives = true;
         BigInteger cost = change.wide("cost");
         BigDecimal value = new BigDecimal(change.wide("change"), asset.qtyDecimals())
                 .multiply(BigDecimal.valueOf(change.number("price"), asset.priceDecimals()))
@@ -137,7 +166,7 @@ final class Holdings {
         traded.values().stream()
                 .filter(each -> each.seq > afterSeq)
                 .forEach(each -> rows.put(each.asset.id(), json(each)));
-        if (moneySeq > afterSeq && !margined.isEmpty()) {
+        if (hasDerivatives && marginedSeq > afterSeq) {
             Map<Integer, Position> positions = new HashMap<>();
             replica.ledger().positions(accountId).forEach(position -> positions.put(position.instrumentId(), position));
             margined.forEach((id, each) -> rows.put(id, json(each, positions.get(id))));

@@ -30,8 +30,8 @@ final class MarkChannel implements Channel {
         }
     }
 
-    Span marks = Span.EMPTY;
-    Span fundings = Span.EMPTY;
+    final Span marks = new Span();
+    final Span fundings = new Span();
 
     private final Asset asset;
     private EventRow mark;
@@ -47,10 +47,10 @@ final class MarkChannel implements Channel {
     void onMark(EventRow row) {
         mark = row;
         changedSeq = row.seq();
-        marks = marks.with(changedSeq);
+        marks.add(changedSeq);
         if (MarkKind.FUNDING.name().equals(row.text("kind"))) {
             funding = row;
-            fundings = fundings.with(changedSeq);
+            fundings.add(changedSeq);
         }
     }
 

@@ -200,7 +200,7 @@ public final class MarketState {
     /** {@return where the marks of an asset lie, or only those with funding} */
     public synchronized Span marks(Asset asset, boolean isOfFunding) {
         MarkChannel channel = model.assets.get(asset.id()).marks;
-        return isOfFunding ? channel.fundings : channel.marks;
+        return (isOfFunding ? channel.fundings : channel.marks).copy();
     }
 
     /** {@return the asset that an event names, or a stand-in without ticker} */

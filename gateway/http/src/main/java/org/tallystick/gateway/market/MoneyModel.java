@@ -2,6 +2,7 @@ package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ final class MoneyModel implements LedgerListener {
     /** By currency: what came in, less what went out. */
     private final Map<Integer, Long> totals = new HashMap<>();
 
+    /** By account id, since a run looks up the account of every position. */
+    private Holdings[] known = {};
+
     MoneyModel(MarketModel model, LedgerReplica ledger) {
         this.model = model;
         this.ledger = ledger;
@@ -43,6 +47,16 @@ final class MoneyModel implements LedgerListener {
 
     void onOwner(int accountId, Portfolio owner) {
         owners.put(accountId, owner);
+    }
+
+    private Holdings holdings(int accountId) {
+        if (accountId >= known.length) {
+            known = Arrays.copyOf(known, 2 * accountId);
+        }
+        if (known[accountId] == null) {
+            known[accountId] = owners.get(accountId).holdings.of(accountId);
+        }
+        return known[accountId];
     }
 
     Clearing clearing(int assetId) {
@@ -63,17 +77,16 @@ final class MoneyModel implements LedgerListener {
         }
         Asset asset = model.assetOf(row);
         if (row.table() == ExportTable.POSITION_CHANGES) {
-            owners.get(accountId).holdings.change(accountId, account -> account.onPosition(asset, row));
+            holdings(accountId).onPosition(asset, row);
         } else {
-            owners.get(accountId).onMarginEvent(new MarginEvent(asset, row));
+            owners.get(accountId).marginEvents.items.add(new MarginEvent(asset, row));
+            holdings(accountId).onMarginEvent(row.seq());
         }
     }
 
     private void onTransfer(EventRow row, String ledgerAccount, int accountId, String balance) {
         if (LedgerAccount.CASH.name().equals(ledgerAccount)) {
-            Accounts own = owners.get(accountId).holdings;
-            own.transfers = own.transfers.with(row.seq());
-            own.change(accountId, account -> account.onTransfer(byId.get(row.id("asset_id")), row.seq()));
+            holdings(accountId).onTransfer(byId.get(row.id("asset_id")), row.seq());
         } else if (LedgerAccount.OUTSIDE.name().equals(ledgerAccount)) {
             totals.put(row.id("asset_id"), -row.number(balance));
         }
@@ -82,7 +95,7 @@ final class MoneyModel implements LedgerListener {
     @Override
     public void onAccount(int accountId) {
         if (accountId != Contract.HOUSE) {
-            owners.get(accountId).holdings.change(accountId, account -> account.moneySeq = model.seq);
+            holdings(accountId).onCommit(model.seq);
         }
     }
 

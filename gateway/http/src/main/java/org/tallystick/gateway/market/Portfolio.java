@@ -101,7 +101,7 @@ final class Portfolio {
         if (fill != null) {
             fills.items.add(fill);
             if (!fill.asset().isDerivative()) {
-                holdings.change(fill.accountId(), account -> account.onFill(fill));
+                holdings.of(fill.accountId()).onFill(fill);
             }
         }
     }
@@ -114,15 +114,8 @@ final class Portfolio {
     void onBust(EventRow bust, OwnFill busted, List<EventRow> standing) {
         fills.onBust(bust, busted);
         if (!busted.asset().isDerivative()) {
-            holdings.change(busted.accountId(), account -> account.onBust(bust, busted.asset(), standing));
+            holdings.of(busted.accountId()).onBust(bust, busted.asset(), standing);
         }
-    }
-
-    void onMarginEvent(MarginEvent event) {
-        long seq = event.row().seq();
-        marginEvents.items.add(event);
-        holdings.marginEvents = holdings.marginEvents.with(seq);
-        holdings.change(event.row().id("account_id"), account -> account.marginEvents = account.marginEvents.with(seq));
     }
 
     /** Names the participant, and the account or session of it that a limit or block is for. */

@@ -1,10 +1,28 @@
 package org.tallystick.gateway.market;
 
 /** The first and the last event of a list, which bound a search for it in the store. Both are 0 for an empty one. */
-public record Span(long firstSeq, long lastSeq) {
-    static final Span EMPTY = new Span(0, 0);
+public final class Span {
+    private long firstSeq;
+    private long lastSeq;
 
-    Span with(long seq) {
-        return new Span(firstSeq == 0 ? seq : firstSeq, seq);
+    void add(long seq) {
+        firstSeq = firstSeq == 0 ? seq : firstSeq;
+        lastSeq = seq;
+    }
+
+    /** What leaves the market's lock must not change. */
+    Span copy() {
+        Span copy = new Span();
+        copy.firstSeq = firstSeq;
+        copy.lastSeq = lastSeq;
+        return copy;
+    }
+
+    public long firstSeq() {
+        return firstSeq;
+    }
+
+    public long lastSeq() {
+        return lastSeq;
     }
 }
