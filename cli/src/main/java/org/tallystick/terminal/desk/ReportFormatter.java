@@ -183,6 +183,9 @@ public final class ReportFormatter {
 
     /** Why the order was refused, or ended without its owner's wish; else null. */
     public String why() {
+        if (report.rejectReason() == RejectReason.UNSUPPORTED && report.flags().reduceOnly() && desk.hasClearing()) {
+            return "Reduce-only is for futures and perpetuals, and for orders that cannot rest, such as market, stop and ioc.";
+        }
         return switch (report.ordStatus()) {
             case REJECTED ->
                 refusal() == null

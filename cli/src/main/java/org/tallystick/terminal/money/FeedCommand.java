@@ -98,8 +98,13 @@ final class FeedCommand extends DeskCommand {
                 : new PriceLines(() -> Files.newInputStream(path), !Files.isRegularFile(path))) {
             feed(lines);
         } catch (CommandFailure e) {
-            warn("the feed ends " + (lastLine == 0 ? "before its first line" : "after line " + lastLine));
+            if (lastLine > 0) {
+                warn("the feed ends; the last line that it finished is " + lastLine);
+            }
             return end(e);
+        }
+        if (sent + badLines == 0) {
+            return end(new CommandFailure(RejectReason.BAD_VALUE, "The input has no price."));
         }
         return end(
                 badLines + refusedFundings == 0

@@ -115,7 +115,9 @@ final class PriceLines implements AutoCloseable {
             return bad(number, "It is longer than " + MOST_LENGTH + " characters.");
         }
         List<String> fields = fields(text);
-        while (fields.size() > header.size() && fields.get(fields.size() - 1).isEmpty()) {
+        // Two fields stay two: in "700," the symbol must not become the price.
+        while (fields.size() > (header.isEmpty() ? 2 : header.size())
+                && fields.get(fields.size() - 1).isEmpty()) {
             fields.remove(fields.size() - 1);
         }
         if (fields.stream().allMatch(String::isEmpty) || fields.get(0).matches("#.*|sep=.?")) {

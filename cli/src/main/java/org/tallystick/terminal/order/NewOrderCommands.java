@@ -27,6 +27,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,6 +80,9 @@ final class NewOrderCommands {
 
         final int enter(OrderPhrase phrase) {
             Tradable instrument = directory().instrument(phrase.symbol());
+            if (phrase.isReduceOnly()) {
+                desk().requireRules(TerminalSession.CLEARING_RULES);
+            }
             OrderBuilder order = phrase.writeTo(desk().session().order(instrument.id()), instrument, desk().timeNs());
             DeskDirectory.FirmAccount account = account();
             check(
@@ -132,10 +136,7 @@ final class NewOrderCommands {
             if (reason == RejectReason.NOT_ALLOWED_IN_PHASE) {
                 hint = "\n" + instrument.symbol() + " is in the phase " + Wording.word(instrument.phase())
                         + ". See 'tally instrument phase --help'.";
-            } else if (reason == RejectReason.UNSUPPORTED
-                    && cause.report().flags().reduceOnly()) {
-                hint =
-                        "\nReduce-only is for futures and perpetuals, and for orders that cannot rest: market, stop, ioc or fok.";
+
             } else if (reason == RejectReason.NO_REFERENCE_PRICE
                     && cause.report().ordType() == OrdType.DARK) {
                 hint = "\nSay 'when above' or 'when below'.";

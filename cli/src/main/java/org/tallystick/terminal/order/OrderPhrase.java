@@ -163,7 +163,7 @@ final class OrderPhrase {
                 .map(word -> OrderTerm.of(word).field())
                 .filter(Objects::nonNull)
                 .mapToInt(FieldDefinition::rules)
-                .reduce(isBracketOfVersion3() || isReduceOnly() ? 3 : 2, Math::max);
+                .reduce(isBracketOfVersion3() ? 3 : 2, Math::max);
     }
 
     /** Whether it asks to prevent self-trades within its account. */

@@ -97,6 +97,11 @@ public final class OperatorRequest {
         RequestOutcome answer = desk.request(() -> desk.session().command(command), () -> findOut(firstSeq));
         isRepeated =
                 answer.status() == RequestOutcome.Status.REPEATED || answer.reason() == RejectReason.DUPLICATE_REQUEST;
+        if (answer.reason() == RejectReason.REQUEST_KEY_REUSED) {
+            throw new CommandFailure(
+                    answer.reason(),
+                    lead + " In the last 24 hours, this reference was used for a booking with other values.");
+        }
         if (!isRepeated) {
             checkWithBound(instrument == null ? facts : facts.of(instrument), answer, lead);
         }
@@ -110,7 +115,7 @@ public final class OperatorRequest {
     private void checkWithBound(ReasonFacts facts, RequestOutcome answer, String lead) {
         long units = answer.badFieldBound();
         String bound = null;
-        if (units != OperatorCommand.ABSENT) {
+        if (units != OperatorCommand.ABSENT && (asset != null || instrument != null)) {
             bound = asset == null
                     ? instrument.priceText(units)
                     : asset.amount(units).toPlainString();
@@ -119,7 +124,10 @@ public final class OperatorRequest {
         try {
             check(facts, command.definition(), answer, lead);
         } catch (CommandFailure e) {
-            throw bound == null ? e : e.bounded(answer.badField(), bound);
+            if (bound != null) {
+                e.bounded(answer.badField(), bound);
+            }
+            throw e;
         }
     }
 

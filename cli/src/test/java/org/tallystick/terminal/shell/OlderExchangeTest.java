@@ -61,6 +61,8 @@ final class OlderExchangeTest {
                     .says("order 1: buy 10 ABC at 11.00");
             seat.type("buy 10 ABC at 10 id new").fails(1, "needs version 2");
             seat.type("participant limits").fails(1, "needs version 3");
+            seat.type("money asset USD 2").fails(1, "needs version 3");
+            seat.type("account positions --derivatives", "instrument list").says("no positions", "ABC");
             seat.type("instrument show ABC", "calendar show").says("no instrument follows");
         }
     }
@@ -75,6 +77,11 @@ final class OlderExchangeTest {
             seat.type("buy 10 ABC at 10").says("order 1");
             seat.type("instrument add NEW --protect").fails(1, "needs version 3");
             seat.type("instrument halt ABC").fails(1, "needs version 3");
+            seat.type("instrument add NEW --future --quote USD --margin 10/5").fails(1, "needs version 3");
+            seat.type("money deposit USD ALICE 1").fails(1, "needs version 3");
+            seat.type("account balances").fails(1, "needs version 3");
+            seat.type("sell 1 ABC at market reduce-only").fails(1, "needs version 3");
+            seat.type("close ABC").fails(1, "no future or perpetual");
             seat.type("quote ABC bid 1 at 9").fails(1, "needs version 3");
             seat.type("buy 1 ABC at 9 stop-loss 8").fails(1, "needs version 3");
             seat.type("mass-cancel --ids 1").fails(1, "needs version 3");

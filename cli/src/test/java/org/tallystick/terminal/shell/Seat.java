@@ -1,11 +1,18 @@
 package org.tallystick.terminal.shell;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
+import org.jline.reader.Candidate;
+import org.jline.reader.Parser;
+import org.jline.reader.impl.DefaultParser;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
@@ -22,8 +29,11 @@ final class Seat implements AutoCloseable {
     private final StringWriter err = new StringWriter();
 
     Seat(Path dir) {
-        cluster = LocalCluster.start(LocalClusterConfig.builder(dir)
-                .nodes(1)
+        this(dir, LocalClusterConfig.builder(dir));
+    }
+
+    Seat(Path dir, LocalClusterConfig.Builder config) {
+        cluster = LocalCluster.start(config.nodes(1)
                 .durability(Durability.MEMORY)
                 .threading(Threading.QUIET)
                 .build());
@@ -54,6 +64,13 @@ final class Seat implements AutoCloseable {
                 CompletableFuture.supplyAsync(() -> type(line), task -> new Thread(task).start());
         awaitSaid(said);
         return view;
+    }
+
+    void assertCompletes(String line, String wanted) {
+        List<Candidate> found = new ArrayList<>();
+        new ShellCompleter(shell)
+                .complete(null, new DefaultParser().parse(line, line.length(), Parser.ParseContext.COMPLETE), found);
+        assertTrue(found.stream().map(Candidate::value).anyMatch(wanted::equals), () -> line + ": " + found);
     }
 
     void awaitSaid(String said) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +15,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
-import org.jline.reader.Candidate;
-import org.jline.reader.Parser;
-import org.jline.reader.impl.DefaultParser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -346,7 +342,7 @@ final class TradingCommandsTest {
                         "BOB",
                         "participant self-trade BOB ",
                         "decrement")
-                .forEach(TradingCommandsTest::assertCompletes);
+                .forEach(seat::assertCompletes);
     }
 
     @Test
@@ -374,14 +370,7 @@ final class TradingCommandsTest {
                         order,
                         "status --as BOB i",
                         "id=77")
-                .forEach(TradingCommandsTest::assertCompletes);
-    }
-
-    private static void assertCompletes(String line, String wanted) {
-        List<Candidate> found = new ArrayList<>();
-        new ShellCompleter(seat.shell)
-                .complete(null, new DefaultParser().parse(line, line.length(), Parser.ParseContext.COMPLETE), found);
-        assertTrue(found.stream().map(Candidate::value).anyMatch(wanted::equals), () -> line + ": " + found);
+                .forEach(seat::assertCompletes);
     }
 
     @Test

@@ -1,0 +1,94 @@
+package org.tallystick.terminal.money;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.testing.Polling;
+
+/** The lines of a price feed, as people and programs write them. */
+final class PriceLinesTest {
+    private static List<String> read(String text, Charset charset, boolean isPipe) {
+        List<String> read = new ArrayList<>();
+        try (PriceLines lines = new PriceLines(() -> new ByteArrayInputStream(text.getBytes(charset)), isPipe)) {
+            Polling.await(() -> {
+                for (PriceLines.Line line = lines.poll(); line != null; line = lines.poll()) {
+                    read.add(
+                            line.problem() == null
+                                    ? line.symbol() + " " + line.price().toPlainString()
+                                    : line.number() + ": " + line.problem());
+                }
+                return isOver(lines);
+            });
+        }
+        return read;
+    }
+
+    private static boolean isOver(PriceLines lines) {
+        try {
+            return lines.isOver();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<String> read(String text) {
+        return read(text, StandardCharsets.UTF_8, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "A,1.5\nB,20",
+                "\uFEFFSymbol;Price\r\nA;1.5\r\n\r\n;\r\nB;20;;\r\n",
+                "# prices\rA\t1.5\r  B   2e1  \r",
+                "time,price,symbol\n1,\"1.5\",\"A\"\n2, 20 , B\n"
+            })
+    void shouldReadTheSamePricesInEveryForm(String text) {
+        assertEquals(List.of("A 1.5", "B 20"), read(text));
+        assertEquals(List.of("A 1.5", "B 20"), read(text, StandardCharsets.UTF_16, false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "A,1,234.5",
+                "A;1,5",
+                "A,\"1,234\"",
+                "700,",
+                "A,NaN",
+                "A,1e999999999",
+                "name,price\nA,1",
+                "price,price\n1,2"
+            })
+    void shouldGuessNoPrice(String text) {
+        List<String> read = read(text);
+        assertTrue(read.size() == 1 && read.get(0).matches("\\d: .*"), read::toString);
+    }
+
+    @Test
+    void shouldPassOverALongLineAndKeepCounting() {
+        assertEquals(
+                List.of(
+                        "1: It is longer than 1024 characters.",
+                        "null 7",
+                        "3: It has 3 fields: expected symbol,price."),
+                read("1".repeat(1_000_000) + "\r\n7\r\nA,1,2"));
+    }
+
+    @Test
+    void shouldDistrustTheUnfinishedLineOfAPipe() {
+        assertEquals(
+                List.of("A 6400", "2: It has no line break, so its price may be cut short."),
+                read("A,6400\nA,64", StandardCharsets.UTF_8, true));
+    }
+}
