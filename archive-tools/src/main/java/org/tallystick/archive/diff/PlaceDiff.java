@@ -4,9 +4,11 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -28,12 +30,12 @@ import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.StorageException;
 
-/** What changed in a node's exchange between two places of its log: books, orders, phases, sessions, and the events. */
+/** What changed in a node's exchange between two places of its log: books, orders, phases, money, sessions, and the events. */
 public record PlaceDiff(int maxOrders, List<String> lines) {
     private static final int STEP = 4096;
     private static final int MAX_LEVELS = 10;
 
-    /** What changed, as lines of text; {@code isSame} tells whether the market is the same at both places. */
+    /** What changed, as lines of text; {@code isSame} tells whether the market and the money are the same at both places. */
     public record Result(boolean isSame, List<String> lines) {}
 
     /**
@@ -62,8 +64,19 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
                             quantity, after.names.instrument(instrumentId).qtyDecimals())));
             after.items.forEach(
                     (heading, items) -> diff.changes(heading, before.items.getOrDefault(heading, Map.of()), items));
-            return new Result(before.marketHash == after.marketHash, diff.lines);
+            return new Result(
+                    before.marketHash == after.marketHash && money(before).equals(money(after)), diff.lines);
         }
+    }
+
+    private static Set<String> money(PlaceState state) {
+        Set<String> money = new HashSet<>();
+        state.items.forEach((heading, items) -> items.forEach((item, text) -> {
+            if (item.kind().isMoney()) {
+                money.add(heading + " " + item.name() + " " + text);
+            }
+        }));
+        return money;
     }
 
     private static LogReplay open(NodeSource node, long from, long to, FrameHandler between) {

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.tallystick.archive.replay.MoneyText;
 import org.tallystick.archive.replay.ReferenceData;
 import org.tallystick.archive.replay.TermsText;
 import org.tallystick.codecs.schema.Name;
@@ -12,10 +13,15 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.ledger.Asset;
+import org.tallystick.engine.ledger.Balance;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Ledger;
+import org.tallystick.engine.ledger.Position;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.session.Session;
 
-/** What an engine held at a place of its log, item by item as text, by instrument and session. A copy. */
+/** What an engine held at a place of its log, item by item as text, by instrument, asset and session. A copy. */
 final class PlaceState {
     private static final long COUNTER_MASK = (1L << 51) - 1;
 
@@ -36,12 +42,20 @@ final class PlaceState {
         BID("bid"),
         ASK("ask"),
         ORDER("order"),
+        DERIVATIVE("derivative"),
+        POSITION("position"),
+        EXCHANGE("exchange"),
+        BALANCE("balance"),
         SESSION("state");
 
         final String text;
 
         Kind(String text) {
             this.text = text;
+        }
+
+        boolean isMoney() {
+            return compareTo(DERIVATIVE) >= 0 && compareTo(BALANCE) <= 0;
         }
     }
 
@@ -72,6 +86,7 @@ final class PlaceState {
                 copy(engine, instrument);
             }
         }
+        copyMoney(engine.venue().exchange().clearing().ledger());
         for (Session session : engine.venue().sessions().all()) {
             put("session " + names.sessionName(session.id()), Kind.SESSION, 0, "", text(session));
         }
@@ -80,6 +95,48 @@ final class PlaceState {
     private void put(String heading, Kind kind, long rank, String name, String text) {
         items.computeIfAbsent(heading, each -> new HashMap<>())
                 .put(new Item(kind, rank, (kind.text + " " + name).strip()), text);
+    }
+
+    private void copyMoney(Ledger ledger) {
+        MoneyText money = new MoneyText(names);
+        for (Asset asset : ledger.assets().values()) {
+            put(
+                    asset.symbol(),
+                    Kind.EXCHANGE,
+                    0,
+                    "",
+                    "total=" + money.amount(asset.id(), asset.total()) + " fees="
+                            + money.amount(asset.id(), asset.fees().cash()) + " common_pool="
+                            + money.amount(asset.id(), asset.commonPool().cash()));
+            for (Balance each = asset.balances().after(0);
+                    each != null;
+                    each = asset.balances().after(each.accountId())) {
+                put(
+                        asset.symbol(),
+                        Kind.BALANCE,
+                        each.accountId(),
+                        names.ownedAccount(each.accountId()),
+                        money.of(each));
+            }
+        }
+        for (ClearedInstrument instrument : ledger.instruments().values()) {
+            if (instrument.isDerivative()) {
+                String symbol = names.symbol(instrument.id());
+                put(symbol, Kind.DERIVATIVE, 0, "", money.of(instrument));
+                for (Position each = instrument.house();
+                        each != null;
+                        each = instrument.positions().after(each.accountId())) {
+                    if (!each.isFlat()) {
+                        put(
+                                symbol,
+                                Kind.POSITION,
+                                each.accountId(),
+                                names.ownedAccount(each.accountId()),
+                                money.of(instrument, each));
+                    }
+                }
+            }
+        }
     }
 
     private static String text(Session session) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.tallystick.archive.diff.RunDiffResult.Change;
 import org.tallystick.archive.replay.EventFrame;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
 import org.tallystick.codecs.schema.Names;
@@ -124,7 +125,8 @@ final class RunComparison {
                 new RunDiffResult.Volume(participant, symbol, run == 0 ? quantity : none, run == 0 ? none : quantity),
                 RunComparison::sum);
         if (isDifferent) {
-            onFill(new Order(side.accountId(), side.clOrdId()), run);
+            // The client order ids of the house are order ids, which each run counts for itself.
+            onFill(new Order(side.accountId(), side.accountId() == Contract.HOUSE ? 0 : side.clOrdId()), run);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.schema.Reasons;
 
 /** Why an event happened, in sentences, and the state before and behind the entry of the log that caused it. */
@@ -35,6 +36,8 @@ public record Explanation(
             Situation situation = new Situation(transaction, state, isDue);
             Reasons.Reason reason = reason(event, situation.commandName());
             List<String> why = new ArrayList<>(List.of(reason.text(situation::fact)));
+            why.addAll(RunStory.of(past.node(), event, transaction.names));
+            why.addAll(situation.fees());
             LogEntry entry = state.replay().held();
             String cause = cause(event.at(), entry, situation);
             if (isDue && entry.kind() == LogEntry.Kind.MESSAGE) {
@@ -87,6 +90,9 @@ public record Explanation(
     private static Reasons.Reason reason(FoundEvent event, String command) {
         String name = event.at().event();
         String kind = kind(event);
+        if ("OrderAccepted".equals(name) && event.number("accountId") == Contract.HOUSE) {
+            return Reasons.of(name, "HOUSE");
+        }
         if (event.word("limitKind") != null && kind != null) {
             return Reasons.of(kind, event.word("limitKind"));
         }
@@ -99,7 +105,15 @@ public record Explanation(
     /** What tells events of one kind apart: a reason, the side that took liquidity, the kind of order; or null. */
     private static String kind(FoundEvent event) {
         String ofOrder = "OrderExpired".equals(event.at().event()) ? "timeInForce" : "ordType";
-        return Stream.of("reason", "phaseReason", "aggressor", "status", ofOrder)
+        return Stream.of(
+                        "reason",
+                        "phaseReason",
+                        "aggressor",
+                        "status",
+                        "transferKind",
+                        "markKind",
+                        "positionCause",
+                        ofOrder)
                 .map(event::word)
                 .filter(Objects::nonNull)
                 .findFirst()

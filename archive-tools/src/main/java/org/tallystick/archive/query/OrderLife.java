@@ -7,6 +7,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
@@ -70,7 +71,7 @@ record OrderLife(
                 first.accountId(),
                 names.ownedAccount(first.accountId()),
                 first.sessionId(),
-                names.sessionName(first.sessionId()),
+                first.accountId() == Contract.HOUSE ? "none" : names.sessionName(first.sessionId()),
                 instrument.quantity(first.leavesQty()),
                 instrument.quantity(state.filled),
                 instrument.quantity(state.open),

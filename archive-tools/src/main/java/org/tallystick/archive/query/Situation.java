@@ -1,15 +1,18 @@
 package org.tallystick.archive.query;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.archive.replay.MoneyText;
 import org.tallystick.archive.replay.ReferenceData;
 import org.tallystick.archive.replay.TermsText;
 import org.tallystick.archive.source.LogEntry;
@@ -17,17 +20,23 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.CommandView;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.Scale;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.snapshot.ConnectionRecordDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Ledger;
+import org.tallystick.engine.ledger.Position;
 import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.risk.Shares;
@@ -57,6 +66,7 @@ final class Situation {
     private final Map<String, Source> sources = new HashMap<>();
     private final Set<Long> orders = new LinkedHashSet<>();
     private final int sessionId;
+    private final int accountId;
     private final int instrumentId;
 
     /** An event that was due by engine time has nothing to do with the command of its transaction. */
@@ -78,14 +88,16 @@ final class Situation {
         int named = idOf(FieldKind.SESSION);
         Integer cause = isDue ? null : asked.at().causeSessionId();
         sessionId = named == NONE && cause != null ? cause : named;
-        int accountId = idOf(FieldKind.ACCOUNT);
-        instrumentId = idOf(FieldKind.INSTRUMENT);
+        accountId = idOf(FieldKind.ACCOUNT);
+        instrumentId = asked.instrumentId() == null
+                ? idOf(FieldKind.INSTRUMENT)
+                : asked.instrumentId().intValue();
         define(Map.of(
                 "instrument", instrumentId,
                 "account", accountId,
                 "session", sessionId,
                 "participant", names.session(sessionId).participantId()));
-        findOrders(accountId);
+        findOrders();
     }
 
     /** The number of that kind which the event names, else the command; {@link #NONE} where neither does. */
@@ -100,6 +112,7 @@ final class Situation {
         return source == null
                 ? List.of()
                 : source.message.flatFields().stream()
+                        .filter(field -> Scale.isThere(field, WireMessage.blockLength(source.bytes, 0)))
                         .filter(field -> field.kind() == kind && !field.isAbsent(source.number(field)))
                         .map(source::number)
                         .toList();
@@ -120,7 +133,7 @@ final class Situation {
     }
 
     /** Orders by the exchange's ids, or else the live ones that have a client order id of the command. */
-    private void findOrders(int accountId) {
+    private void findOrders() {
         orders.addAll(ids(EVENT, FieldKind.ORDER));
         orders.addAll(ids(COMMAND, FieldKind.ORDER));
         List<Long> clOrdIds = ids(COMMAND, FieldKind.CL_ORD_ID);
@@ -254,6 +267,7 @@ final class Situation {
                     + best(book, book.asks));
             book.all().filter(order -> orders.contains(order.orderId())).forEach(order -> lines.add(order.toString()));
         }
+        lines.addAll(money());
         Session session = sessionId == NONE ? null : engine.venue().sessions().get(sessionId);
         if (session != null && sources.get(EVENT).message.field("connectionId") != null) {
             lines.add(Text.of(
@@ -265,6 +279,64 @@ final class Situation {
                     session.cancelOnDisconnect()));
         }
         return lines;
+    }
+
+    /** Mark and pool of the derivative, and what the accounts of the event have of it and of the event's assets. */
+    private List<String> money() {
+        Ledger ledger = engine.venue().exchange().clearing().ledger();
+        ClearedInstrument cleared = ledger.instruments().get(instrumentId);
+        MoneyText text = new MoneyText(names);
+        List<String> lines = new ArrayList<>();
+        boolean isDerivative = cleared != null && cleared.isDerivative();
+        if (isDerivative) {
+            lines.add(names.symbol(instrumentId) + " " + text.of(cleared));
+        }
+        Set<Integer> assets = new LinkedHashSet<>();
+        assets.add(cleared == null ? instrumentId : cleared.quote().id());
+        assets.add(cleared == null ? instrumentId : cleared.contract().terms().baseAssetId());
+        Set<Long> accounts = new LinkedHashSet<>(ids(EVENT, FieldKind.ACCOUNT));
+        accounts.add((long) accountId);
+        for (int account :
+                accounts.stream().mapToInt(Long::intValue).filter(id -> id >= 0).toArray()) {
+            Position position = !isDerivative
+                    ? null
+                    : account == Contract.HOUSE
+                            ? cleared.house()
+                            : cleared.positions().get(account);
+            if (position != null && !position.isFlat()) {
+                lines.add("position of " + names.ownedAccount(account) + ": " + text.of(cleared, position));
+            }
+            assets.stream()
+                    .map(ledger.assets()::get)
+                    .filter(Objects::nonNull)
+                    .map(asset -> asset.balances().get(account))
+                    .filter(Objects::nonNull)
+                    .forEach(balance -> lines.add(names.symbol(balance.assetId()) + " of " + names.ownedAccount(account)
+                            + ": " + text.of(balance)));
+        }
+        return lines;
+    }
+
+    /** Of a trade with fees: its value, the rates and the fees. */
+    List<String> fees() {
+        if (asked.number("buyFee") == null) {
+            return List.of();
+        }
+        Contract contract = instrument().cleared().contract();
+        ExactNumber lots = new ExactNumber()
+                .set(asked.number("quantity") / contract.units().lotSize());
+        long ticks = asked.number("price") / contract.units().tickSize();
+        return List.of(Text.of(
+                "The trade is worth %s %s. The instrument's rates are %,d ppm for the maker and %,d for the taker; a participant may have lower ones. The buy paid a fee of %s, and the sell of %s.",
+                new BigDecimal(
+                                contract.value(lots, ticks).toBigInteger(),
+                                contract.units().quoteDecimals())
+                        .toPlainString(),
+                names.asset(instrumentId).text(),
+                contract.terms().makerFeePpm(),
+                contract.terms().takerFeePpm(),
+                fact("event.buyFee"),
+                fact("event.sellFee")));
     }
 
     private static String best(BookView book, List<BookView.Level> side) {

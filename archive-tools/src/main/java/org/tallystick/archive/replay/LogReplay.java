@@ -55,6 +55,15 @@ public final class LogReplay implements AutoCloseable {
 
     public static LogReplay fromSnapshot(
             NodeSource node, LogEntries.Snapshot snapshot, long limit, FrameHandler frames) {
+        return loaded(node, snapshot, frames).readFrom(node, snapshot.logPosition(), limit);
+    }
+
+    /** An engine in the state of a snapshot, which needs no log; a {@link StorageException} if it cannot be loaded. */
+    public static ExchangeEngine engineOf(NodeSource node, LogEntries.Snapshot snapshot) {
+        return loaded(node, snapshot, FrameHandler.NONE).engine();
+    }
+
+    private static LogReplay loaded(NodeSource node, LogEntries.Snapshot snapshot, FrameHandler frames) {
         String name = "the snapshot at log position " + snapshot.logPosition() + " of " + node.name();
         Recording recording = node.recording(snapshot.serviceRecordingId());
         if (recording == null) {
@@ -67,7 +76,7 @@ public final class LogReplay implements AutoCloseable {
                 throw new StorageException(name + " ends at " + messages.end() + ", before its footer"
                         + (messages.damage() == null ? "" : ": " + messages.damage()));
             }
-            return replay.readFrom(node, snapshot.logPosition(), limit);
+            return replay;
         } catch (SnapshotException e) {
             throw new StorageException(name + " cannot be loaded: " + e.getMessage());
         }

@@ -10,15 +10,30 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.Transaction;
 import org.tallystick.engine.event.FrameEncoder;
+import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.market.Instrument;
 
-/** The participants, accounts, sessions and instruments of an engine. */
+/** The participants, accounts, sessions, instruments and assets of an engine. */
 public final class ReferenceData {
     private ReferenceData() {}
 
     /** Gives the events that would define all of them, each valid during the call; their numbers and times mean nothing. */
     public static void of(ExchangeEngine engine, Consumer<EventFrame> events) {
-        TradingVenue venue = engine.venue();
+        encode(engine, events, encoder -> define(engine, encoder));
+    }
+
+    /** In the same way, gives an {@code OrderAccepted} for each live order of the cleared instruments, as it stands. */
+    public static void clearedOrders(ExchangeEngine engine, Consumer<EventFrame> events) {
+        encode(
+                engine,
+                events,
+                encoder -> instruments(engine).stream()
+                        .filter(instrument -> instrument.cleared() != null)
+                        .forEach(instrument ->
+                                engine.venue().exchange().forEachOrder(instrument, encoder::orderAccepted)));
+    }
+
+    private static void encode(ExchangeEngine engine, Consumer<EventFrame> events, Consumer<FrameEncoder> writing) {
         EventFrame frame = new EventFrame();
         FrameEncoder encoder = new FrameEncoder(
                 (buffer, offset, length) -> {
@@ -31,6 +46,12 @@ public final class ReferenceData {
         Transaction transaction = new Transaction();
         transaction.begin(CauseKind.COMMAND, 0, 0, 0);
         encoder.begin(transaction);
+        writing.accept(encoder);
+        encoder.end();
+    }
+
+    private static void define(ExchangeEngine engine, FrameEncoder encoder) {
+        TradingVenue venue = engine.venue();
         if (engine.hasGenesis()) {
             encoder.genesisApplied(venue.genesis());
         }
@@ -46,7 +67,9 @@ public final class ReferenceData {
         }
         venue.sessions().all().forEach(encoder::sessionCreated);
         instruments(engine).forEach(encoder::instrumentDefined);
-        encoder.end();
+        Ledger ledger = venue.exchange().clearing().ledger();
+        ledger.assets().values().forEach(encoder::assetDefined);
+        ledger.instruments().values().forEach(encoder::clearingSet);
     }
 
     public static List<Instrument> instruments(ExchangeEngine engine) {

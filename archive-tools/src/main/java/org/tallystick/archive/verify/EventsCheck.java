@@ -31,6 +31,7 @@ final class EventsCheck {
     private static final byte WHOLE = FrameDescriptor.UNFRAGMENTED;
 
     final FrameScan scan;
+    final BooksCheck books;
     /** The genesis, null where none was read. */
     Genesis genesis;
 
@@ -59,6 +60,7 @@ final class EventsCheck {
         this.frames = new CheckRun(node.name(), FRAMES);
         this.run = new CheckRun(node.name(), CHAIN);
         this.scan = new FrameScan(node, node.events(), broken);
+        this.books = new BooksCheck(node);
     }
 
     void run(Work work) {
@@ -70,15 +72,20 @@ final class EventsCheck {
                 "member " + member + " stated another hash than the majority from block " + block + " on",
                 "the same hashes from all, or that it agrees again"));
         run.detail("%,d events, %,d blocks", events, blocks);
+        books.finish();
         node.hasApplied(last == null ? 0 : last.logPosition());
     }
 
     List<CheckRun> results() {
-        return List.of(frames, run);
+        return List.of(frames, run, books.run);
     }
 
     private void find(Problem problem, String found, String expected) {
-        run.find(problem, Place.of(Parts.EVENTS, scan.recording, at.position(), scan.end), found, expected);
+        run.find(problem, place(), found, expected);
+    }
+
+    private Place place() {
+        return Place.of(Parts.EVENTS, scan.recording, at.position(), scan.end);
     }
 
     private void onFrame(Frames read) {
@@ -99,6 +106,7 @@ final class EventsCheck {
         checkTransaction();
         readEvents(isAnchored ? before.runningHash() : null);
         events += frame.header().count();
+        books.onFrame(frame.wrap(at.buffer(), at.dataOffset(), at.dataLength()), this::place);
     }
 
     private void forget() {

@@ -1,10 +1,13 @@
 package org.tallystick.archive.verify;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.tallystick.archive.verify.EventsCheck.Genesis;
 import org.tallystick.archive.verify.Finding.Place;
+import org.tallystick.codecs.types.LedgerAccount;
 
 /** All checks of one node's folder, in the order in which they can be run. */
 final class NodeExamination {
@@ -71,7 +74,7 @@ final class NodeExamination {
     /** Adds the checks that need the results of all others. */
     void finish() {
         addResults(log == null ? null : log.results(), LogCheck.FRAMES, LogCheck.ENTRIES);
-        addResults(events == null ? null : events.results(), EventsCheck.FRAMES, EventsCheck.CHAIN);
+        addResults(events == null ? null : events.results(), EventsCheck.FRAMES, EventsCheck.CHAIN, BooksCheck.NAME);
         results.add(snapshots.run);
         results.add(checkClusters());
         results.add(replay.result());
@@ -124,6 +127,11 @@ final class NodeExamination {
         }
         run.detail("all of cluster %d", own);
         return run;
+    }
+
+    /** See {@link BooksCheck#trialBalance}. */
+    Map<String, Map<LedgerAccount, BigDecimal>> trialBalance() {
+        return events == null ? Map.of() : events.books.trialBalance();
     }
 
     String state() {

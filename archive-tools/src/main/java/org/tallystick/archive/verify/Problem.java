@@ -62,6 +62,10 @@ public enum Problem {
     EVENT_EDITED(DAMAGE, "events are edited", Advice.RESEED),
     EVENT_FRAME_BROKEN(DAMAGE, "a frame of the event stream is malformed", Advice.RESEED),
     BLOCK_HASH_WRONG(DAMAGE, "the hash of a block is wrong", Advice.RESEED),
+    BOOKS_UNBALANCED(
+            DAMAGE,
+            "the books do not balance",
+            "verify the folders of all members together, and reseed one that differs. If all have it, the engine is at fault: halt trading and withdrawals, and keep the folders"),
     BLOCK_REPORT_DIFFERS(DIFFERENCE, "a member reported another hash of a block", Advice.VERIFY_ALL),
     MEMBER_DIVERGED(
             WARNING,

@@ -60,6 +60,10 @@ public final class ReportJson {
                 .addAll(view.snapshots().stream().map(ReportJson::snapshot).toList());
         json.putArray("checks")
                 .addAll(node.results.stream().map(ReportJson::check).toList());
+        node.trialBalance().forEach((asset, sums) -> {
+            ObjectNode row = json.withArrayProperty("trialBalance").addObject().put("asset", asset);
+            sums.forEach((ledger, sum) -> row.put(ledger.name(), sum.toPlainString()));
+        });
         return json;
     }
 

@@ -1,13 +1,17 @@
 package org.tallystick.archive.verify;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.codecs.types.LedgerAccount;
 
 /** A report as text for an operator: the checks of each node, the findings with what to do, and the verdict. */
 public record ReportText(VerifyReport report, List<String> lines) {
     private static final int MAX_FOLLOWS = 4;
+    private static final int MAX_ASSETS = 20;
 
     /** Lines without line ends. */
     public static List<String> lines(VerifyReport report) {
@@ -35,6 +39,39 @@ public record ReportText(VerifyReport report, List<String> lines) {
                 node.clusterId() == 0 ? "" : " of cluster " + node.clusterId(),
                 node.state());
         checks(node.results);
+        trialBalance(node.trialBalance());
+    }
+
+    private void trialBalance(Map<String, Map<LedgerAccount, BigDecimal>> assets) {
+        if (assets.isEmpty()) {
+            return;
+        }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                "trial balance", "cash", "holds", "fees", "common pool", "pools", "settlement", "outside", "sum"));
+        assets.entrySet().stream().limit(MAX_ASSETS).forEach(asset -> {
+            List<String> row = new ArrayList<>(List.of(asset.getKey()));
+            asset.getValue().values().forEach(sum -> row.add(sum.toPlainString()));
+            row.add(asset.getValue().values().stream()
+                    .reduce(BigDecimal.ZERO, BigDecimal::add)
+                    .toPlainString());
+            rows.add(row);
+        });
+        StringBuilder format = new StringBuilder();
+        for (int i = 0; i < rows.get(0).size(); i++) {
+            int column = i;
+            format.append(i == 0 ? "  %-" : "  %")
+                    .append(rows.stream()
+                            .mapToInt(row -> row.get(column).length())
+                            .max()
+                            .orElseThrow())
+                    .append('s');
+        }
+        rows.forEach(row -> add(format.toString(), row.toArray()));
+        if (assets.size() > MAX_ASSETS) {
+            add("  %,d more assets; --json has all", assets.size() - MAX_ASSETS);
+        }
+        lines.add("");
     }
 
     private void checks(List<CheckRun> checks) {

@@ -574,8 +574,7 @@ abstract class StoreExportContract {
     }
 
     /** Takes away the tables and columns that a version did not have. */
-    private static void goBack(Statement statement, int version, Map<ExportTable, Integer> columns)
-            throws SQLException {
+    static void goBack(Statement statement, int version, Map<ExportTable, Integer> columns) throws SQLException {
         for (ExportTable table : ExportTable.values()) {
             for (int i = table.columns().size() - 1; i >= columns.getOrDefault(table, Integer.MAX_VALUE); i--) {
                 statement.execute("ALTER TABLE " + table.tableName() + " DROP COLUMN "

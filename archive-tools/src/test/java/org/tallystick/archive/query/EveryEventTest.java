@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import org.tallystick.archive.export.StoreExport;
 import org.tallystick.archive.export.TestPostgres;
 import org.tallystick.archive.reconcile.CheckReport;
 import org.tallystick.archive.reconcile.StoreCheck;
+import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
@@ -87,6 +89,7 @@ final class EveryEventTest {
         addSessions();
         addBlocks(day.client(Scenario.OPERATOR, "hashes"));
         addProtection(operator);
+        new ClearedDay(day);
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));
@@ -322,5 +325,8 @@ final class EveryEventTest {
 
         assertEquals(0, python.waitFor(), output);
         assertNames(output.lines().toList());
+        assertTrue(
+                output.contains("\"settledValue\":" + BigInteger.valueOf(10_000).shiftLeft(124) + ","), output);
+        assertTrue(output.contains("\"change\":-7,"), output);
     }
 }

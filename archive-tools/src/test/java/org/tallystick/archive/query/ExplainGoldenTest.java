@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
@@ -57,7 +58,13 @@ class ExplainGoldenTest {
     @BeforeAll
     static void tell() {
         ExplainStories.all().forEach(story -> TEXTS.put(story.name, text(story)));
-        TEXTS.put("protection", protection());
+        TEXTS.put(
+                "protection", differing(new ProtectedDay(ClockMode.LOG).node, ".*PRICE_BAND.*|(UNCROSSED|EXPIRED).*"));
+        TEXTS.put(
+                "clearing",
+                differing(
+                        new ClearedDay(ClockMode.LOG).node,
+                        "(CLOSED_OUT|TRADE #\\d+ GOLD|REJECTED GOLD|WITHDRAW_REJECTED|MARK .* TIMED).*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())
                 .mapToObj(seq -> Explanation.of(Past.withoutIndex(day), seq, JobProgress.NONE))
@@ -73,21 +80,19 @@ class ExplainGoldenTest {
                         .collect(Collectors.joining()));
     }
 
-    /** Each event whose explanation differs from all before; whole where engine time or a band is the cause. */
-    private static String protection() {
-        Scenario day = new ProtectedDay(ClockMode.LOG).node;
+    /** Each event whose explanation differs from all before; whole where its line matches a pattern. */
+    private static String differing(Scenario day, String whole) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         Set<List<String>> said = new HashSet<>();
         for (long seq = 1; seq <= day.lastEvent(); seq++) {
             Explanation each = Explanation.of(Past.withoutIndex(day), seq, JobProgress.NONE);
             ALL.add(each);
-            if (!said.add(each.why())) {
+            // The wide numbers of that day are the business of other tests.
+            if (each.line().contains(" WIDE ") || !said.add(each.why())) {
                 continue;
             }
-            if (each.line().contains("PRICE_BAND")
-                    || each.line().startsWith("UNCROSSED")
-                    || each.line().startsWith("EXPIRED")) {
+            if (each.line().matches(whole)) {
                 each.print(out);
             } else {
                 out.print(each.line() + "\n  " + String.join("\n  ", each.why()) + "\n");

@@ -64,6 +64,7 @@ public final class Scenario implements NodeSource {
     private final ClockMode clockMode;
     private final UnsafeBuffer entry = new UnsafeBuffer(new byte[4096]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private Consumer<UnsafeBuffer> forgery = frame -> {};
     private long timeNs = START_NS;
     private long nextConnection = 1;
     private long terms;
@@ -117,6 +118,12 @@ public final class Scenario implements NodeSource {
                     maxSessions,
                     maxConnections);
         }
+    }
+
+    /** From now on, lets each frame of events be changed before it is recorded. */
+    public Scenario forging(Consumer<UnsafeBuffer> change) {
+        forgery = change;
+        return this;
     }
 
     /** Lets log time go on. */
@@ -294,7 +301,10 @@ public final class Scenario implements NodeSource {
     }
 
     private void onFrame(DirectBuffer buffer, int offset, int length) {
-        events.add(buffer, offset, length);
+        UnsafeBuffer frame = new UnsafeBuffer(new byte[length]);
+        frame.putBytes(0, buffer, offset, length);
+        forgery.accept(frame);
+        events.add(frame, 0, length);
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -192,12 +193,17 @@ public final class ScenarioClient extends ExchangeCommands {
         return this;
     }
 
-    /** An operator command: the name of its message, and its fields as {@code name=value}. */
+    /** An operator command: the name of its message, and its fields as {@code name=value}. Prices and amounts are in units. */
     public ScenarioClient command(String text) {
         String[] words = text.split("[ =]");
         OperatorCommand command = OperatorCommand.of(words[0]);
         for (int i = 1; i < words.length; i += 2) {
-            command.set(words[i], words[i + 1]);
+            FieldKind kind = command.definition().parameter(words[i]).kind();
+            if (kind == FieldKind.PRICE || kind == FieldKind.AMOUNT) {
+                command.set(words[i], Long.parseLong(words[i + 1]));
+            } else {
+                command.set(words[i], words[i + 1]);
+            }
         }
         command(command);
         return this;

@@ -63,9 +63,10 @@ public final class LogExportCommand extends TallyCommand {
             names = "--tables",
             paramLabel = "NAME",
             split = ",",
-            description = "Only these tables. A store always gets instruments, participants, accounts, sessions and"
-                    + " controls, too. Files may also be views: trade_tape, order_life, order_status,"
-                    + " market_stats, candles, participant_activity.")
+            description = "Only these tables. A store always gets instruments, participants, accounts, sessions,"
+                    + " controls, assets and clearing_terms, too. Files may also be views: trade_tape, order_life, order_status,"
+                    + " market_stats, candles, participant_activity, statements, current_balances,"
+                    + " current_positions, trial_balance, close_out_report, loss_shares.")
     private List<String> tables = List.of();
 
     @Option(

@@ -13,6 +13,7 @@ import org.tallystick.archive.index.Checkpoint;
 import org.tallystick.archive.index.CheckpointIndex;
 import org.tallystick.archive.query.BookAt;
 import org.tallystick.archive.query.BookText;
+import org.tallystick.archive.query.CloseOutSearch;
 import org.tallystick.archive.query.Explanation;
 import org.tallystick.archive.query.OrderLives;
 import org.tallystick.archive.query.OrderSearch;
@@ -191,11 +192,22 @@ final class LogQueryCommands {
             exitCodeList = {"0:done", "1:there is no such event, or the record cannot be read"},
             footer = {
                 "  tally log explain 36354 --dir target/c3/node-0",
-                "  tally log explain 36354 --dir target/c3/node-0 --json"
+                "  tally log explain 36354 --dir target/c3/node-0 --json",
+                "  tally log explain --close-out ALICE/main --dir target/c3/node-0"
             })
     static final class Explain extends TallyCommand {
-        @Parameters(index = "0", paramLabel = "SEQ", description = "Number of the event, from 1.")
-        private long seq;
+        private static final int MOST_NAMED = 10;
+
+        @Parameters(index = "0", arity = "0..1", paramLabel = "SEQ", description = "Number of the event, from 1.")
+        private Long seq;
+
+        @Option(
+                names = "--close-out",
+                paramLabel = "ACCOUNT",
+                description =
+                        "In place of SEQ, the last close-out of an account: PARTICIPANT/ACCOUNT, or ACCOUNT where only one"
+                                + " is called so; PARTICIPANT for an anonymous one.")
+        private String closedOut;
 
         @Mixin
         private LogSources sources;
@@ -208,17 +220,32 @@ final class LogQueryCommands {
 
         @Override
         public Integer call() {
-            check(seq >= 1, "SEQ must be 1 or more but was " + seq);
+            check((seq == null) != (closedOut == null), "Name an event: SEQ, or --close-out ACCOUNT");
+            check(seq == null || seq >= 1, "SEQ must be 1 or more but was " + seq);
             try (NodeSource node = sources.one()) {
                 print(explain(node), json, Explanation::print, out());
             }
             return ExitCodes.DONE;
         }
 
+        private long lastCloseOut(NodeSource node) {
+            List<Long> found;
+            try (Progress job = progress("starting", "bytes")) {
+                found = new CloseOutSearch(node, job).of(closedOut);
+            }
+            int last = found.size() - 1;
+            if (last > 0) {
+                warn("the account was closed out " + found.size() + " times; the events before the last: "
+                        + found.subList(Math.max(0, last - MOST_NAMED), last));
+            }
+            return found.get(last);
+        }
+
         private Explanation explain(NodeSource node) {
+            long asked = seq == null ? lastCloseOut(node) : seq;
             Past past = indexOptions.past(node, err());
             try (Progress job = IndexOptions.job(past, err())) {
-                return Explanation.of(past, seq, job);
+                return Explanation.of(past, asked, job);
             }
         }
     }

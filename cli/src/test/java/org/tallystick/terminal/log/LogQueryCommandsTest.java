@@ -245,6 +245,14 @@ final class LogQueryCommandsTest {
         assertEquals(ExitCodes.WRONG_USAGE, log("explain", "0"));
     }
 
+    @Test
+    void shouldExplainEitherAnEventOrTheCloseOutOfAnAccount() {
+        assertEquals(ExitCodes.WRONG_USAGE, log("explain"));
+        assertEquals(ExitCodes.WRONG_USAGE, log("explain", "9", "--close-out", "nobody"));
+        assertEquals(ExitCodes.FAILED, log("explain", "--close-out", "nobody"));
+        assertTrue(err.toString().contains("there is no account nobody"), err::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"book-at", "explain", "index", "order", "session"})
     void shouldExplainItselfWithExamplesAndExitCodes(String command) {

@@ -19,8 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.archive.query.CloseOutSearch;
 import org.tallystick.archive.replay.RecordedMarket;
 import org.tallystick.archive.replay.ReplayPlan;
+import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
@@ -125,6 +127,23 @@ class LivePlayTest {
 
         assertTrue(result.isSame(), result::toString);
         assertEquals(0, result.original().trades());
+    }
+
+    /** In clock mode LOG, the play does not wait the minute after which the original took a timed mark. */
+    @ParameterizedTest
+    @EnumSource(
+            value = ClockMode.class,
+            names = {"FLOW", "LOG"})
+    void shouldPlayADayWithMoney(ClockMode clock, @TempDir Path into) throws IOException {
+        PlayResult result = new LivePlay(
+                        new ClearedDay(clock).node, ReplayPlan.all(), Speed.MAX, into.resolve("node"), JobProgress.NONE)
+                .run();
+
+        assertTrue(result.isSame(), result::toString);
+        try (NodeFolder played = NodeFolder.open(into.resolve("node"))) {
+            assertEquals(
+                    2, new CloseOutSearch(played, JobProgress.NONE).of("cy").size());
+        }
     }
 
     /** In clock mode LOG, the day of the calendar is long past when it is played. */

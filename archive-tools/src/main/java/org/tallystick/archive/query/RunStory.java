@@ -1,0 +1,276 @@
+package org.tallystick.archive.query;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.source.Text;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MarkSetDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.MessageLines;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
+
+/** What a run did to the account that one of its events is about, in sentences. It keeps only a few events of the run. */
+final class RunStory implements EventHandler {
+    private static final Set<String> OF_ACCOUNTS = Set.of("ClosedOut", "MarginCalled", "LossUnpaid", "HaircutApplied");
+    private static final Set<String> CAUSED_BY_RUNS =
+            Set.of("CLOSE_OUT", "INSUFFICIENT_FUNDS", "SETTLEMENT", "FUNDING");
+    private static final String ACCOUNT = "accountId";
+    private static final String POSITION = "position";
+
+    private final FoundEvent asked;
+    private final Names names;
+    private final MessageLines lines;
+    private final long accountId;
+
+    /** The last event of each kind that concerns the run as a whole, the account or the house. */
+    private final Map<Part, FoundEvent> parts = new EnumMap<>(Part.class);
+
+    private long cancelledOrders;
+    private long closedOut;
+    private long houseTrades;
+    private BigInteger houseQuantity = BigInteger.ZERO;
+    private boolean isOver;
+
+    private enum Part {
+        MARK,
+        PAYMENT,
+        UNPAID,
+        HAIRCUT,
+        SUMS,
+        CLOSE_OUT,
+        TO_POOL,
+        MARGIN_CALL,
+        HOUSE_ORDER,
+        HOUSE_POSITION
+    }
+
+    private RunStory(FoundEvent asked, Names names, long accountId) {
+        this.asked = asked;
+        this.names = names;
+        this.lines = new MessageLines(WireSchema.events(), names);
+        this.accountId = accountId;
+    }
+
+    /** No sentence for an event that no run caused, or that is about no account. */
+    static List<String> of(NodeSource node, FoundEvent asked, Names names) {
+        Long account = first(asked, FoundEvent::number, ACCOUNT, "fromAccountId", "toAccountId");
+        String cause = first(asked, FoundEvent::word, "reason", "positionCause", "transferKind");
+        boolean mayBeOfRun = OF_ACCOUNTS.contains(asked.at().event())
+                || cause != null
+                        && CAUSED_BY_RUNS.contains(cause)
+                        && !asked.at().event().endsWith("Rejected");
+        if (!mayBeOfRun || account == null || account == Contract.HOUSE) {
+            return List.of();
+        }
+        RunStory story = new RunStory(asked, names, account);
+        try (EventReader reader = new EventReader(node, story)) {
+            reader.seekLogPosition(asked.at().logPosition());
+            while (!story.isOver && reader.next()) {
+                // Until the run has ended.
+            }
+        }
+        boolean isOfRun =
+                story.parts.containsKey(Part.SUMS) && (!"INSUFFICIENT_FUNDS".equals(cause) || story.isMarginCall());
+        return isOfRun ? story.sentences() : List.of();
+    }
+
+    private static <T> T first(FoundEvent event, BiFunction<FoundEvent, String, T> value, String... fields) {
+        return Stream.of(fields)
+                .map(field -> value.apply(event, field))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A stop that the house's trade elects may lack money too. It is cancelled later than the orders of a margin call. */
+    private boolean isMarginCall() {
+        FoundEvent call = parts.get(Part.MARGIN_CALL);
+        FoundEvent house = parts.get(Part.HOUSE_ORDER);
+        return call != null && (house == null || asked.at().seq() < house.at().seq());
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        WireMessage message = WireSchema.events().message(templateId);
+        FoundEvent event = new FoundEvent(asked.at().withEvent(seq, message.name()), message, buffer, offset, length);
+        if (isOver || !asked.instrumentId().equals(event.instrumentId())) {
+            return;
+        }
+        if (templateId == MarkSetDecoder.TEMPLATE_ID) {
+            onMark(event);
+        } else if (templateId == TradeDecoder.TEMPLATE_ID) {
+            TradeDecoder trade = new TradeDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            if (trade.buy().accountId() == Contract.HOUSE || trade.sell().accountId() == Contract.HOUSE) {
+                houseTrades++;
+                houseQuantity = houseQuantity.add(BigInteger.valueOf(trade.quantity()));
+            }
+        } else {
+            take(event);
+        }
+    }
+
+    /** A transaction may have two runs of an instrument: a timed one, and that of its command. */
+    private void onMark(FoundEvent mark) {
+        isOver = mark.at().seq() > asked.at().seq();
+        if (!isOver) {
+            parts.clear();
+            parts.put(Part.MARK, mark);
+            cancelledOrders = 0;
+            closedOut = 0;
+            houseTrades = 0;
+            houseQuantity = BigInteger.ZERO;
+        }
+    }
+
+    private void take(FoundEvent event) {
+        String name = event.at().event();
+        Long account = first(event, FoundEvent::number, ACCOUNT, "fromAccountId", "toAccountId");
+        closedOut += "ClosedOut".equals(name) ? 1 : 0;
+        Part part = null;
+        if (account == null) {
+            part = "RunSettled".equals(name) ? Part.SUMS : null;
+        } else if (account == Contract.HOUSE) {
+            part = Map.of("OrderAccepted", Part.HOUSE_ORDER, "PositionChanged", Part.HOUSE_POSITION)
+                    .get(name);
+        } else if (account == accountId) {
+            cancelledOrders += "CLOSE_OUT".equals(event.word("reason")) ? 1 : 0;
+            part = ownPart(event);
+        }
+        if (part != null) {
+            parts.put(part, event);
+        }
+    }
+
+    private static Part ownPart(FoundEvent event) {
+        String kind = event.word("transferKind");
+        return switch (kind == null ? event.at().event() : kind) {
+            case "SETTLEMENT", "FUNDING" -> Part.PAYMENT;
+            case "CLOSE_OUT" -> Part.TO_POOL;
+            case "LossUnpaid" -> Part.UNPAID;
+            case "HaircutApplied" -> Part.HAIRCUT;
+            case "ClosedOut" -> Part.CLOSE_OUT;
+            case "MarginCalled" -> Part.MARGIN_CALL;
+            default -> null;
+        };
+    }
+
+    @Override
+    public void onCommit(FrameHeaderDecoder frame) {
+        isOver = true;
+    }
+
+    private String value(Part part, String field) {
+        FoundEvent event = parts.get(part);
+        return lines.value(event.message(), event.bytes(), 0, field);
+    }
+
+    private String money(Part part, String field) {
+        return value(part, field) + " "
+                + names.asset(asked.instrumentId().intValue()).text();
+    }
+
+    private List<String> sentences() {
+        List<String> story = new ArrayList<>();
+        story.add(Text.of(
+                "The run began with event %,d, at the mark %s%s. %s %s.",
+                parts.get(Part.MARK).at().seq(),
+                value(Part.MARK, "price"),
+                "FUNDING".equals(value(Part.MARK, "markKind"))
+                        ? ", with funding of " + money(Part.MARK, "fundingPerLot") + " a lot"
+                        : "",
+                names.ownedAccount((int) accountId),
+                payment()));
+        if (parts.containsKey(Part.UNPAID) || parts.containsKey(Part.HAIRCUT)) {
+            story.add(Text.of(
+                    "The losers paid %s, the pool %s and the common pool %s. The winners were due %s, and got %s.",
+                    money(Part.SUMS, "collected"),
+                    value(Part.SUMS, "fromPool"),
+                    value(Part.SUMS, "fromCommonPool"),
+                    value(Part.SUMS, "gains"),
+                    value(Part.SUMS, "paid")));
+        }
+        if (parts.containsKey(Part.CLOSE_OUT)) {
+            story.add(closeOut());
+            story.add(house());
+        }
+        if (parts.containsKey(Part.MARGIN_CALL)) {
+            story.add(Text.of(
+                    "Its available money was then %s, so a margin call cancelled %s.",
+                    money(Part.MARGIN_CALL, "available"),
+                    count(parts.get(Part.MARGIN_CALL).number("orders"), "order")));
+        }
+        return story;
+    }
+
+    private String payment() {
+        FoundEvent payment = parts.get(Part.PAYMENT);
+        if (parts.containsKey(Part.UNPAID)) {
+            return "owed " + money(Part.UNPAID, "due") + ", and could pay " + value(Part.UNPAID, "paid");
+        }
+        if (parts.containsKey(Part.HAIRCUT)) {
+            return "was due " + money(Part.HAIRCUT, "due") + ", and got " + value(Part.HAIRCUT, "paid");
+        }
+        if (payment == null) {
+            return "neither paid nor got anything in it";
+        }
+        return (payment.number("fromAccountId") == null ? "got " : "paid ") + money(Part.PAYMENT, "amount");
+    }
+
+    private String closeOut() {
+        BigDecimal others = new BigDecimal(value(Part.CLOSE_OUT, "cash"))
+                .subtract(new BigDecimal(value(Part.CLOSE_OUT, "backing")));
+        return "That left " + money(Part.CLOSE_OUT, "cash") + " of cash."
+                + (others.signum() == 0
+                        ? ""
+                        : " Its other positions needed " + others.toPlainString()
+                                + " of it, for unsettled losses and maintenance.")
+                + Text.of(
+                        " So %s backed its position of %s, which is below the maintenance margin of %s. The house took the position, and the pool got %s.",
+                        value(Part.CLOSE_OUT, "backing"),
+                        value(Part.CLOSE_OUT, POSITION),
+                        value(Part.CLOSE_OUT, "maintenance"),
+                        parts.containsKey(Part.TO_POOL) ? money(Part.TO_POOL, "amount") : "nothing")
+                + (cancelledOrders == 0 ? "" : " The account lost " + count(cancelledOrders, "order") + ".");
+    }
+
+    private String house() {
+        String run = "The run closed out " + count(closedOut, "account") + ". The house ";
+        String left = ". Its position is now " + value(Part.HOUSE_POSITION, POSITION) + ".";
+        if (!parts.containsKey(Part.HOUSE_ORDER)) {
+            return run + "sent no order" + left;
+        }
+        int decimals = names.instrument(asked.instrumentId().intValue()).qtyDecimals();
+        return run
+                + Text.of(
+                        "tried to %s %s with the limit %s, and %s",
+                        parts.get(Part.HOUSE_ORDER).word("side").toLowerCase(Locale.ROOT),
+                        value(Part.HOUSE_ORDER, "leavesQty"),
+                        value(Part.HOUSE_ORDER, "price"),
+                        houseTrades == 0
+                                ? "found no counterpart"
+                                : "traded " + new BigDecimal(houseQuantity, decimals).toPlainString() + " in "
+                                        + count(houseTrades, "trade"))
+                + left;
+    }
+
+    private static String count(long count, String noun) {
+        return Text.of("%,d %s%s", count, noun, count == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,58 @@
+package org.tallystick.archive.replay;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.ledger.Balance;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Position;
+
+/** What an engine's ledger holds, as text with the decimals that the names tell. */
+public record MoneyText(Names names) {
+    public String amount(int assetId, long units) {
+        return names.asset(assetId).quantity(units);
+    }
+
+    private String amount(int assetId, ExactNumber units) {
+        return new BigDecimal(units.toBigInteger(), names.asset(assetId).qtyDecimals()).toPlainString();
+    }
+
+    /** The money of a trader's account. */
+    public String of(Balance balance) {
+        int asset = balance.assetId();
+        return amount(asset, balance.cash() + balance.hold()) + " hold=" + amount(asset, balance.hold())
+                + " margin=" + amount(asset, balance.margin(new ExactNumber()))
+                + " available=" + amount(asset, balance.available(new ExactNumber()));
+    }
+
+    /** The house has neither margin nor liquidation price. */
+    public String of(ClearedInstrument instrument, Position position) {
+        Contract.Units units = instrument.contract().units();
+        BigInteger quantity =
+                new ExactNumber().set(position.lots()).multiply(units.lotSize()).toBigInteger();
+        String text = new BigDecimal(quantity, units.qtyDecimals()).toPlainString() + " unsettled="
+                + amount(
+                        instrument.id(),
+                        instrument.value(position, new ExactNumber()).subtract(position.settledValue()));
+        if (position.accountId() == Contract.HOUSE) {
+            return text;
+        }
+        long liquidation = instrument.liquidationPrice(position);
+        return text + " maintenance=" + amount(instrument.id(), position.maintenance())
+                + (liquidation == Orders.NO_PRICE
+                        ? ""
+                        : " liquidation=" + names.instrument(instrument.id()).price(liquidation));
+    }
+
+    /** Mark and pool of a derivative. */
+    public String of(ClearedInstrument instrument) {
+        String mark = instrument.hasMark()
+                ? names.instrument(instrument.id()).price(instrument.price(instrument.prices().mark))
+                : "none";
+        return "mark=" + mark + " pool="
+                + amount(instrument.id(), instrument.pool().cash());
+    }
+}

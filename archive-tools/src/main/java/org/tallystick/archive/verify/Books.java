@@ -1,0 +1,294 @@
+package org.tallystick.archive.verify;
+
+import java.math.BigInteger;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.archive.replay.EventFrame;
+import org.tallystick.archive.replay.ReferenceData;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.events.HaircutAppliedDecoder;
+import org.tallystick.codecs.events.LossUnpaidDecoder;
+import org.tallystick.codecs.events.MarkSetDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.RunSettledDecoder;
+import org.tallystick.codecs.events.SessionCreatedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.events.TradeSideDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.Name;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.OrderNumber;
+import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ClearingTermsDecoder;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Ledger;
+
+/**
+ * Keeps the books anew from the events, and throws an {@link Imbalance} where an event states something else, or breaks an
+ * invariant of {@code docs/clearing.md}. It takes no balance and no position from an event. Its memory follows the live state.
+ */
+final class Books {
+    private final Names names = new Names();
+
+    final Int2ObjectHashMap<AssetBooks> assets = new Int2ObjectHashMap<>();
+
+    private final Int2ObjectHashMap<Steps> steps = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<Contract> spot = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<DerivativeBooks> derivatives = new Int2ObjectHashMap<>();
+    private final Long2ObjectHashMap<HoldingOrder> orders = new Long2ObjectHashMap<>();
+    private final Set<AssetBooks> changedAssets = new LinkedHashSet<>();
+    private final Set<DerivativeBooks> changedDerivatives = new LinkedHashSet<>();
+
+    /** Fees that the trades of this transaction state, less those that were booked. They may be of several assets. */
+    private final ExactNumber unbookedFees = new ExactNumber();
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final OrderView view = new OrderView();
+    private final TradeDecoder trade = new TradeDecoder();
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+    private final PositionChangedDecoder position = new PositionChangedDecoder();
+
+    private record Steps(long tickSize, long lotSize) {}
+
+    /** A spot order that counts. A buy without a limit has 0. */
+    private record HoldingOrder(int instrumentId, int accountId, boolean isBuy, long limit, long leavesQty) {}
+
+    /** The books as an engine has loaded them from a snapshot. An {@link Imbalance} if they break an invariant. */
+    static Books of(ExchangeEngine engine) {
+        Books books = new Books();
+        Consumer<EventFrame> events =
+                event -> books.onEvent(WireSchema.events().message(event.templateId()), event.buffer(), event.offset());
+        ReferenceData.of(engine, events);
+        ReferenceData.clearedOrders(engine, events);
+        Ledger ledger = engine.venue().exchange().clearing().ledger();
+        ledger.assets().values().forEach(asset -> books.asset(asset.id()).restore(asset));
+        ledger.instruments().values().stream()
+                .filter(ClearedInstrument::isDerivative)
+                .forEach(instrument -> books.derivative(instrument.id()).restore(instrument));
+        books.checkAtEndOfTransaction();
+        return books;
+    }
+
+    /** Takes an event whose SBE header is at the offset. */
+    void onEvent(WireMessage message, DirectBuffer buffer, int offset) {
+        if (Names.isDefinition(message.templateId()) && message.templateId() != SessionCreatedDecoder.TEMPLATE_ID) {
+            define(message, buffer, offset);
+        }
+        switch (message.templateId()) {
+            case TradeDecoder.TEMPLATE_ID -> onTrade(trade.wrapAndApplyHeader(buffer, offset, header));
+            case TransferBookedDecoder.TEMPLATE_ID -> onTransfer(transfer.wrapAndApplyHeader(buffer, offset, header));
+            case PositionChangedDecoder.TEMPLATE_ID ->
+                derivative(position.wrapAndApplyHeader(buffer, offset, header).instrumentId())
+                        .onPosition(position);
+            case MarkSetDecoder.TEMPLATE_ID -> {
+                MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                derivative(mark.instrumentId()).onMark(mark);
+            }
+            case RunSettledDecoder.TEMPLATE_ID -> {
+                RunSettledDecoder sums = new RunSettledDecoder().wrapAndApplyHeader(buffer, offset, header);
+                derivative(sums.instrumentId()).onSettled(sums);
+            }
+            case LossUnpaidDecoder.TEMPLATE_ID, HaircutAppliedDecoder.TEMPLATE_ID ->
+                onShortPayment(message, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
+            default -> onOrder(message.templateId(), buffer, offset);
+        }
+    }
+
+    private void define(WireMessage message, DirectBuffer buffer, int offset) {
+        names.learn(message, buffer, offset);
+        int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        ToLongFunction<String> number = field -> message.field(field).number(buffer, body);
+        if (message.field("tickSize") != null) {
+            steps.put(
+                    (int) number.applyAsLong("instrumentId"),
+                    new Steps(number.applyAsLong("tickSize"), number.applyAsLong("lotSize")));
+        } else if (message.field("decimals") != null) {
+            int id = (int) number.applyAsLong("assetId");
+            assets.put(id, new AssetBooks(names.asset(id), names));
+        } else if (message.field("quoteAssetId") != null) {
+            ClearingTermsDecoder terms = new ClearingTermsDecoder()
+                    .wrap(buffer, body + message.field("multiplier").offset());
+            defineClearing(
+                    (int) number.applyAsLong("instrumentId"),
+                    ClearingTerms.read(terms, body + WireMessage.blockLength(buffer, offset)));
+        }
+    }
+
+    private void defineClearing(int id, ClearingTerms terms) {
+        Steps sizes = known(steps.get(id), "instrument", id);
+        Name name = names.instrument(id);
+        AssetBooks quote = asset(terms.quoteAssetId());
+        int baseDecimals =
+                terms.isDerivative() ? 0 : asset(terms.baseAssetId()).name.qtyDecimals();
+        Contract contract = new Contract(
+                terms,
+                new Contract.Units(
+                        sizes.tickSize,
+                        sizes.lotSize,
+                        name.priceDecimals(),
+                        name.qtyDecimals(),
+                        quote.name.qtyDecimals(),
+                        baseDecimals));
+        if (terms.isDerivative()) {
+            derivatives.put(id, new DerivativeBooks(id, contract, quote, names));
+        } else {
+            spot.put(id, contract);
+        }
+    }
+
+    private static <T> T known(T found, String what, int id) {
+        if (found == null) {
+            throw new Imbalance("it names the " + what + " " + id, "one that was defined");
+        }
+        return found;
+    }
+
+    private AssetBooks asset(int id) {
+        AssetBooks asset = known(assets.get(id), "asset", id);
+        changedAssets.add(asset);
+        return asset;
+    }
+
+    private DerivativeBooks derivative(int id) {
+        DerivativeBooks derivative = known(derivatives.get(id), "derivative", id);
+        changedDerivatives.add(derivative);
+        return derivative;
+    }
+
+    private void onTransfer(TransferBookedDecoder event) {
+        if (event.amount() <= 0) {
+            throw new Imbalance("its amount is not above 0", "a positive amount");
+        }
+        AssetBooks asset = asset(event.assetId());
+        asset.book(
+                event.fromLedger(),
+                owner(event.fromLedger(), event.fromAccountId()),
+                -event.amount(),
+                event.fromBalance());
+        asset.book(event.toLedger(), owner(event.toLedger(), event.toAccountId()), event.amount(), event.toBalance());
+        if (event.fromLedger() == LedgerAccount.SETTLEMENT || event.toLedger() == LedgerAccount.SETTLEMENT) {
+            derivative(event.instrumentId()).onSettlement(event);
+        } else if (event.transferKind() == TransferKind.FEE) {
+            unbookedFees.add(-event.amount());
+        } else if (event.transferKind() == TransferKind.REBATE) {
+            unbookedFees.add(event.amount());
+        }
+    }
+
+    private int owner(LedgerAccount ledger, int accountId) {
+        return switch (ledger) {
+            case CASH, HOLD -> accountId;
+            case POOL -> transfer.instrumentId();
+            case NULL_VAL -> throw new Imbalance("it lacks a ledger account", "two of them");
+            default -> 0;
+        };
+    }
+
+    private void onShortPayment(WireMessage message, DirectBuffer buffer, int body) {
+        BigInteger missing = message.field("due")
+                .wide(buffer, body)
+                .subtract(BigInteger.valueOf(message.field("paid").number(buffer, body)));
+        derivative((int) message.field("instrumentId").number(buffer, body))
+                .onShortPayment(
+                        (int) message.field("accountId").number(buffer, body),
+                        message.templateId() == LossUnpaidDecoder.TEMPLATE_ID ? missing.negate() : missing);
+    }
+
+    private void onTrade(TradeDecoder event) {
+        if (event.buyFee() != TradeDecoder.buyFeeNullValue()) {
+            unbookedFees.add(event.buyFee()).add(event.sellFee());
+        }
+        if (spot.containsKey(event.instrumentId())) {
+            onFill(event.buy());
+            onFill(event.sell());
+        }
+    }
+
+    private void onFill(TradeSideDecoder side) {
+        HoldingOrder order = orders.get(side.orderId());
+        if (order == null) {
+            throw new Imbalance(
+                    "order " + OrderNumber.text(side.orderId()) + " trades without a hold", "a live order that counts");
+        }
+        put(
+                side.orderId(),
+                new HoldingOrder(order.instrumentId, order.accountId, order.isBuy, order.limit, side.leavesQty()),
+                Standing.ACTIVE);
+    }
+
+    private void onOrder(int templateId, DirectBuffer buffer, int offset) {
+        OrderStateDecoder order = view.of(templateId, buffer, offset);
+        if (order != null && spot.containsKey(order.instrumentId())) {
+            OrderTermsDecoder terms = view.terms(templateId, buffer, offset);
+            long limit = terms != null && order.ordType() == OrdType.PEGGED ? terms.pegLimit() : order.price();
+            put(
+                    order.orderId(),
+                    new HoldingOrder(
+                            order.instrumentId(),
+                            order.accountId(),
+                            order.side() == Side.BUY,
+                            Math.max(0, limit),
+                            order.leavesQty()),
+                    terms == null ? Standing.ACTIVE : terms.standing());
+        }
+    }
+
+    /** Notes how a spot order stands now. */
+    private void put(long orderId, HoldingOrder order, Standing standing) {
+        boolean counts = order.leavesQty > 0
+                && standing != Standing.SLEEPING
+                && standing != Standing.ELECTED
+                && standing != Standing.HELD;
+        HoldingOrder before = counts ? orders.put(orderId, order) : orders.remove(orderId);
+        if (before != null) {
+            needHold(before, -1);
+        }
+        if (counts) {
+            needHold(order, 1);
+        }
+    }
+
+    private void needHold(HoldingOrder order, int sign) {
+        Contract contract = spot.get(order.instrumentId);
+        ExactNumber lots =
+                new ExactNumber().set(order.leavesQty / contract.units().lotSize());
+        asset(order.isBuy ? contract.terms().quoteAssetId() : contract.terms().baseAssetId())
+                .needHold(
+                        order.accountId,
+                        contract.hold(
+                                        lots,
+                                        order.isBuy,
+                                        order.limit / contract.units().tickSize())
+                                .multiply(sign));
+    }
+
+    void checkAtEndOfTransaction() {
+        changedDerivatives.forEach(DerivativeBooks::checkAtEndOfTransaction);
+        changedAssets.forEach(AssetBooks::checkAtEndOfTransaction);
+        changedDerivatives.clear();
+        changedAssets.clear();
+        if (unbookedFees.signum() != 0) {
+            throw new Imbalance(
+                    "the fees of its trades differ by " + unbookedFees + " units from those that were booked",
+                    "the same");
+        }
+    }
+}

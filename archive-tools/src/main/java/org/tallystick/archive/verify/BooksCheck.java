@@ -1,0 +1,154 @@
+package org.tallystick.archive.verify;
+
+import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.tallystick.archive.replay.EventFrame;
+import org.tallystick.archive.replay.LogReplay;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.RunSettledDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.Topic;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.node.storage.LogEntries;
+import org.tallystick.node.storage.StorageException;
+
+/**
+ * Balances the {@link Books} from the recorded events. Where earlier events are missing, or one has broken the books, it goes
+ * on from the next snapshot.
+ */
+final class BooksCheck {
+    static final String NAME = "books";
+
+    final CheckRun run;
+
+    private final NodeSource node;
+
+    /** The snapshots that no frame has passed yet, the oldest first. */
+    private final Deque<LogEntries.Snapshot> snapshots = new ArrayDeque<>();
+
+    /** Null while the state is not known. */
+    private Books books = new Books();
+
+    private long nextSeq = 1;
+    private long transfers;
+    private long runs;
+    private long uncheckedEvents;
+    private long firstUncheckedSeq;
+
+    BooksCheck(NodeSource node) {
+        this.node = node;
+        this.run = new CheckRun(node.name(), NAME);
+        node.snapshots().forEach(snapshots::addFirst);
+    }
+
+    /** Takes a frame that stands before its first event. The place is asked for only if something is found. */
+    void onFrame(EventFrame frame, Supplier<Finding.Place> place) {
+        FrameHeaderDecoder header = frame.header();
+        if (header.firstSeq() != nextSeq) {
+            books = null;
+        }
+        nextSeq = header.firstSeq() + header.count();
+        try {
+            passSnapshots(header);
+        } catch (Imbalance e) {
+            fail("the snapshot before event %,d", header.firstSeq(), e, place);
+        }
+        while (frame.next()) {
+            try {
+                onEvent(frame);
+            } catch (Imbalance e) {
+                fail("event %,d, " + WireSchema.events().nameOf(frame.templateId()), frame.seq(), e, place);
+            }
+        }
+        try {
+            if (books != null && header.flags().lastOfTransaction()) {
+                books.checkAtEndOfTransaction();
+            }
+        } catch (Imbalance e) {
+            fail("the transaction that ends with event %,d", nextSeq - 1, e, place);
+        }
+    }
+
+    private void fail(String where, long seq, Imbalance imbalance, Supplier<Finding.Place> place) {
+        run.find(
+                Problem.BOOKS_UNBALANCED,
+                place.get(),
+                Text.of(where, seq) + ": " + imbalance.getMessage(),
+                imbalance.expected);
+        books = null;
+    }
+
+    private void passSnapshots(FrameHeaderDecoder header) {
+        while (!snapshots.isEmpty() && snapshots.peek().logPosition() < header.logPosition()) {
+            LogEntries.Snapshot snapshot = snapshots.poll();
+            if (books == null) {
+                books = restore(snapshot, header.firstSeq() - 1);
+            }
+        }
+    }
+
+    /** Null unless the snapshot is whole, and of the state behind this event. The check of the snapshots tells of its damage. */
+    private Books restore(LogEntries.Snapshot snapshot, long lastSeq) {
+        try {
+            ExchangeEngine engine = LogReplay.engineOf(node, snapshot);
+            return engine.eventSeq() == lastSeq ? Books.of(engine) : null;
+        } catch (StorageException e) {
+            return null;
+        }
+    }
+
+    private void onEvent(EventFrame event) {
+        if (books == null) {
+            if (event.topic() == Topic.MONEY.value()) {
+                firstUncheckedSeq = uncheckedEvents == 0 ? event.seq() : firstUncheckedSeq;
+                uncheckedEvents++;
+            }
+            return;
+        }
+        WireMessage message = WireSchema.events().message(event.templateId());
+        if (message == null
+                || books.assets.isEmpty()
+                        && !Names.isDefinition(event.templateId())
+                        && event.topic() != Topic.MONEY.value()) {
+            return;
+        }
+        if (!message.fits(event.buffer(), event.offset(), event.length())) {
+            throw new Imbalance("it is too short", "all its fields");
+        }
+        try {
+            books.onEvent(message, event.buffer(), event.offset());
+        } catch (IllegalArgumentException | ArithmeticException | IndexOutOfBoundsException e) {
+            throw new Imbalance("it has a value that cannot be: " + e.getMessage(), "values that an engine gives");
+        }
+        transfers += event.templateId() == TransferBookedDecoder.TEMPLATE_ID ? 1 : 0;
+        runs += event.templateId() == RunSettledDecoder.TEMPLATE_ID ? 1 : 0;
+    }
+
+    void finish() {
+        if (uncheckedEvents > 0) {
+            run.partly(
+                    "%,d events about money, the first of them event %,d, follow events that are missing or wrong",
+                    uncheckedEvents, firstUncheckedSeq);
+        }
+        run.detail("%,d transfers, %,d runs", transfers, runs);
+    }
+
+    /** For the symbol of each asset, the sums of its ledger accounts behind the last event; empty if they are not known. */
+    Map<String, Map<LedgerAccount, BigDecimal>> trialBalance() {
+        Map<String, Map<LedgerAccount, BigDecimal>> sums = new TreeMap<>();
+        if (books != null) {
+            books.assets.values().forEach(asset -> sums.put(asset.name.text(), asset.trialBalance()));
+        }
+        return sums;
+    }
+}

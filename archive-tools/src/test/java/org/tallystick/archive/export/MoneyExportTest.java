@@ -1,0 +1,206 @@
+package org.tallystick.archive.export;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.reconcile.StoreCheck;
+import org.tallystick.archive.scenario.ClearedDay;
+import org.tallystick.archive.scenario.Scenario;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.store.FileFormat;
+import org.tallystick.archive.store.RowRange;
+import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.store.StoreQueries;
+import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportOptions;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.testing.Golden;
+
+/** A day with money gives the same rows in both databases, and exact files. */
+final class MoneyExportTest {
+    private static final Map<ExportTable, Integer> COLUMNS_OF_VERSION_7 =
+            Map.of(ExportTable.REJECTIONS, 46, ExportTable.TRADES, 29);
+    private static final String QUERIES = """
+            SELECT seq, asset, kind, amount, balance, hold, symbol, trade_id, reference FROM statements WHERE account_id = 11 ORDER BY seq
+            SELECT account, asset, balance, hold FROM current_balances ORDER BY account_id, asset
+            SELECT asset, ledger, accounts, balance, booked FROM trial_balance ORDER BY asset, ledger
+            SELECT asset, sum(balance), sum(booked) FROM trial_balance GROUP BY 1 ORDER BY 1
+            SELECT symbol, account, position, mark, cost, unrealised, unsettled FROM current_positions WHERE symbol <> 'WIDE' ORDER BY account_id
+            SELECT symbol, kind, mark, losses, collected, from_pool, gains, paid, pool FROM run_report WHERE symbol <> 'WIDE' ORDER BY mark_seq
+            SELECT account, mark, position, paid, unpaid, backing, maintenance, to_pool FROM close_out_report WHERE symbol <> 'WIDE' ORDER BY seq
+            SELECT symbol, payer, account, amount FROM loss_shares WHERE symbol <> 'WIDE' ORDER BY seq
+            SELECT account_id, position_units, backing_units, maintenance_units FROM close_outs ORDER BY seq
+            SELECT account_id, settled_value_units FROM position_changes WHERE instrument_id = 14 ORDER BY seq
+            SELECT symbol, from_value, initial_ppm, maintenance_ppm FROM margin_tiers ORDER BY 1, 2
+            SELECT symbol, price, qty, buy_account, sell_account, fee_asset, buy_fee, sell_fee FROM trade_tape ORDER BY seq
+            SELECT symbol, account, participant, status, cum_qty FROM order_status WHERE session_id = 0 ORDER BY order_id
+            SELECT symbol, orders, trades FROM activity(3600) WHERE account = 'the house' ORDER BY 1
+            SELECT reason, asset_id, shortfall_units, bad_field, bad_field_bound FROM rejections ORDER BY seq
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldShowMoneyInDuckDb() throws Exception {
+        String address = "duckdb:" + folder.resolve("day.duckdb");
+        assertShowsMoney(address, () -> DriverManager.getConnection("jdbc:" + address));
+
+        try (Connection connection = DriverManager.getConnection("jdbc:" + address)) {
+            assertEquals(
+                    List.of("null 212676479325586539618492269460581253120000"),
+                    StoreExportContract.rows(
+                            connection,
+                            "SELECT (SELECT max(losses) FROM run_report WHERE symbol = 'WIDE' AND positions > 0), CAST(sum(CAST(losses_units AS BIGNUM)) AS TEXT) FROM runs WHERE instrument_id = 14"));
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void shouldShowMoneyInPostgres() throws Exception {
+        String address = TestPostgres.newAddress();
+        assertShowsMoney(address, () -> TestPostgres.connect(address));
+    }
+
+    /** The store is migrated before the first asset, and the export is resumed in the middle of the day. */
+    private static void assertShowsMoney(String address, Callable<Connection> user) throws Exception {
+        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
+        feed(node, address, Long.MAX_VALUE);
+        try (Connection connection = user.call();
+                Statement statement = connection.createStatement()) {
+            StoreExportContract.goBack(statement, 7, COLUMNS_OF_VERSION_7);
+        }
+        assertEquals(List.of(), differences(node, address));
+        new ClearedDay(node);
+        feed(node, address, Scenario.START_NS + TimeUnit.MILLISECONDS.toNanos(40));
+        feed(node, address, Long.MAX_VALUE);
+        assertEquals(List.of(), differences(node, address));
+
+        StringBuilder text = new StringBuilder();
+        try (Connection connection = user.call();
+                Statement statement = connection.createStatement()) {
+            for (String query : QUERIES.lines().toList()) {
+                text.append(query).append('\n');
+                StoreExportContract.rows(connection, query)
+                        .forEach(row ->
+                                text.append("  ").append(withoutZeros(row)).append('\n'));
+            }
+            statement.execute("UPDATE haircuts SET due_units = '7' WHERE account_id = 11");
+        }
+        Golden.check("export/money.txt", text.toString());
+        assertTrue(differences(node, address).toString().contains("due_units is 7 in the store"));
+    }
+
+    /** The databases differ in their zeros behind the point. */
+    private static String withoutZeros(String row) {
+        return Pattern.compile("\\d+(\\.\\d+)?E-\\d+|\\d+\\.\\d+")
+                .matcher(row)
+                .replaceAll(number ->
+                        new BigDecimal(number.group()).stripTrailingZeros().toPlainString());
+    }
+
+    private static void feed(Scenario node, String address, long untilNs) {
+        new StoreExport(RowStore.at(address), ExportOptions.ALL, JobProgress.NONE).recorded(node, untilNs, () -> false);
+    }
+
+    private static List<?> differences(Scenario node, String address) {
+        return new StoreCheck(node, RowStore.at(address), true, JobProgress.NONE)
+                .run()
+                .differences();
+    }
+
+    @Test
+    void shouldWriteFilesWithExactDecimals() throws IOException {
+        List<String> names = List.of(
+                "position_changes",
+                "marks",
+                "transfers",
+                "rejections",
+                "statements",
+                "trial_balance",
+                "current_positions",
+                "current_balances",
+                "close_out_report",
+                "loss_shares");
+        FileExport.Request request =
+                new FileExport.Request(FileFormat.CSV, names, 0, 0, 60, Long.MIN_VALUE, Long.MAX_VALUE);
+        new FileExport(folder, request, JobProgress.NONE).run(new ClearedDay(ClockMode.LOG).node, () -> false);
+
+        String wide =
+                new BigDecimal(BigInteger.ONE.shiftLeft(124), 14).setScale(18).toPlainString();
+        assertHas(
+                "position_changes",
+                ",CLOSE_OUT,,461168601842.7387904,461168601842.7387904,461168601842.7387904," + wide + "," + wide);
+        assertHas("position_changes", ",100.0000000,-7,-7,-700.00,-700.00");
+        assertHas("position_changes", ",-461168601842.7387904,0.0000000,0.000000000000000000,");
+        assertHas("marks", ",FUNDING,100.0000000,20000000,1.00");
+        assertHas("transfers", ",FEE,99,0.100000000000000000,CASH,11,9,899.660000000000000000,FEES,");
+        assertHas("rejections", ",99,104.340000000000000000");
+        assertHas("trial_balance", "GOLD,OUTSIDE,1,-9.000000000000000000,");
+    }
+
+    private void assertHas(String table, String part) throws IOException {
+        String text = Files.readString(folder.resolve(table + ".csv"));
+        assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void shouldPageTheTransfersOfAnAccountInBothDirections() throws SQLException {
+        Scenario node = new ClearedDay(ClockMode.LOG).node;
+        try (RowStore store = RowStore.cache(folder.resolve("cache.duckdb"))) {
+            feed(node, store.name(), Long.MAX_VALUE);
+            store.open(ExportOptions.ALL);
+            // So many events lie between the transfers that the search needs several steps.
+            try (Statement statement = store.connection().createStatement()) {
+                statement.execute(
+                        "UPDATE transfers SET seq = seq * 20000; UPDATE export_checkpoint SET next_seq = next_seq * 20000");
+            }
+            List<Long> all =
+                    StoreExportContract.rows(
+                                    store.connection(), "SELECT seq FROM statements WHERE account_id = 11 ORDER BY seq")
+                            .stream()
+                            .map(Long::valueOf)
+                            .toList();
+            StoreQueries queries = new StoreQueries(store);
+
+            assertEquals(
+                    all.subList(2, 6),
+                    seqs(queries.transfers(
+                            11, 0, false, RowRange.upTo(Long.MAX_VALUE, true, 4).after(all.get(1)))));
+            assertEquals(
+                    List.of(all.get(4), all.get(3), all.get(2)),
+                    seqs(queries.transfers(11, 0, false, RowRange.upTo(all.get(4), false, 3))));
+            assertEquals(
+                    all.size(),
+                    queries.transfers(11, 0, false, RowRange.upTo(Long.MAX_VALUE, false, 100))
+                            .size());
+            assertEquals(
+                    "HOLD",
+                    queries.transfers(12, 98, true, RowRange.upTo(Long.MAX_VALUE, true, 2))
+                            .get(1)
+                            .text("kind"));
+        }
+    }
+
+    private static List<Long> seqs(List<EventRow> rows) {
+        return rows.stream().map(EventRow::seq).toList();
+    }
+}
