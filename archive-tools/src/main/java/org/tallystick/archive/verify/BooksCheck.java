@@ -1,5 +1,6 @@
 package org.tallystick.archive.verify;
 
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,7 +21,6 @@ import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.LogEntries;
-import org.tallystick.node.storage.StorageException;
 
 /**
  * Balances the {@link Books} from the recorded events. Where earlier events are missing, or one has broken the books, it goes
@@ -102,7 +102,10 @@ final class BooksCheck {
         try {
             ExchangeEngine engine = LogReplay.engineOf(node, snapshot);
             return engine.eventSeq() == lastSeq ? Books.of(engine) : null;
-        } catch (StorageException e) {
+        } catch (UncheckedIOException
+                | IllegalStateException
+                | IllegalArgumentException
+                | IndexOutOfBoundsException e) {
             return null;
         }
     }

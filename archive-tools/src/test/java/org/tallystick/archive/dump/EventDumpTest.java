@@ -186,7 +186,7 @@ final class EventDumpTest {
                         + "buy_leaves_qty,buy_cum_qty,buy_account_id,buy_account,buy_session_id,buy_session,"
                         + "sell_order_id,sell_cl_ord_id,sell_price,sell_leaves_qty,sell_cum_qty,sell_account_id,"
                         + "sell_account,sell_session_id,sell_session,instrument_id,symbol,aggressor,"
-                        + "buy_cl_ord_text,sell_cl_ord_text,self_trade",
+                        + "buy_cl_ord_text,sell_cl_ord_text,self_trade,buy_fee,sell_fee",
                 lines.get(0));
         assertEquals(2, lines.size());
         assertTrue(

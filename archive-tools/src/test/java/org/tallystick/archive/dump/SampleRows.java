@@ -17,6 +17,7 @@ final class SampleRows {
     static final int PARTICIPANT = 6;
     static final long TOKEN = 0x0123_4567_89ab_cdefL;
 
+    private static final int ASSET = 9;
     private static final int HEADER_LENGTH = 8;
     private static final long TIME_NS = 1_675_733_400_000_000_007L;
 
@@ -91,7 +92,7 @@ final class SampleRows {
 
     private long value(WireField field) {
         return switch (field.kind()) {
-            case INSTRUMENT -> INSTRUMENT;
+            case INSTRUMENT -> "instrumentId".equals(field.name()) ? INSTRUMENT : ASSET;
             case ACCOUNT -> ACCOUNT;
             case SESSION -> SESSION;
             case PARTICIPANT -> PARTICIPANT;
