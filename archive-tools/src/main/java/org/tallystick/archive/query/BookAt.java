@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import org.tallystick.archive.replay.MoneyText;
 import org.tallystick.archive.replay.ReferenceData;
 import org.tallystick.archive.replay.TermsText;
 import org.tallystick.archive.source.Text;
@@ -34,7 +36,8 @@ public record BookAt(
         List<String> notes,
         List<Book> instruments,
         List<Attachment> sessions,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Iterable<RestingOrder> openOrders) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Iterable<RestingOrder> openOrders,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> money) {
     /** What is wanted: the only instrument if none is named, all levels if 0, open orders if an owner is named. */
     public record Wish(
             List<String> symbols, int levels, boolean withOrders, String participant, String session, String account) {
@@ -115,7 +118,29 @@ public record BookAt(
                                 .flatMap(BookView::all)
                                 .filter(owner)
                                 .iterator()
-                        : null);
+                        : null,
+                money(engine, wish, names));
+    }
+
+    /** The balances and positions of the participant or the account that is wished for. */
+    private static List<String> money(ExchangeEngine engine, Wish wish, Names names) {
+        if (wish.participant() == null && wish.account() == null) {
+            return List.of();
+        }
+        return new MoneyText(names).lines(engine.venue().exchange().clearing().ledger(), accounts(wish, names));
+    }
+
+    private static IntPredicate accounts(Wish wish, Names names) {
+        IntPredicate accounts = account -> true;
+        if (wish.participant() != null) {
+            int id = names.one(FieldKind.PARTICIPANT, wish.participant());
+            accounts = accounts.and(account -> names.account(account).participantId() == id);
+        }
+        if (wish.account() != null) {
+            int id = names.one(FieldKind.ACCOUNT, wish.account());
+            accounts = accounts.and(account -> account == id);
+        }
+        return accounts;
     }
 
     private static Book book(ExchangeEngine engine, Instrument instrument, BookView view, Wish wish, boolean isWanted) {
@@ -162,18 +187,11 @@ public record BookAt(
     }
 
     private static Predicate<RestingOrder> owner(Wish wish, Names names) {
-        Predicate<RestingOrder> owner = order -> true;
-        if (wish.participant() != null) {
-            int id = names.one(FieldKind.PARTICIPANT, wish.participant());
-            owner = owner.and(order -> names.account(order.accountId()).participantId() == id);
-        }
+        IntPredicate accounts = accounts(wish, names);
+        Predicate<RestingOrder> owner = order -> accounts.test(order.accountId());
         if (wish.session() != null) {
             int id = names.one(FieldKind.SESSION, wish.session());
             owner = owner.and(order -> order.sessionId() == id);
-        }
-        if (wish.account() != null) {
-            int id = names.one(FieldKind.ACCOUNT, wish.account());
-            owner = owner.and(order -> order.accountId() == id);
         }
         return owner;
     }

@@ -21,6 +21,10 @@ public record BookText(BookAt at, PrintWriter out) {
         if (at.openOrders() != null) {
             text.openOrders();
         }
+        if (!at.money().isEmpty()) {
+            Text.print(out, "%nbalances and positions%n");
+            at.money().forEach(line -> out.println(INDENT + line));
+        }
         out.flush();
     }
 

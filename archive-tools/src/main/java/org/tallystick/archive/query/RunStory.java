@@ -82,8 +82,9 @@ final class RunStory implements EventHandler {
         RunStory story = new RunStory(asked, names, account);
         try (EventReader reader = new EventReader(node, story)) {
             reader.seekLogPosition(asked.at().logPosition());
-            while (!story.isOver && reader.next()) {
-                // Until the run has ended.
+            boolean hasMore = true;
+            while (hasMore && !story.isOver) {
+                hasMore = reader.next();
             }
         }
         boolean isOfRun =

@@ -304,15 +304,14 @@ final class Situation {
                             ? cleared.house()
                             : cleared.positions().get(account);
             if (position != null && !position.isFlat()) {
-                lines.add("position of " + names.ownedAccount(account) + ": " + text.of(cleared, position));
+                lines.add(text.line(cleared, position));
             }
             assets.stream()
                     .map(ledger.assets()::get)
                     .filter(Objects::nonNull)
                     .map(asset -> asset.balances().get(account))
                     .filter(Objects::nonNull)
-                    .forEach(balance -> lines.add(names.symbol(balance.assetId()) + " of " + names.ownedAccount(account)
-                            + ": " + text.of(balance)));
+                    .forEach(balance -> lines.add(text.line(balance)));
         }
         return lines;
     }

@@ -2,12 +2,17 @@ package org.tallystick.archive.replay;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.ledger.Position;
 
 /** What an engine's ledger holds, as text with the decimals that the names tell. */
@@ -45,6 +50,42 @@ public record MoneyText(Names names) {
                 + (liquidation == Orders.NO_PRICE
                         ? ""
                         : " liquidation=" + names.instrument(instrument.id()).price(liquidation));
+    }
+
+    /** The line of a balance, with its asset and account. */
+    public String line(Balance balance) {
+        return names.symbol(balance.assetId()) + " of " + names.ownedAccount(balance.accountId()) + ": " + of(balance);
+    }
+
+    /** The line of a position, with its instrument and account. */
+    public String line(ClearedInstrument instrument, Position position) {
+        return "position of " + names.ownedAccount(position.accountId()) + " in " + names.symbol(instrument.id()) + ": "
+                + of(instrument, position);
+    }
+
+    /** The lines of all balances and positions of some accounts. */
+    public List<String> lines(Ledger ledger, IntPredicate isWanted) {
+        List<String> lines = new ArrayList<>();
+        for (Asset asset : ledger.assets().values()) {
+            for (Balance each = asset.balances().after(0);
+                    each != null;
+                    each = asset.balances().after(each.accountId())) {
+                if (isWanted.test(each.accountId())) {
+                    lines.add(line(each));
+                }
+            }
+        }
+        for (ClearedInstrument instrument : ledger.instruments().values()) {
+            Position first = instrument.isDerivative() ? instrument.positions().after(0) : null;
+            for (Position each = first;
+                    each != null;
+                    each = instrument.positions().after(each.accountId())) {
+                if (!each.isFlat() && isWanted.test(each.accountId())) {
+                    lines.add(line(instrument, each));
+                }
+            }
+        }
+        return lines;
     }
 
     /** Mark and pool of a derivative. */

@@ -1,5 +1,6 @@
 package org.tallystick.archive.replay;
 
+import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,9 +13,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.events.AssetDefinedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.CsvText;
+import org.tallystick.codecs.schema.Name;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.node.storage.WholeFile;
@@ -30,11 +35,14 @@ final class ReplayFiles implements FrameHandler, Closeable {
     private final Lines events;
     private final FrameLines lines = new FrameLines();
     private final EventFrame frame = new EventFrame();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TradeDecoder trade = new TradeDecoder();
     private final TradeBustedDecoder bust = new TradeBustedDecoder();
 
     /** Null until a trade is busted. */
     private Lines busts;
+
+    private boolean hasAssets;
 
     /** The engine is in the state before the first frame. */
     ReplayFiles(Path folder, ExchangeEngine engine, boolean hasEvents) throws IOException {
@@ -49,13 +57,47 @@ final class ReplayFiles implements FrameHandler, Closeable {
         trades.add("seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id,aggressor");
         events = hasEvents ? new Lines("events.txt") : null;
         lines.learn(engine);
+        if (!engine.venue().exchange().clearing().ledger().assets().isEmpty()) {
+            addColumnsOfMoney();
+        }
+    }
+
+    /** As in a flow run, the trades of an exchange with assets have accounts and fees. Those before the first asset have none. */
+    private void addColumnsOfMoney() {
+        if (!hasAssets) {
+            hasAssets = true;
+            trades.addColumns(",buy_account,sell_account,buy_fee,sell_fee");
+        }
+    }
+
+    private String moneyOfTrade(Instrument instrument) {
+        if (!hasAssets) {
+            return "";
+        }
+        boolean hasFees = trade.buyFee() != TradeDecoder.buyFeeNullValue();
+        Name asset = lines.names.asset(instrument.id());
+        return ','
+                + CsvText.field(lines.names.accountName(trade.buy().accountId()))
+                + ','
+                + CsvText.field(lines.names.accountName(trade.sell().accountId()))
+                + (instrument.cleared() == null
+                        ? ",,"
+                        : ','
+                                + asset.quantity(hasFees ? trade.buyFee() : 0)
+                                + ','
+                                + asset.quantity(hasFees ? trade.sellFee() : 0));
     }
 
     @Override
     public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
         frame.wrap(buffer, offset, length);
         while (frame.next()) {
-            if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
+            if (frame.templateId() != SessionCreatedDecoder.TEMPLATE_ID) {
+                lines.learn(frame);
+            }
+            if (frame.templateId() == AssetDefinedDecoder.TEMPLATE_ID) {
+                addColumnsOfMoney();
+            } else if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
                 onTrade();
             } else if (frame.templateId() == TradeBustedDecoder.TEMPLATE_ID) {
                 onBust();
@@ -67,7 +109,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
     }
 
     private void onTrade() {
-        trade.wrap(frame.buffer(), frame.block(), TradeDecoder.BLOCK_LENGTH, TradeDecoder.SCHEMA_VERSION);
+        trade.wrapAndApplyHeader(frame.buffer(), frame.offset(), header);
         Instrument instrument = engine.venue().exchange().instruments().get(trade.instrumentId());
         trades.add(
                 trade.tradeId() & COUNTER_MASK,
@@ -77,7 +119,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
                 DecimalText.toString(trade.quantity(), instrument.definition().qtyDecimals()),
                 trade.buy().clOrdId(),
                 trade.sell().clOrdId(),
-                trade.aggressor().name().charAt(0));
+                trade.aggressor().name().charAt(0) + moneyOfTrade(instrument));
     }
 
     private void onBust() {
@@ -131,13 +173,38 @@ final class ReplayFiles implements FrameHandler, Closeable {
     private final class Lines implements Closeable {
         private final Path file;
         private final Path unfinished;
-        private final BufferedWriter out;
+        private BufferedWriter out;
 
         private Lines(String name) throws IOException {
             file = folder.resolve(name);
             unfinished = folder.resolve(name + ".part");
-            out = new BufferedWriter(
+            out = open();
+        }
+
+        private BufferedWriter open() throws IOException {
+            return new BufferedWriter(
                     new OutputStreamWriter(Files.newOutputStream(unfinished), StandardCharsets.US_ASCII));
+        }
+
+        /** Writes the lines so far anew, with more columns. */
+        private void addColumns(String heading) {
+            try {
+                out.close();
+                Path narrow = Files.move(
+                        unfinished,
+                        folder.resolve(file.getFileName() + ".narrow.part"),
+                        StandardCopyOption.REPLACE_EXISTING);
+                out = open();
+                try (BufferedReader in = Files.newBufferedReader(narrow, StandardCharsets.US_ASCII)) {
+                    String empty = heading.replaceAll("[^,]", "");
+                    add(in.readLine() + heading);
+                    in.lines().forEach(line -> add(line + empty));
+                } finally {
+                    Files.delete(narrow);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         private void add(Object... fields) {

@@ -131,7 +131,7 @@ final class BooksCheck {
         try {
             books.onEvent(message, event.buffer(), event.offset());
         } catch (IllegalArgumentException | ArithmeticException | IndexOutOfBoundsException e) {
-            throw new Imbalance("it has a value that cannot be: " + e.getMessage(), "values that an engine gives");
+            throw new Imbalance("it has a value that cannot be: " + e.getMessage(), "values that an engine gives", e);
         }
         transfers += event.templateId() == TransferBookedDecoder.TEMPLATE_ID ? 1 : 0;
         runs += event.templateId() == RunSettledDecoder.TEMPLATE_ID ? 1 : 0;

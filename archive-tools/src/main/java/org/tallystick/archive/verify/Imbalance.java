@@ -7,7 +7,11 @@ final class Imbalance extends RuntimeException {
     final String expected;
 
     Imbalance(String found, String expected) {
-        super(found);
+        this(found, expected, null);
+    }
+
+    Imbalance(String found, String expected, Throwable cause) {
+        super(found, cause);
         this.expected = expected;
     }
 }

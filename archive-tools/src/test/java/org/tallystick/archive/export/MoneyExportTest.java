@@ -82,7 +82,7 @@ final class MoneyExportTest {
 
     /** The store is migrated before the first asset, and the export is resumed in the middle of the day. */
     private static void assertShowsMoney(String address, Callable<Connection> user) throws Exception {
-        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
+        Scenario node = new Scenario(ClockMode.LOG).open(ClearedDay::withClearing);
         feed(node, address, Long.MAX_VALUE);
         try (Connection connection = user.call();
                 Statement statement = connection.createStatement()) {

@@ -11,8 +11,11 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.diff.PlaceDiff;
 import org.tallystick.archive.diff.RunDiff;
 import org.tallystick.archive.diff.RunDiffResult;
@@ -21,10 +24,15 @@ import org.tallystick.archive.dump.DumpFilter;
 import org.tallystick.archive.dump.DumpFormat;
 import org.tallystick.archive.dump.EventDump;
 import org.tallystick.archive.dump.RowOutput;
+import org.tallystick.archive.replay.ReplayPlan;
+import org.tallystick.archive.replay.ReplayRun;
 import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.Scenario;
+import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.testing.Golden;
 
@@ -81,6 +89,39 @@ final class MoneyQueriesTest {
         assertTrue(assertThrows(IllegalArgumentException.class, () -> closeOut("eve"))
                 .getMessage()
                 .startsWith("there is no account eve"));
+    }
+
+    @Test
+    void shouldShowTheMoneyOfAnAccountAtAPlace() {
+        Place place = Place.event(closeOut("cy"));
+        try (StateAt state = StateAt.reach(Past.withoutIndex(DAY), place, JobProgress.NONE)) {
+            assertEquals(
+                    List.of(
+                            "USD of FIRM/di: 1042.00 hold=0.00 margin=65.80 available=976.20",
+                            "position of FIRM/di in FUT: -7 unsettled=0.00 maintenance=32.90 liquidation=232"),
+                    BookAt.of(place, state, new BookAt.Wish(List.of(), 1, false, null, null, "di"))
+                            .money());
+        }
+    }
+
+    @Test
+    void shouldGiveReplayedTradesTheirAccountsAndFeesFromTheFirstAssetOn(@TempDir Path folder) throws IOException {
+        Scenario node = new Scenario(ClockMode.LOG).open(ClearedDay::withClearing);
+        ScenarioClient ops = node.client(Scenario.OPERATOR, "main");
+        ops.defineParticipant(2, "EARLY", 1);
+        ops.defineAccount(1, 2, "");
+        ops.instrument(1, "ABC").tradingPhase(1, TradingPhase.CONTINUOUS);
+        node.client("EARLY", "early").limit(1, 1, 1, Side.BUY, 100, 1).limit(1, 2, 1, Side.SELL, 100, 1);
+
+        new ReplayRun(new ClearedDay(node).node, ReplayPlan.all().writing(folder, false), JobProgress.NONE).run();
+
+        List<String> trades = Files.readAllLines(folder.resolve("trades.csv")).stream()
+                .map(line -> line.split(",", 8)[7])
+                .toList();
+        assertEquals(
+                List.of("aggressor,buy_account,sell_account,buy_fee,sell_fee", "S,,,,", "B,ann,bob,0.10,0.04"),
+                trades.subList(0, 3));
+        assertEquals("S,di,the house,0.00,0.00", trades.get(6));
     }
 
     @Test

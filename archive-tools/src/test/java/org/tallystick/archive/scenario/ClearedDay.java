@@ -40,7 +40,7 @@ public final class ClearedDay {
     private long id = 70_000;
 
     public ClearedDay(ClockMode clock) {
-        this(new Scenario(clock).open(genesis -> genesis.rulesVersion = 3));
+        this(new Scenario(clock).open(ClearedDay::withClearing));
     }
 
     /** Goes on with the log of an exchange that follows version 3 of the rules. */
@@ -58,6 +58,11 @@ public final class ClearedDay {
         perpetual();
         refusals();
         wide();
+    }
+
+    /** Lets an exchange follow rules that have clearing. */
+    public static void withClearing(Scenario.GenesisChanges genesis) {
+        genesis.rulesVersion = 3;
     }
 
     private void spot() {

@@ -211,7 +211,7 @@ final class BooksCheckTest {
                     .wrap(bytes, MessageHeaderEncoder.ENCODED_LENGTH)
                     .runningHash(hash[0]);
         });
-        Path node = new ClearedDay(forged.open(genesis -> genesis.rulesVersion = 3)).node.writeTo(folder);
+        Path node = new ClearedDay(forged.open(ClearedDay::withClearing)).node.writeTo(folder);
 
         VerifyReport report = new RecordVerification(List.of(node), true, JobProgress.NONE).run();
 

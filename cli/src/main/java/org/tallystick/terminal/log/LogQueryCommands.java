@@ -89,7 +89,10 @@ final class LogQueryCommands {
         @Option(names = "--orders", description = "Also show the orders of these levels, by priority.")
         private boolean withOrders;
 
-        @Option(names = "--participant", paramLabel = "NAME", description = "List the open orders of a participant.")
+        @Option(
+                names = "--participant",
+                paramLabel = "NAME",
+                description = "List the open orders, balances and positions of a participant.")
         private String participant;
 
         @Option(
@@ -104,8 +107,8 @@ final class LogQueryCommands {
                 names = "--account",
                 paramLabel = "NAME",
                 description =
-                        "List the open orders of an account: PARTICIPANT/ACCOUNT, or ACCOUNT where only one is called so;"
-                                + " PARTICIPANT for an anonymous one.")
+                        "List the open orders, balances and positions of an account: PARTICIPANT/ACCOUNT, or ACCOUNT"
+                                + " where only one is called so; PARTICIPANT for an anonymous one.")
         private String account;
 
         @Option(
