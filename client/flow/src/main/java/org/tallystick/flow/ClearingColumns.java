@@ -228,7 +228,7 @@ public final class ClearingColumns {
             throw rows.unexpected(tiers, TIER_FORM + ": " + shown + " is not from value/initial/maintenance");
         }
         Tier tier = new Tier(
-                DecimalText.parse(parts.group(1), decimals),
+                rows.decimal(parts.group(1), decimals),
                 Integer.parseInt(parts.group(2)),
                 Integer.parseInt(parts.group(3)));
         if (!DecimalText.isNumber(tier.fromValue())) {

@@ -304,6 +304,13 @@ public final class CsvRows implements AutoCloseable {
         return DecimalText.parse(plain, decimals);
     }
 
+    /** A number that is part of a field, read as {@link #decimal} reads a whole one. */
+    long decimal(String text, int decimals) {
+        long number = isPointDecimal ? DecimalText.parse(text, decimals) : DecimalText.NOT_A_NUMBER;
+        String plain = number == DecimalText.NOT_A_NUMBER ? numbers.plain(text, decimals) : null;
+        return plain == null ? number : DecimalText.parse(plain, decimals);
+    }
+
     /** A number as {@link #decimal} gives it, which may have a percent sign behind it. */
     long percentage(int column, int decimals) {
         String text = text(column);

@@ -191,7 +191,8 @@ final class FieldReader {
         if (number == DecimalText.NOT_A_NUMBER) {
             String example =
                     decimals == 0 ? "1808" : "1808." + "08".repeat(decimals).substring(0, decimals);
-            throw rows.unexpected(column, "a decimal number like " + example);
+            throw rows.unexpected(
+                    column, kind == FieldKind.RATE ? "a fraction like -0.0001" : "a decimal number like " + example);
         }
         if (!DecimalText.isNumber(number) && instruments.hasAssets()) {
             String action = rows.text(FlowColumn.ACTION.ordinal()).toUpperCase(Locale.ROOT);

@@ -13,6 +13,7 @@ import org.tallystick.codecs.types.RejectReason;
  * @param detail the column and the figures, for people
  */
 public record RowRefusal(RejectReason reason, String detail) {
+    private static final List<String> INSTRUMENTS = List.of("SPOT", "SPREAD", "FUTURE", "PERPETUAL");
     private static final Set<String> PAYMENTS = Set.of("WITHDRAW", "TRANSFER", "PAYOUT");
 
     /** What is wrong with the kind of a symbol in a row with this action; null if nothing is. */
@@ -22,14 +23,14 @@ public record RowRefusal(RejectReason reason, String detail) {
             case "INSURE", "PAYOUT" -> List.of("ASSET", "FUTURE", "PERPETUAL");
             case "MARK", "FINAL" -> List.of("FUTURE", "PERPETUAL");
             case "INDEX", "FUNDING" -> List.of("PERPETUAL");
-            default -> List.of("SPOT", "SPREAD", "FUTURE", "PERPETUAL");
+            default -> INSTRUMENTS;
         };
         return kinds.contains(symbol.kindWord())
                 ? null
                 : new RowRefusal(
                         RejectReason.UNSUPPORTED,
                         symbol.symbol() + " is of the kind " + symbol.kindWord() + "; " + action + " needs "
-                                + String.join(" or ", kinds));
+                                + (INSTRUMENTS.equals(kinds) ? "an instrument" : String.join(" or ", kinds)));
     }
 
     /** Of a field for which {@link DecimalText#parse} has answered that it is too large or has too many decimals. */

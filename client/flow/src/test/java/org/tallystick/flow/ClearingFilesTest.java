@@ -79,6 +79,13 @@ class ClearingFilesTest {
     }
 
     @Test
+    void shouldReadTiersWithTheDecimalMarkOfTheirFile() throws IOException {
+        String withCommas = INSTRUMENTS.replace(',', ';').replace('.', ',').replace("250000", "250.000");
+
+        assertEquals(instruments(INSTRUMENTS).all(), instruments(withCommas).all());
+    }
+
+    @Test
     void shouldRefuseAnAssetBehindItsInstrument() {
         String text = HEADER + "A,0,1,0,1,SPOT,USD,BTC\nUSD,,,2,,ASSET\n";
 
