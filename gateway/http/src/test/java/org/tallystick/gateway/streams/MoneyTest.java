@@ -7,132 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.tallystick.gateway.Gateway;
+import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
-/** Money over HTTP and WebSocket. Each test has its own currencies, assets and two traders. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class MoneyTest {
-    private static final String BUY = "buy";
-    private static final String SELL = "sell";
-    private static final String BALANCES = "balances";
-    private static final String POSITIONS = "positions";
-    private static final String DEPOSIT = "/admin/deposit";
-    private static final String WITHDRAW = "/admin/withdraw";
-    private static final String TRANSFER = "/admin/transfer";
-    private static final String MAKE = "/orders/makeOrder";
-    private static final String PREVIEW = "/orders/preview";
-    private static final String CLOSE = "/positions/close";
-    private static final String MONEY = "balance hold margin available";
-    private static final String TIER = "{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}";
-
-    private final GatewayFixture fixture = new GatewayFixture();
-    private final Gateway gateway = fixture.start();
-    private final WebClient operator = fixture.user(GatewayFixture.OPERATOR, gateway);
-    private final WebClient anybody = new WebClient(gateway.address());
-    private int tests;
-    private String usd;
-    private String ticker;
-    private String asset;
-    private String annName;
-    private String bobName;
-    private WebClient ann;
-    private WebClient bob;
-
-    @BeforeEach
-    void define() {
-        tests++;
-        usd = "USD" + tests;
-        ticker = "M" + tests;
-        asset = "/assets/" + ticker;
-        annName = "ANN" + tests;
-        bobName = "BOB" + tests;
-        fixture.setUp(market -> market.participant(annName, "main", "side").participant(bobName, "main"));
-        ann = fixture.user(annName, gateway);
-        bob = fixture.user(bobName, gateway);
-        operator.post("/admin/currency", "{'symbol':'" + usd + "','decimals':2}")
-                .ok();
-    }
-
-    @AfterAll
-    void stop() {
-        fixture.close();
-    }
-
-    private WebClient.Answer defineAsset(String tick, String terms) {
-        return operator.post(
-                "/admin/asset",
-                "{'ticker':'%s','tickSize':'%s','lotSize':1,'clearing':{'currency':'%s',%s}}"
-                        .formatted(ticker, tick, usd, terms));
-    }
-
-    private void admin(String command, String body) {
-        operator.post(asset + "/admin/" + command, body).ok();
-    }
-
-    private void mark(int price) {
-        admin("mark", "{'price':" + price + "}");
-    }
-
-    /** Margins are 10% and 5%, the mark is 100, and Bob has 100,000. */
-    private void openDerivative(String terms, int annsMoney) {
-        defineAsset("1", terms + ",'tiers':[" + TIER + "]").ok();
-        admin("phase", "{'phase':'continuous'}");
-        mark(100);
-        operator.post(DEPOSIT, money(annName, annsMoney)).ok();
-        operator.post(DEPOSIT, money(bobName, 100_000)).ok();
-    }
-
-    private String money(String participant, Object amountAndMore) {
-        return "{'currency':'%s','account':'%s/main','amount':%s}".formatted(usd, participant, amountAndMore);
-    }
-
-    private static String limit(String side, int quantity, Object priceAndMore) {
-        return "{'side':'%s','type':'limit','qty':%d,'limit':%s}".formatted(side, quantity, priceAndMore);
-    }
-
-    private WebClient.Answer annBuys(int quantity, Object price) {
-        bob.post(asset + MAKE, limit(SELL, quantity, price)).ok();
-        return ann.post(asset + MAKE, limit(BUY, quantity, price));
-    }
-
-    private static String list(WebClient user, String path, String field, String names) {
-        return Watcher.fields(user.get(path).ok().get(field), names);
-    }
-
-    private static String balances(WebClient user) {
-        return list(user, "/balances", BALANCES, MONEY);
-    }
-
-    private static String positions(WebClient user, String names) {
-        return list(user, "/positions", POSITIONS, names);
-    }
-
-    private static String refusal(WebClient.Answer answer, String names) {
-        return answer.error() + " " + Watcher.fields(List.of(answer.json()), names);
-    }
-
-    private WebClient withRoles(String participant, String... roles) {
-        return anybody.bearing(new ApiTokens(fixture.folder()).create(participant, List.of(roles), ""));
-    }
-
-    private Watcher watch(String participant, String... channels) {
-        return new Watcher(gateway.address(), participant == null ? null : fixture.token(participant))
-                .subscribe(channels);
-    }
-
-    private static void await(Watcher watcher, String channel, String names, String expected) {
-        if (!expected.equals(Watcher.fields(watcher.list(channel), names))) {
-            watcher.until(message -> expected.equals(Watcher.fields(watcher.list(channel), names)));
-        }
-    }
-
+/** Money over HTTP and WebSocket. */
+final class MoneyTest extends MoneyFixture {
     @Test
     void shouldPreviewHoldAndChargeSpotOrders() {
         operator.post("/admin/currency", "{'symbol':'GOLD','decimals':0}").ok();
@@ -233,6 +116,19 @@ final class MoneyTest {
                         bob.get(path).ok(), bob.at(later.address()).get(path).ok(), path);
             }
         }
+        assertPlaysUpTo(ann.get("/fills").text("fills/0/time"));
+    }
+
+    private void assertPlaysUpTo(String timeOfPurchase) {
+        try (Gateway recorded =
+                Gateway.launch(GatewayConfig.ofRecorded(fixture.exchange().folder(), fixture.folder())
+                        .port(TestPorts.free())
+                        .build())) {
+            Watcher viewer = new Watcher(recorded.address(), fixture.token(annName)).subscribe(POSITIONS);
+            viewer.send("{'op':'replay','seek':'" + timeOfPurchase + "'}");
+            await(viewer, POSITIONS, "qty liquidationPrice", "10 94");
+            assertEquals("DEPOSIT", list(ann.at(recorded.address()), "/statement", "entries", "kind"));
+        }
     }
 
     @Test
@@ -242,6 +138,9 @@ final class MoneyTest {
         assertEquals(
                 "500.00 1.00 50.00",
                 ann.post(asset + PREVIEW, limit(BUY, 10, 100)).text("value", "fee", "margin"));
+        String stop = "{'side':'buy','type':'stop','qty':1000,'stopPrice':100}";
+        assertEquals(
+                "true true -4000.00", ann.post(asset + PREVIEW, stop).text("passes", "deferred", "availableAfter"));
         String busted = annBuys(2, 100).text("fills/0/tradeID");
         admin("bust", "{'tradeID':'" + busted + "'}");
         annBuys(10, 100).ok();
