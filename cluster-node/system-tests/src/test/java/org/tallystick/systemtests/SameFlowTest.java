@@ -34,14 +34,15 @@ class SameFlowTest {
 
         assertTrue(engine.trades() > 100, () -> engine.trades() + " trades");
         flow.assertAsByTheEngine(engine, found, cluster);
-        cluster.awaitAllHave(found.lastEventSeq());
-        RecordsComparison.Result records = cluster.assertSameRecords();
-        assertEquals(found.stateHash(), records.nodes().get(0).stateHash());
-        assertEquals(engine.marketHash(), records.nodes().get(0).marketHash());
 
-        TestFlow later = TestFlow.cleared(clusters.folder().resolve("later"), "close-out");
-        later.runEngine();
-        later.run(cluster);
-        later.assertMoneyAsByTheEngine(cluster);
+        TestFlow cleared = TestFlow.cleared(clusters.folder().resolve("cleared"), "close-out");
+        cleared.runEngine();
+        RunSummary last = cleared.run(cluster);
+        cleared.assertMoneyAsByTheEngine(cluster);
+
+        cluster.awaitAllHave(last.lastEventSeq());
+        RecordsComparison.Result records = cluster.assertSameRecords();
+        assertEquals(last.stateHash(), records.nodes().get(0).stateHash());
+        assertEquals(last.marketHash(), records.nodes().get(0).marketHash());
     }
 }
