@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -16,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.store.RowStore;
@@ -101,8 +103,9 @@ final class PostgresExportTest extends StoreExportContract {
     }
 
     @Test
-    void shouldAnswerFromEveryViewAndFunctionWithoutASearchPath() throws SQLException {
-        export(address(), new ExportOptions(ExportTable.OF_EVENTS, 60_000_000_000L, 1));
+    void shouldAnswerFromEveryViewAndFunctionWithoutASearchPath(@TempDir Path folder) throws SQLException {
+        RecordedMarket.record(folder, 711, 1, 1_000, true);
+        export(folder, address(), new ExportOptions(ExportTable.OF_EVENTS, 60_000_000_000L, 1));
 
         try (Connection connection = connect(address());
                 Statement statement = connection.createStatement()) {
@@ -193,6 +196,6 @@ final class PostgresExportTest extends StoreExportContract {
         return rows(
                 connection,
                 "SELECT CAST(viewname AS TEXT) FROM pg_views WHERE schemaname = current_schema() UNION ALL"
-                        + " SELECT proname || '(60)' FROM pg_proc WHERE pronamespace = to_regnamespace(current_schema())");
+                        + " SELECT proname || '(60)' FROM pg_proc WHERE proretset AND pronamespace = to_regnamespace(current_schema())");
     }
 }

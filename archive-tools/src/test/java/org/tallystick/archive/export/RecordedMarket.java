@@ -20,9 +20,11 @@ import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.events.BlockEndedDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -76,10 +78,15 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
      * @param commands  about so many
      */
     public static void record(Path folder, long clusterId, long seed, int commands) {
+        record(folder, clusterId, seed, commands, false);
+    }
+
+    /** The same; with money, it ends with some rows for each table of clearing. */
+    public static void record(Path folder, long clusterId, long seed, int commands, boolean withMoney) {
         // Each change of the session waits for an answer, and so would for another thread.
         try (EmbeddedExchange exchange =
                 EmbeddedExchange.launch(new EmbeddedConfig(folder, Durability.MEMORY, Threading.CALLER))) {
-            new RecordedMarket(exchange, seed).run(clusterId, commands);
+            new RecordedMarket(exchange, seed).run(clusterId, commands, withMoney);
         }
     }
 
@@ -98,7 +105,7 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
         return shared;
     }
 
-    private void run(long clusterId, int commands) {
+    private void run(long clusterId, int commands, boolean withMoney) {
         try (ExchangeConnection connection = exchange.connect(OPERATOR, this)) {
             GenesisParameters genesis = GenesisParameters.of(clusterId, ClockMode.FLOW, OPERATOR);
             await(connection, () -> connection.sendGenesis(genesis) > 0);
@@ -128,10 +135,51 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                                 .send());
             }
             protect(connection, operator);
+            for (int i = 1; withMoney && i <= 4; i++) {
+                crash(connection, operator, 100 + i, 200 + i);
+            }
             send(connection, operator, operator::hash);
             await(connection, () -> operator.unacknowledged() == 0);
             awaitBlock(connection);
         }
+    }
+
+    /** A long cannot pay its loss and is closed out, the short gets a haircut, and a bidder a margin call. */
+    private void crash(ExchangeConnection connection, ExchangeSession operator, int id, int assetId) {
+        ClearingTerms terms = ClearingTerms.derivative(
+                ClearingKind.PERPETUAL, assetId, 0, 0, List.of(new ClearingTerms.Tier(0, 100_000, 50_000)));
+        send(connection, operator, () -> operator.defineAsset(assetId, "A" + id, 0));
+        send(connection, operator, () -> operator.defineClearedInstrument(id, "P" + id, "", 0, 1, 0, 1, 1, 100, terms));
+        send(connection, operator, () -> operator.tradingPhase(id, TradingPhase.CONTINUOUS));
+        for (String name : List.of("MarkRequest", "IndexRequest")) {
+            send(
+                    connection,
+                    operator,
+                    () -> operator.command(
+                            OperatorCommand.of(name).set("instrumentId", id).set("price", 100)));
+        }
+        for (int i = 0; i < 3; i++) {
+            int account = 3 * id + i;
+            Side side = i == 0 ? Side.SELL : Side.BUY;
+            send(connection, operator, () -> operator.defineAccount(account, 1, "a" + account));
+            send(
+                    connection,
+                    operator,
+                    () -> operator.command(OperatorCommand.of("DepositRequest")
+                            .set("assetId", assetId)
+                            .set("accountId", account)
+                            .set("amount", 100)));
+            send(
+                    connection,
+                    operator,
+                    () -> operator.newOrder(account, 1, id, side, OrdType.LIMIT, TimeInForce.DAY, 100, 10, 0));
+        }
+        send(
+                connection,
+                operator,
+                () -> operator.command(OperatorCommand.of("MarkRequest")
+                        .set("instrumentId", id)
+                        .set("price", 80)));
     }
 
     /** Gives each table of protection some rows. */

@@ -62,7 +62,7 @@ final class StoreCheckTest {
     static void record() {
         recorded = shared.resolve("node");
         exported = shared.resolve("store.duckdb");
-        RecordedMarket.record(recorded, 711, 1, 1_000);
+        RecordedMarket.record(recorded, 711, 1, 1_000, true);
         export("duckdb:" + exported);
     }
 
@@ -176,7 +176,7 @@ final class StoreCheckTest {
                 }
                 String name = column.storeName();
                 String other = switch (column.kind()) {
-                    case TEXT, WORD -> "coalesce(" + name + ", '') || '?'";
+                    case TEXT, WORD, WIDE_AMOUNT, WIDE_QUANTITY -> "coalesce(" + name + ", '') || '?'";
                     case FLAG -> "NOT coalesce(" + name + ", false)";
                     default -> "coalesce(" + name + ", 0) + 1";
                 };
