@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -19,9 +20,11 @@ import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedBalanceDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -30,6 +33,7 @@ import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
@@ -43,6 +47,10 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     private static final List<String> PARTICIPANTS = List.of(OPERATOR, "ALICE", "BOB", "CROWD");
     private static final int MAKERS = 4;
     private static final int TAKERS = 5;
+    private static final int BULL = 6;
+    static final int BEAR = 7;
+    private static final long GAMBLE_LOTS = 100;
+    private static final long GAMBLE_INTERVAL_MS = 10_000;
     private static final int ROLE_TRADER = 1;
     private static final int QUOTES = 80;
     private static final List<String> VISITORS = List.of("ALICE", "BOB");
@@ -58,6 +66,9 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
             LimitKind.DAY_VALUE,
             100_000_000L));
     private static final Duration PAST = Duration.ofDays(21);
+
+    /** The instruments without clearing come first. Each instrument has its turn in one of so many steps. */
+    private static final int TURNS = 4;
 
     private static final class Stock {
         final int id;
@@ -75,9 +86,20 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
             anchor = price / tick;
             ticks = anchor;
         }
+
+        long price() {
+            return tick * Math.round(ticks);
+        }
+
+        boolean isCleared() {
+            return id >= DemoMoney.SPOT;
+        }
     }
 
     private final List<Stock> stocks = new ArrayList<>();
+    private final Stock spot = new Stock(DemoMoney.SPOT, DemoMoney.TICK, 5, 2000_00);
+    private final Stock perpetual = new Stock(DemoMoney.PERPETUAL, DemoMoney.TICK, 5, 2000_00);
+    private final DemoMoney money;
     private final List<DemoCalendar> calendars = new ArrayList<>();
     private final Random random;
     private final IdleStrategy idle;
@@ -87,6 +109,7 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     private long nowMs = System.currentTimeMillis() - PAST.toMillis();
     private long lastId;
     private long steps;
+    private long gambleMs;
     private long events;
 
     DemoCrowd(ExchangeEndpoint exchange, long seed) {
@@ -111,8 +134,13 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         list("XYZ", "A trading day every hour", 0, new Stock(2, 5, 5, 182_50));
         list("GOLD", "Gold, in ounces", 3, new Stock(3, 50, 125, 2400_00));
         list("AUCT", "An auction every minute", 0, new Stock(4, 1, 10, 25_00));
+        money = new DemoMoney(message -> send(operator, message));
+        openClearing();
         crowd = client.attach(SessionConfig.of("CROWD", "demo"), this);
+        send(operator, session -> session.selfTradeDefault(MAKERS, SelfTradePrevention.NONE));
         tradeThePast();
+        send(operator, session -> session.selfTradeDefault(MAKERS, SelfTradePrevention.CANCEL_RESTING));
+        money.mark(perpetual.price());
         for (int i = 0; i < QUOTES; i++) {
             stocks.forEach(this::quote);
         }
@@ -122,13 +150,32 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         client.awaitAnswers();
     }
 
-    /** The dynamic band is so narrow that one large market order reaches it. */
+    /** The crowd pays no fees, so its money only moves between its own accounts and those of the visitors. */
+    private void openClearing() {
+        money.define();
+        money.waiveFees(MAKERS);
+        money.fund(MAKERS, 1_000_000_000, 500_000);
+        money.fund(TAKERS, 1_000_000_000, 500_000);
+        send(operator, session -> session.defineAccount(BULL, MAKERS, "bull"));
+        send(operator, session -> session.defineAccount(BEAR, MAKERS, "bear"));
+        money.fund(PARTICIPANTS.indexOf(OPERATOR) + 1, 10_000, 5);
+        for (String visitor : VISITORS) {
+            int id = PARTICIPANTS.indexOf(visitor) + 1;
+            money.fund(id, 10_000, 5);
+            send(operator, session -> session.defineAccount(BEAR + id, id, "isolated"));
+        }
+        money.mark(perpetual.price());
+        open(spot);
+        open(perpetual);
+    }
+
+    /** Without clearing, the dynamic band is so narrow that one large market order reaches it. */
     private void protect() {
         for (Stock stock : stocks) {
             command(OperatorCommand.of("ProtectionRequest")
                     .set("instrumentId", stock.id)
                     .set("collar", "5")
-                    .set("dynamicBand", "0.4")
+                    .set("dynamicBand", stock.isCleared() ? "2" : "0.4")
                     .set("staticBand", "5")
                     .set("minTicks", 15)
                     .set("auctionSeconds", 10)
@@ -162,11 +209,15 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     }
 
     private void list(String symbol, String name, int qtyDecimals, Stock stock) {
-        stocks.add(stock);
         send(
                 operator,
                 session -> session.defineInstrument(
                         stock.id, symbol, name, InstrumentKind.SPOT, 2, stock.tick, qtyDecimals, 1, 1, 1_000_000));
+        open(stock);
+    }
+
+    private void open(Stock stock) {
+        stocks.add(stock);
         send(operator, session -> session.tradingPhase(stock.id, TradingPhase.CONTINUOUS));
     }
 
@@ -179,7 +230,9 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
                 long quantity = size(stock) * (pauseMs / 5_000);
                 Side side = anySide();
                 order(stock, MAKERS, side, 0, Math.min(quantity, 1_000_000));
-                order(stock, TAKERS, side == Side.BUY ? Side.SELL : Side.BUY, 0, Math.min(quantity, 1_000_000));
+                // A trade of an account with itself moves no money, so the past leaves no position behind.
+                int taker = stock.isCleared() ? MAKERS : TAKERS;
+                order(stock, taker, side == Side.BUY ? Side.SELL : Side.BUY, 0, Math.min(quantity, 1_000_000));
             }
             nowMs += pauseMs;
         }
@@ -192,18 +245,14 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
             idle.reset();
         }
         nowMs = System.currentTimeMillis();
-        Stock stock = stocks.get((int) (steps % stocks.size()));
-        if (stock.phase != TradingPhase.HALTED && stock.phase != TradingPhase.CLOSED) {
-            wander(stock, 0.4);
-            do {
-                quote(stock);
-            } while (random.nextInt(QUOTES) > stock.quotes.size() + QUOTES / 4);
-            if (stock.phase == TradingPhase.CONTINUOUS && random.nextInt(4) == 0) {
-                order(stock, TAKERS, anySide(), -3, size(stock));
-            }
-        } else {
-            // The clock must go on while nothing trades.
-            send(crowd, session -> session.indicative(stock.id));
+        for (int i = (int) (steps % TURNS); i < stocks.size(); i += TURNS) {
+            trade(stocks.get(i));
+        }
+        money.step(nowMs, spot.price());
+        if (nowMs >= gambleMs && perpetual.phase == TradingPhase.CONTINUOUS) {
+            gambleMs = nowMs + GAMBLE_INTERVAL_MS;
+            gamble(BULL, Side.BUY);
+            gamble(BEAR, Side.SELL);
         }
         calendars.forEach(this::extend);
         if (steps++ % 5 == 0) {
@@ -216,13 +265,51 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
         }
     }
 
+    private void trade(Stock stock) {
+        if (stock.phase != TradingPhase.HALTED && stock.phase != TradingPhase.CLOSED) {
+            wander(stock, 0.4);
+            do {
+                quote(stock);
+            } while (random.nextInt(QUOTES) > stock.quotes.size() + QUOTES / 4);
+            if (stock.phase == TradingPhase.CONTINUOUS && random.nextInt(4) == 0) {
+                order(stock, TAKERS, anySide(), -3, size(stock));
+            }
+        } else {
+            // The clock must go on while nothing trades.
+            send(crowd, session -> session.indicative(stock.id));
+        }
+    }
+
+    /** A gambler keeps no more than its initial margin, so a move of half a percent closes it out. Then it begins again. */
+    private void gamble(int account, Side side) {
+        Optional<Balance> balance =
+                client.list(crowd.listing().begin(ListKind.BALANCES), ListedBalanceDecoder::new).stream()
+                        .filter(each -> each.accountId() == account)
+                        .map(each -> Balance.of(each, DemoMoney.DOLLAR))
+                        .findAny();
+        long available = balance.map(each -> each.available().movePointRight(2).longValueExact())
+                .orElse(0L);
+        if (balance.isPresent() && balance.get().margin().signum() > 0) {
+            money.addCash(account, -Math.max(0, available));
+            return;
+        }
+        // A lot is a tenth. The stake is the initial margin of 1%, and half as much for the way through the book.
+        money.addCash(account, GAMBLE_LOTS * perpetual.price() / 10 * 15 / 1_000 - available);
+        order(perpetual, account, side, -8, GAMBLE_LOTS);
+    }
+
     long events() {
         return events;
     }
 
     private void wander(Stock stock, double seconds) {
-        stock.ticks +=
-                0.6 * random.nextGaussian() * Math.sqrt(seconds) + (stock.anchor - stock.ticks) * seconds / 200_000;
+        if (stock == perpetual) {
+            stock.ticks += (spot.ticks + 2 * random.nextGaussian() - stock.ticks) * Math.min(1, seconds / 2);
+        } else {
+            double volatility = stock == spot ? 1 : 0.6;
+            stock.ticks += volatility * random.nextGaussian() * Math.sqrt(seconds)
+                    + (stock.anchor - stock.ticks) * seconds / 200_000;
+        }
     }
 
     private void quote(Stock stock) {

@@ -29,7 +29,7 @@ public final class WebDemo implements Callable<Integer> {
     private static final long STEP_MS = 100;
 
     /** Then the demo starts afresh, which bounds its disk. The crowd alone needs some ten hours for them. */
-    private static final long MAX_EVENTS = 1_000_000;
+    private static final long MAX_EVENTS = 2_000_000;
 
     private static final List<String> TRADER = List.of("view", "trade");
 
@@ -104,18 +104,19 @@ public final class WebDemo implements Callable<Integer> {
                             .log(this::tell)
                             .build())) {
                 port = gateway.address().getPort();
-                out.accept(
-                        List.of(
-                                "Trading page  " + gateway.address() + "/",
-                                "",
-                                "Open it, and log in with one click as ALICE, BOB or OPERATOR. Or trade as ALICE from a shell:",
-                                "",
-                                "  curl " + gateway.address()
-                                        + "/api/v1/assets/ABC/orders/makeOrder -d '{\"side\":\"buy\",\"type\":\"market\",\"qty\":10,\"api_key\":\""
-                                        + token + "\"}'",
-                                "",
-                                "ALICE and BOB have limits. A market order for 8,000 ABC reaches the price band, and starts a volatility auction.",
-                                "AUCT has an auction every minute, and XYZ closes and opens every hour. Ctrl-C ends the demo."));
+                out.accept(List.of(
+                        "Trading page  " + gateway.address() + "/",
+                        "",
+                        "Open it, and log in with one click as ALICE, BOB or OPERATOR. Or trade as ALICE from a shell:",
+                        "",
+                        "  curl " + gateway.address()
+                                + "/api/v1/assets/ABC/orders/makeOrder -d '{\"side\":\"buy\",\"type\":\"market\",\"qty\":10,\"api_key\":\""
+                                + token + "\"}'",
+                        "",
+                        "ALICE and BOB have limits. A market order for 8,000 ABC reaches the price band, and starts a volatility auction.",
+                        "AUCT has an auction every minute, and XYZ closes and opens every hour.",
+                        "ETH-USD and the perpetual ETH-PERP move money. Each user has 10,000 USD and 5 ETH, and OPERATOR can deposit more.",
+                        "Ctrl-C ends the demo."));
                 CompletableFuture<Void> ended = gateway.ended();
                 while (!stopped.await(STEP_MS, TimeUnit.MILLISECONDS)) {
                     // Throws what has stopped the gateway.

@@ -3,6 +3,7 @@ package org.tallystick.terminal.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.util.List;
@@ -25,7 +26,7 @@ class WebDemoTest {
 
     @Test
     void shouldLetANewcomerTradeAndStartAfreshAtItsBound() throws Exception {
-        WebDemo demo = new WebDemo(port, 1, 30_000, said::add, System.err::println);
+        WebDemo demo = new WebDemo(port, 1, 51_000, said::add, System.err::println);
         FutureTask<Integer> run = new FutureTask<>(demo);
         new Thread(run).start();
         try {
@@ -41,11 +42,14 @@ class WebDemoTest {
                             .size());
             visitor.await("/assets/AUCT", asset -> asset.text("phase").equals("OPENING_AUCTION"));
 
-            WebClient bob = visitor.with(
-                    "Cookie",
-                    visitor.post("/session", "{'demoUser':'BOB'}")
-                            .header("Set-Cookie")
-                            .split(";")[0]);
+            WebClient bob = logIn(visitor, "BOB");
+            tradeWithMoney(bob, logIn(visitor, "OPERATOR"));
+            assertEquals(
+                    100,
+                    visitor.get("/assets/ETH-PERP/data/priceHistory?timescale=1h")
+                            .ok()
+                            .get("candles")
+                            .size());
             assertEquals(
                     "409 PRICE_COLLAR limit",
                     bob.post(curl.group(2), "{'side':'buy','type':'limit','qty':1,'limit':99}")
@@ -70,6 +74,37 @@ class WebDemoTest {
             demo.stop();
             assertEquals(0, run.get(1, TimeUnit.MINUTES));
         }
+    }
+
+    private static WebClient logIn(WebClient visitor, String user) {
+        return visitor.with(
+                "Cookie",
+                visitor.post("/session", "{'demoUser':'" + user + "'}")
+                        .header("Set-Cookie")
+                        .split(";")[0]);
+    }
+
+    private static void tradeWithMoney(WebClient bob, WebClient operator) {
+        for (String ticker : List.of("ETH-USD", "ETH-PERP")) {
+            JsonNode order = bob.post(
+                            "/assets/" + ticker + "/orders/makeOrder", "{'side':'sell','type':'market','qty':1}")
+                    .ok();
+            assertEquals(
+                    "FILLED USD",
+                    order.get("status").asText() + " "
+                            + order.at("/fills/0/feeCurrency").asText());
+        }
+        operator.await(
+                "/positions?participant=CROWD",
+                answer -> answer.ok().findValues("accountID").stream().anyMatch(id -> id.asInt() == DemoCrowd.BEAR));
+        JsonNode perpetual = bob.get("/assets/ETH-PERP").ok();
+        assertTrue(perpetual.has("index") && perpetual.has("funding"), perpetual.toString());
+        BigDecimal jump = new BigDecimal(perpetual.get("mark").asText()).add(new BigDecimal(60));
+        operator.post("/assets/ETH-PERP/admin/mark", "{'price':" + jump + "}").ok();
+        assertTrue(operator.get("/margin/events?participant=CROWD")
+                .ok()
+                .findValuesAsText("event")
+                .contains("CLOSE_OUT"));
     }
 
     @Test
