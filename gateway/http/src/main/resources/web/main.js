@@ -13,6 +13,8 @@ import "./view/ladder.js";
 import "./view/chart.js";
 import "./view/order-lines.js";
 import "./view/blotter.js";
+import "./view/statement.js";
+import "./view/notice.js";
 import "./view/operator.js";
 import "./view/player.js";
 import "./view/keyboard.js";

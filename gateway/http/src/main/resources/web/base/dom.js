@@ -51,7 +51,7 @@ export const arrowSteps = (event) => (({ ArrowUp: 1, ArrowDown: -1 })[event.key]
 export function arrowFocus(container, selector) {
   container.addEventListener("keydown", (event) => {
     const steps = arrowSteps(event);
-    if (steps === 0) return;
+    if (steps === 0 || event.target.matches("select")) return;
     event.preventDefault();
     const items = [...container.querySelectorAll(selector)];
     const at = items.findIndex((item) => item.contains(document.activeElement));
@@ -77,4 +77,12 @@ export function onDrag(node, { start, move, drop, abort }) {
   };
   node.addEventListener("pointerup", ending(drop));
   node.addEventListener("lostpointercapture", ending(abort));
+}
+
+/** Gives a select its options as `[value, label]`, and keeps the choice. */
+export function offer(select, options) {
+  if (select.dataset.options === String(options)) return;
+  select.dataset.options = String(options);
+  const chosen = select.value;
+  select.replaceChildren(...options.map(([value, label]) => new Option(label, value, false, value === chosen)));
 }

@@ -1,5 +1,6 @@
 // What the views need to know about an order, sent or still in the ticket.
 
+import { state } from "./state.js";
 import { TAGGED_TERMS } from "./tagged-terms.js";
 import { dateAndClock, grouped, reasonText, refusalFigures, words } from "./words.js";
 
@@ -25,6 +26,10 @@ export function waitingField(order) {
 
 export const waitingPrice = (order) => order[waitingField(order)];
 
+/** A cleared market order gets as its limit the worst price that its account can pay. The trader never chose that. */
+const hasOwnLimit = ({ type, assetID }) =>
+  !["MARKET", "STOP", "TRAILING_STOP"].includes(type) || !state.assets.get(assetID)?.clearing;
+
 /** "Buy 100 ABC at 10.05" */
 export function describe(order, ticker = order.ticker ?? "") {
   if (isAlert(order)) return `Alert for ${ticker} at ${order.triggerPrice}`;
@@ -34,7 +39,7 @@ export function describe(order, ticker = order.ticker ?? "") {
     ticker,
     order.type !== "LIMIT" && words(order.type).toLowerCase(),
     order.triggerPrice ?? order.stopPrice,
-    order.limit && `at ${order.limit}`,
+    order.limit && hasOwnLimit(order) && `at ${order.limit}`,
   ]
     .filter(Boolean)
     .join(" ");
@@ -56,6 +61,7 @@ export function terms(order) {
     Number(order.priceOffset) && `offset ${order.priceOffset}`,
     order.note,
     order.postOnly && "post-only",
+    order.reduceOnly && "reduce-only",
     order.shortSale && "short",
     order.quote && "quote",
     order.displayQty && `shows ${grouped(order.displayQty)}`,

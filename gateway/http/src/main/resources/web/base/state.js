@@ -16,11 +16,18 @@ export const state = {
   /** Of the selected instrument: its collar and bands, and what the exchange does next by itself. */
   protection: undefined,
   nextPhase: undefined,
+  /** Of the selected derivative: its mark, index, pool and last funding. */
+  marks: {},
   interval: "1m",
   candles: [],
   orders: new Map(),
   fills: [],
   positions: new Map(),
+  balances: new Map(),
+  /** The newest close-outs, margin calls, haircuts and unpaid losses, oldest first. */
+  marginEvents: [],
+  /** One page, newest first. It is only loaded while it is shown. */
+  statement: [],
   /** The user's own blocks and kills. */
   blocks: [],
   /** The limits and blocks that the user may see. They are only loaded while they are shown. */

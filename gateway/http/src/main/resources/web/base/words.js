@@ -1,6 +1,6 @@
 // Numbers, times and the exchange's codes as a trader reads them.
 
-import { sign } from "./decimal.js";
+import { abs, sign } from "./decimal.js";
 
 /** STOP_LIMIT becomes "Stop limit". */
 export const words = (code = "") => code.charAt(0).toUpperCase() + code.slice(1).toLowerCase().replaceAll("_", " ");
@@ -8,6 +8,10 @@ export const words = (code = "") => code.charAt(0).toUpperCase() + code.slice(1)
 export const grouped = (text) => text?.replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ",")) ?? "–";
 
 export const signed = (text) => (text && sign(text) > 0 ? "+" : "") + grouped(text);
+
+export const money = (amount, currency) => (amount ? `${grouped(amount)} ${currency}` : "–");
+
+export const feeText = ({ fee, feeCurrency }) => `${sign(fee) < 0 ? "Rebate" : "Fee"} ${money(abs(fee), feeCurrency)}`;
 
 export const clock = (time) => time?.slice(11, 19) ?? "";
 
@@ -55,6 +59,11 @@ const REASONS = {
   QUOTE_REPLACED: "a newer quote took its place",
   LIMIT_EXCEEDED: "a limit did not allow it",
   BLOCKED: "you are blocked",
+  INSUFFICIENT_FUNDS: "the account lacks the money for it",
+  CLOSE_OUT: "your position was closed out",
+  NOT_REDUCING: "it is reduce-only and found no opposite position",
+  POSITION_BOUND: "the exchange has no room for another position",
+  FINAL_PRICE: "its instrument has expired",
 };
 
 export const reasonText = (code) => REASONS[code] ?? words(code).toLowerCase();
@@ -66,11 +75,12 @@ export function partOf({ account, accountID, session, sessionID }) {
 }
 
 /** The figures of a refusal, as pairs of a title and a text. */
-export function refusalFigures({ limit, scope, value, asked, collarPrice } = {}) {
+export function refusalFigures({ limit, scope, value, asked, collarPrice, shortfall, currency } = {}) {
   return [
     [limit ? "Limit" : "Blocked", [words(limit), words(scope).toLowerCase()].filter(Boolean).join(", ")],
     ["Allowed", value && grouped(value)],
     ["Asked", asked && grouped(asked)],
     ["Collar", collarPrice],
+    ["Shortfall", shortfall && money(shortfall, currency)],
   ].filter(([, text]) => text);
 }

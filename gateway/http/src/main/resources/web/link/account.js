@@ -1,13 +1,15 @@
-// Private data: the user's orders, fills, positions and blocks, and a message for what happens to each order.
+// Private data: the user's orders, fills, positions, balances and blocks, and a message for what happens to them.
 
+import { balanceKey, marginNews } from "../base/money.js";
 import { alertAsOrder, describe, ending, isOpen } from "../base/order.js";
 import { changed, follow, set, state } from "../base/state.js";
-import { grouped, words } from "../base/words.js";
+import { feeText, grouped, words } from "../base/words.js";
 import { read } from "./http.js";
 import { isPosted, KEPT_MESSAGES, post, problem } from "./messages.js";
 import { subscribe } from "./socket.js";
 
 const KEPT_FILLS = 1000;
+const KEPT_MARGIN_EVENTS = 200;
 // These can come with every tick of the market. The order's row shows their result, and "Why" lists them.
 const ROUTINE = ["REPEGGED", "TRAILED", "REFRESHED"];
 
@@ -36,6 +38,7 @@ function report({ order, event, fill, seq = order.seq, time = order.time, past }
   const key = isOwnRequest ? order.clientOrderID : `${seq} ${order.orderID}`;
   if (isPosted(key)) return;
   const parts = fill ? [`${order.side === "BUY" ? "Bought" : "Sold"} ${grouped(fill.qty)} at ${fill.price}`] : [];
+  if (fill?.fee) parts.push(feeText(fill));
   if (!isOpen(order)) parts.push(ending(order));
   else if (!fill) parts.push(eventText(event, order));
   const tone = fill ? "buy" : ({ REJECTED: "sell", FILLED: "buy", TRIGGERED: "warn" }[order.status] ?? "");
@@ -106,6 +109,25 @@ function onPositions({ positions }, isSnapshot) {
   changed("positions");
 }
 
+/** An update has all balances of each account in it. */
+function onBalances({ balances }, isSnapshot) {
+  const accounts = new Set(balances.map(({ accountID }) => accountID));
+  const kept = isSnapshot ? [] : [...state.balances.values()].filter(({ accountID }) => !accounts.has(accountID));
+  const all = [...kept, ...balances].sort((a, b) => a.accountID - b.accountID || a.currency.localeCompare(b.currency));
+  set({ balances: new Map(all.map((balance) => [balanceKey(balance), balance])) });
+}
+
+function onMargin({ events }, isSnapshot) {
+  for (const event of events.slice(-KEPT_MESSAGES)) {
+    const { seq, time, assetID } = event;
+    // The notice announces it, so it needs no toast.
+    post({ key: `margin ${seq}`, seq, time, assetID, ...marginNews(event), tone: "sell", past: true });
+  }
+  set({ marginEvents: [...(isSnapshot ? [] : state.marginEvents), ...events].slice(-KEPT_MARGIN_EVENTS) });
+}
+
+const tooMany = (what) => () => problem(`You have too many accounts for this page to show their ${what}`);
+
 follow(["session", "exchange"], () => {
   if (owner === presentOwner()) return;
   owner = presentOwner();
@@ -113,11 +135,14 @@ follow(["session", "exchange"], () => {
   ends = [];
   loading.clear();
   set({ orders: new Map(), fills: [], positions: new Map(), blocks: [], limits: [], messages: [] });
+  set({ balances: new Map(), marginEvents: [], statement: [] });
   if (!state.session.user?.roles.some((role) => role === "view" || role === "trade")) return;
   ends = [
     subscribe({ channel: "reports" }, (message, isSnapshot) => (isSnapshot ? onOrders : onReports)(message)),
     subscribe({ channel: "fills" }, onFills),
-    subscribe({ channel: "positions" }, onPositions),
+    subscribe({ channel: "positions" }, onPositions, tooMany("positions")),
+    subscribe({ channel: "balances" }, onBalances, tooMany("balances")),
+    subscribe({ channel: "margin" }, onMargin),
     subscribe({ channel: "blocks" }, ({ blocks }) => set({ blocks })),
   ];
   changed("owner");

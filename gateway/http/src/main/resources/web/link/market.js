@@ -1,5 +1,6 @@
-// Public data: all instruments, and book, trades, auction and protection of the selected one.
+// Public data: all instruments, and book, trades, auction, protection and marks of the selected one.
 
+import { isDerivative } from "../base/money.js";
 import { changed, follow, set, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
 import { checksum, update } from "./book.js";
@@ -37,7 +38,7 @@ export function select(asset) {
   if (asset === state.asset) return;
   for (const end of ends) end();
   ends = [];
-  set({ asset, book: undefined, trades: [], auction: {}, protection: undefined, nextPhase: undefined });
+  set({ asset, book: undefined, trades: [], auction: {}, protection: undefined, nextPhase: undefined, marks: {} });
   if (!asset) return;
   preferences.set("ticker", asset.ticker);
   ends = [
@@ -46,6 +47,7 @@ export function select(asset) {
     subscribe({ channel: "auction", asset }, (auction) => set({ auction })),
     subscribe({ channel: "protection", asset }, ({ protection, nextPhase }) => set({ protection, nextPhase })),
   ];
+  if (isDerivative(asset)) ends.push(subscribe({ channel: "marks", asset }, (marks) => set({ marks })));
 }
 
 function quote(asset) {

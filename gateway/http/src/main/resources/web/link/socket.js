@@ -28,11 +28,12 @@ export function send(message) {
 
 /**
  * Hands each snapshot and update of a channel to `apply`, once and in order. If that returns false, the data is
- * wrong and a new snapshot follows. Returns the function that unsubscribes.
+ * wrong and a new snapshot follows. Returns the function that unsubscribes. With `onTooLarge`, the page stays live
+ * without a channel that has too much data.
  */
-export function subscribe({ channel, asset, interval }, apply) {
+export function subscribe({ channel, asset, interval }, apply, onTooLarge) {
   const key = keyOf({ channel, asset: asset?.ticker, interval });
-  const subscription = { topic: { channel, asset: asset?.ticker, interval }, apply };
+  const subscription = { topic: { channel, asset: asset?.ticker, interval }, apply, onTooLarge };
   subscriptions.set(key, subscription);
   start(subscription);
   return () => {
@@ -100,10 +101,13 @@ function onHeartbeat({ seq, time, live }) {
   }
 }
 
-function onAnswer({ type, id, message }) {
+function onAnswer({ type, id, code, message }) {
   const subscription = id && [...subscriptions.values()].find((candidate) => candidate.id === id);
   if (!subscription) {
     if (type === "error" && !id) problem(message);
+  } else if (code === "TOO_LARGE" && subscription.onTooLarge) {
+    subscription.stale = undefined;
+    subscription.onTooLarge();
   } else if (type === "error") {
     subscription.stale = `The gateway refused the ${subscription.topic.channel}: ${message}`;
   } else {

@@ -24,7 +24,9 @@ function distance(price, asset) {
 
 function* ofPhase(order, { phase, ticker }) {
   if (order.type === "ALERT") return;
-  if (phase === "HALTED" || phase === "CLOSED") {
+  if (ticker === state.asset?.ticker && state.marks.expired) {
+    yield error(`${ticker} has expired.`);
+  } else if (phase === "HALTED" || phase === "CLOSED") {
     yield error(`${ticker} is ${words(phase).toLowerCase()}. You can only cancel and reduce.`);
   } else if (isCall(phase)) {
     const needsMatching =
@@ -36,6 +38,11 @@ function* ofPhase(order, { phase, ticker }) {
 function* ofTerms(order) {
   if (order.displayQty && compare(order.displayQty, order.qty) > 0) yield error("The slice is above the quantity.");
   if (order.minQty && compare(order.minQty, order.qty) > 0) yield error("The minimum fill is above the quantity.");
+  const canRest = ({ type, timeInForce }) =>
+    !["MARKET", "STOP", "TRAILING_STOP"].includes(type) && !["IOC", "FOK"].includes(timeInForce);
+  if (order.reduceOnly && [order, order.oco ?? order].some(canRest)) {
+    yield error("Reduce-only is for orders that cannot rest: market, stop, immediate or cancel, fill or kill.");
+  }
   if (Date.parse(order.expireTime) <= Date.parse(state.time)) yield error("That time has passed at the exchange.");
 }
 

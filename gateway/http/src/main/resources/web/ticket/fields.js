@@ -1,6 +1,7 @@
 // The fields of the ticket, when each applies, and the order that they make.
 
-import { hasControls } from "../base/state.js";
+import { accountChoices, isDerivative } from "../base/money.js";
+import { hasControls, state } from "../base/state.js";
 import { TAGGED_TERMS } from "../base/tagged-terms.js";
 import { readTime, words } from "../base/words.js";
 
@@ -75,7 +76,7 @@ export const MAIN_FIELDS = [
     "account",
     "Account",
     (_, accounts) => accounts.length > 1,
-    (_, accounts) => accounts.map(({ accountID, name }) => [String(accountID), name || "(no name)"]),
+    (_, accounts) => accountChoices(accounts),
   ),
   choice("type", "Type", always, () => named(...Object.keys(TYPES))),
   quantity("qty", "Quantity", isOrder),
@@ -94,6 +95,8 @@ export const MAIN_FIELDS = [
   integer("pegOffset", "Offset, ticks", is("PEGGED"), true),
   choice("timeInForce", "Time in force", isOrder, timesInForce),
   { kind: "time", name: "expireTime", label: "Until, UTC", when: (values) => values.timeInForce === "GTD" },
+  // It stays in view for orders that cannot have it. Hidden, it would let an order pass for reduce-only that is not.
+  flag("reduceOnly", "Reduce-only", (values) => isOrder(values) && isDerivative(state.asset)),
 ];
 
 export const MORE_FIELDS = [
@@ -154,6 +157,7 @@ export function toOrder(values) {
       limit: otherLimit,
       timeInForce: order.timeInForce.startsWith("AT_") ? "DAY" : order.timeInForce,
       expireTime: order.expireTime,
+      reduceOnly: order.reduceOnly,
     };
   } else if (link === "BRACKET") {
     // The position stays after the entry's time in force, so its protection does too.

@@ -1,12 +1,14 @@
 // One labelled field. Arrow keys and two buttons step a number in ticks or lots.
 
-import { compare, isDecimal, isMultiple, sign, step } from "../base/decimal.js";
+import { compare, isDecimal, isMultiple, round, sign, step } from "../base/decimal.js";
 import { arrowSteps, button, element } from "../base/dom.js";
 import { grouped, readTime } from "../base/words.js";
 
 const sizeOf = (kind, asset) => ({ price: asset.tickSize, quantity: asset.lotSize, integer: "1" })[kind];
 
 const mustBePositive = (kind, asset) => kind === "quantity" || (kind === "price" && asset.kind !== "SPREAD");
+
+const noNumber = (label, text) => `${label}: "${text}" is not a number. Use digits and a point.`;
 
 /** The value so many steps away, but no lower than the instrument allows. */
 export function stepped(kind, text, steps, asset) {
@@ -15,13 +17,22 @@ export function stepped(kind, text, steps, asset) {
   return mustBePositive(kind, asset) && sign(next) <= 0 ? size : next;
 }
 
+/** What is wrong with an amount of a currency, if anything. */
+export function amountFault(label, text, { currency, decimals }) {
+  if (!text) return `${label} is missing.`;
+  if (!isDecimal(text)) return noNumber(label, text);
+  if (sign(text) <= 0) return `${label} must be above zero.`;
+  return compare(text, round(text, decimals)) === 0 ? undefined : `${label}: ${currency} has ${decimals} decimals.`;
+}
+
 /** What is wrong with the text of a field, if anything. */
 export function faultOf({ kind, name, label, optional }, text, asset) {
   if (["choice", "flag", "text"].includes(kind)) return undefined;
   if (!text) return optional ? undefined : `${label} is missing.`;
   if (kind === "time") return readTime(text) ? undefined : "Write the time like 2027-03-02 17:30.";
   if (kind === "integer") return /^-?\d{1,19}$/.test(text) ? undefined : `${label}: "${text}" is not a whole number.`;
-  if (!isDecimal(text)) return `${label}: "${text}" is not a number. Use digits and a point.`;
+  if (!isDecimal(text)) return noNumber(label, text);
+  if (kind === "rate") return undefined;
   if (mustBePositive(kind, asset) && sign(text) <= 0) return `${label} must be above zero.`;
   const size = sizeOf(kind, asset);
   if (!isMultiple(text, size)) {
@@ -66,7 +77,8 @@ export function createInput(form, field, assetOf) {
     control.placeholder = "YYYY-MM-DD hh:mm";
   } else if (field.kind !== "choice") {
     control.placeholder = field.optional ? "optional" : "";
-    if (field.kind !== "text") row.append(...steppers(field, control, assetOf));
+    if (["amount", "rate"].includes(field.kind)) control.inputMode = "decimal";
+    else if (field.kind !== "text") row.append(...steppers(field, control, assetOf));
   }
   return { ...field, row, control };
 }

@@ -1,7 +1,7 @@
 // The ticket: shows the fields that apply, checks them, and sends the order.
 
 import { multiply, step } from "../base/decimal.js";
-import { byId, element, keyedList, setText } from "../base/dom.js";
+import { byId, element, keyedList, offer, setText } from "../base/dom.js";
 import { describe } from "../base/order.js";
 import { draw, follow, isRecorded, may, state } from "../base/state.js";
 import { grouped, refusalFigures, toneOfSide } from "../base/words.js";
@@ -13,6 +13,7 @@ import { openLogin } from "../view/login.js";
 import { check, error } from "./checks.js";
 import { MAIN_FIELDS, MORE_FIELDS, TYPES, toOrder } from "./fields.js";
 import { createInput, faultOf } from "./input.js";
+import { showPreview } from "./preview.js";
 
 function createInputs(parent, fields) {
   const created = fields.map((field) => createInput("ticket", field, () => state.asset));
@@ -26,13 +27,6 @@ let side = "BUY";
 let suggested = "";
 let isSending = false;
 let lastPriceInput;
-
-function offer(select, options) {
-  if (select.dataset.options === String(options)) return;
-  select.dataset.options = String(options);
-  const chosen = select.value;
-  select.replaceChildren(...options.map(([value, label]) => new Option(label, value, false, value === chosen)));
-}
 
 /** Hides the fields that do not apply. What is hidden is never sent. */
 function readFields() {
@@ -95,9 +89,13 @@ function render() {
   setText(byId("more-title"), inUse > 0 ? `More: ${inUse} in use` : "More: iceberg, pair, bracket…");
   setText(byId("send"), caption(order));
   byId("send").disabled = Boolean(obstacle());
-  setText(byId("value"), order?.limit && `Value ${grouped(multiply(order.qty, order.limit))}`);
+  setText(
+    byId("value"),
+    order?.limit && !state.asset.clearing ? `Value ${grouped(multiply(order.qty, order.limit))}` : "",
+  );
   setText(byId("about-type"), TYPES[values.type]);
   showFindings(findings);
+  showPreview(values, findings.some(({ level }) => level === "error") ? undefined : order);
 }
 
 /** Offers a price that would trade. It does not follow the market, and never replaces the trader's own. */
@@ -141,7 +139,7 @@ function showRefusal(refused, subject) {
   if (!refused) return;
   const figures = refusalFigures(refused.refusal);
   setText(byId("refusal-title"), `Refused: ${subject}`);
-  setText(byId("refusal-text"), refused.refusal?.limit ? "" : refused.message);
+  setText(byId("refusal-text"), refused.refusal?.limit || refused.refusal?.shortfall ? "" : refused.message);
   byId("refusal-figures").replaceChildren(
     ...figures.flatMap(([title, text]) => [element("dt", {}, title), element("dd", {}, text)]),
   );
@@ -189,10 +187,11 @@ byId("demo-users").addEventListener("click", () => {
 
 follow(["asset"], () => {
   for (const { kind, control } of inputs) if (kind === "price" || kind === "quantity") control.value = "";
+  byId("ticket-reduceOnly").checked = false;
   const { minQty, lotSize } = state.asset ?? {};
   if (minQty) byId("ticket-qty").value = step(step(minQty, lotSize, -1), lotSize, 1);
   suggested = "";
   suggestPrice();
 });
 follow(["owner"], suggestPrice);
-draw(["asset", "assets", "book", "orders", "session", "link", "protection", "blocks"], render);
+draw(["asset", "assets", "book", "orders", "session", "link", "protection", "blocks", "balances", "preview"], render);

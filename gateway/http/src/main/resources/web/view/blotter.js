@@ -1,9 +1,11 @@
-// The tabs with the user's orders, trades, positions, limits and messages.
+// The tabs with the user's orders, trades, positions, money, limits and messages.
 
 import { arrowFocus, button, byId, element, setText } from "../base/dom.js";
+import { hasMoney } from "../base/money.js";
 import { commandNamed, draw, follow, isRecorded, mayCancel, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
 import { loadLimits, loadLimitsWhile } from "../link/limits.js";
+import { loadStatement, paging } from "../link/statement.js";
 import { askCancelAll } from "../ticket/amend.js";
 import { TABLES } from "./columns.js";
 import { confirmAndSend } from "./command-form.js";
@@ -23,6 +25,8 @@ const tabs = TABLES.map((table) => {
   arrowFocus(panel, "tbody tr");
   return { ...table, tab, panel, show: createTable(panel, table) };
 });
+byId("statement").prepend(byId("statement-bar"));
+let chosen;
 let current;
 let shownOrders = [];
 let holding;
@@ -34,11 +38,32 @@ function orderRows() {
   return shownOrders;
 }
 
+const offered = () => tabs.filter(({ isOffered }) => isOffered?.() ?? true);
+
+/** A remembered tab about money comes back as soon as the page knows that there is money. */
+function showTabs() {
+  const shown = offered();
+  current = shown.find(({ name }) => name === chosen) ?? tabs[0];
+  for (const entry of tabs) {
+    const { tab, panel } = entry;
+    tab.hidden = !shown.includes(entry);
+    panel.hidden = entry !== current;
+    tab.ariaSelected = String(!panel.hidden);
+    tab.tabIndex = panel.hidden ? -1 : 0;
+  }
+}
+
+function emptyText({ name, empty }) {
+  if (!state.session.user) return "Log in to see your orders and trades.";
+  if (name === "statement") return paging.problem ?? (paging.isLoading ? "Loading…" : empty);
+  return name === "limits" && isRecorded() ? "A recorded day shows no limits." : empty;
+}
+
 function render() {
+  showTabs();
   const rows = current.name === "orders" ? orderRows() : [...state[current.name].values()];
   const isWanted = (row) => !filter.checked || [undefined, state.asset?.assetID].includes((row.order ?? row).assetID);
-  const empty = current.name === "limits" && isRecorded() ? "A recorded day shows no limits." : current.empty;
-  current.show(rows.filter(isWanted), state.session.user ? empty : "Log in to see your orders and trades.");
+  current.show(rows.filter(isWanted), emptyText(current));
   setText(byId("tab-orders"), `Open orders (${state.orders.size})`);
   byId("cancel-all").disabled = !mayCancel();
   byId("kill").hidden = !commandNamed("KILL");
@@ -46,14 +71,11 @@ function render() {
 }
 
 function choose(name) {
-  current = tabs.find((entry) => entry.name === name) ?? tabs[0];
-  preferences.set("tab", current.name);
-  for (const { tab, panel } of tabs) {
-    panel.hidden = tab !== current.tab;
-    tab.ariaSelected = String(!panel.hidden);
-    tab.tabIndex = panel.hidden ? -1 : 0;
-  }
+  chosen = name;
+  preferences.set("tab", name);
+  showTabs();
   loadLimits();
+  loadStatement();
   render();
 }
 
@@ -63,8 +85,11 @@ export function focusTable(name) {
   (current.panel.querySelector("tbody tr") ?? current.panel).focus();
 }
 
-const redraw = draw(["orders", "fills", "positions", "limits", "messages", "asset", "session"], render);
-follow(["assets"], () => current.name === "positions" && redraw());
+const redraw = draw(
+  ["orders", "fills", "positions", "balances", "statement", "limits", "messages", "asset", "session"],
+  render,
+);
+follow(["assets"], () => (current.name === "positions" || byId("tab-balances").hidden === hasMoney()) && redraw());
 
 function release() {
   clearTimeout(holding);
@@ -80,7 +105,8 @@ byId("orders").onpointerleave = ({ pointerType }) => pointerType === "touch" || 
 byId("tabs").onkeydown = ({ key }) => {
   const steps = { ArrowLeft: -1, ArrowRight: 1 }[key];
   if (!steps) return;
-  choose(tabs.at((tabs.indexOf(current) + steps) % tabs.length).name);
+  const shown = offered();
+  choose(shown.at((shown.indexOf(current) + steps) % shown.length).name);
   current.tab.focus();
 };
 byId("cancel-all").onclick = () => askCancelAll(filter.checked ? state.asset : undefined);

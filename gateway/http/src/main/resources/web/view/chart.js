@@ -1,6 +1,7 @@
 // Candles and volume. The library draws with floating point; the legend shows the exchange's own strings.
 
 import { button, byId, setText } from "../base/dom.js";
+import { marginedIn } from "../base/money.js";
 import { waitingPrice } from "../base/order.js";
 import { draw, ordersOf, set, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
@@ -34,10 +35,11 @@ function priceRange(ofCandles) {
   const least = LEAST_TICKS * Number(state.asset.tickSize);
   const reach = Math.max(Math.abs(range.maxValue) * NEAR, least);
   const near = ownPrices().filter((price) => price >= range.minValue - reach && price <= range.maxValue + reach);
-  // A band may at most double the range on its side. The quote has the figures of one that is further away.
+  // A band or a position may at most double the range on its side. The quote or a tag has the price of one that is further away.
   const room = Math.max(range.maxValue - range.minValue, least);
-  const bands = [state.protection?.lowerBand, state.protection?.upperBand].filter(Boolean).map(Number);
-  near.push(...bands.filter((price) => price >= range.minValue - room && price <= range.maxValue + room));
+  const held = marginedIn(state.asset).flatMap((position) => [position.averagePrice, position.liquidationPrice]);
+  const others = [state.protection?.lowerBand, state.protection?.upperBand, ...held].filter(Boolean).map(Number);
+  near.push(...others.filter((price) => price >= range.minValue - room && price <= range.maxValue + room));
   const [low, high] = [Math.min(range.minValue, ...near), Math.max(range.maxValue, ...near)];
   const margin = Math.max(0, least - (high - low)) / 2;
   lastRange = { priceRange: { minValue: low - margin, maxValue: high + margin }, margins: { above: 40, below: 0 } };

@@ -1,12 +1,14 @@
-// What the tables of orders, trades, positions, limits and messages show.
+// What the tables of orders, trades, positions, balances, the statement, limits and messages show.
 
 import { add, multiply, round, sign, subtract } from "../base/decimal.js";
+import { accountName, balanceKey, hasMoney, isMargined, ownAccounts, sizeText, tradeValue } from "../base/money.js";
 import { describe, isAlert, sideOf, terms } from "../base/order.js";
 import { commandNamed, may, mayCancel, state } from "../base/state.js";
-import { clock, dateAndClock, grouped, partOf, signed, toneOfNumber, toneOfSide, words } from "../base/words.js";
+import { clock, dateAndClock, grouped, money, partOf, signed, toneOfNumber, toneOfSide, words } from "../base/words.js";
 import { fillKey, positionKey } from "../link/account.js";
 import { cancel } from "../link/requests.js";
 import { askReduce, askReplace } from "../ticket/amend.js";
+import { askClose, askTransfer } from "../ticket/money.js";
 import { askCommand } from "./command-form.js";
 import { explain } from "./why.js";
 
@@ -14,6 +16,12 @@ const number = (title, text, width = 130) => ({ title, text, width, style: "numb
 const profit = (title, amountOf) => ({
   ...number(title, (row) => signed(amountOf(row))),
   tone: (row) => toneOfNumber(amountOf(row)),
+});
+const amount = (title, field) => number(title, (row) => grouped(row[field]));
+/** A figure that only a position in a derivative has. */
+const margined = (title, text) => ({
+  ...number(title, (position) => (isMargined(position) ? (text(position) ?? "none") : ""), 100),
+  optional: true,
 });
 const quantity = (title, field) => number(title, (order) => (isAlert(order) ? "" : grouped(order[field])), 76);
 
@@ -25,9 +33,9 @@ const SYMBOL = { title: "Symbol", width: 84, text: (row) => row.ticker };
 const SIDE = { title: "Side", width: 44, text: (row) => words(sideOf(row)), tone: (row) => toneOfSide(row.side) };
 const ACCOUNT = {
   title: "Account",
-  text: (row) =>
-    state.session.user?.accounts.find(({ accountID }) => accountID === row.accountID)?.name || row.accountID,
+  text: (row) => accountName(row.accountID),
 };
+const CURRENCY = { title: "Currency", width: 84, text: (row) => row.currency };
 
 const WHY = {
   title: "Why",
@@ -41,12 +49,30 @@ function action(title, key, run, fits = () => may("trade")) {
   return { title, key, run, subject: describe, applies: (order) => !order.ended && fits(order) };
 }
 
-/** The profit of the open quantity at the last price. */
-function unrealized({ assetID, qty, averagePrice }) {
+/** The profit of the open quantity: in a derivative at the mark, else at the last price. */
+function unrealized({ assetID, qty, averagePrice, unrealizedProfit }) {
+  if (unrealizedProfit) return unrealizedProfit;
   const asset = state.assets.get(assetID);
   if (!asset?.last) return undefined;
-  const amount = sign(qty) === 0 ? "0" : multiply(subtract(asset.last, averagePrice), qty);
-  return round(amount, asset.priceDecimals + asset.qtyDecimals);
+  const gain = sign(qty) === 0 ? "0" : multiply(subtract(asset.last, averagePrice), qty);
+  return round(gain, asset.clearing?.currencyDecimals ?? asset.priceDecimals + asset.qtyDecimals);
+}
+
+function causeOf({ kind, amount, otherAccountID, tradeID, orderID, reference }) {
+  const other = otherAccountID && `${sign(amount) < 0 ? "to" : "from"} account ${accountName(otherAccountID)}`;
+  const run = {
+    FUNDING: "funding, with what was unsettled",
+    CLOSE_OUT: "backing to the insurance pool",
+  }[kind];
+  return [
+    run,
+    other,
+    tradeID && `trade ${tradeID}`,
+    orderID && `order ${orderID}`,
+    reference && `reference ${reference}`,
+  ]
+    .filter(Boolean)
+    .join(", ");
 }
 
 const ownerOf = (row) => [row.participant, partOf(row)].filter(Boolean).join(", ");
@@ -106,7 +132,8 @@ export const TABLES = [
       SIDE,
       number("Quantity", (fill) => grouped(fill.qty)),
       number("Price", (fill) => fill.price),
-      number("Value", (fill) => grouped(multiply(fill.qty, fill.price))),
+      number("Value", (fill) => grouped(tradeValue(state.assets.get(fill.assetID), fill.qty, fill.price))),
+      { ...number("Fee", (fill) => (fill.feeCurrency ? money(fill.fee, fill.feeCurrency) : "")), optional: true },
       { title: "Liquidity", text: (fill) => (fill.busted ? "Busted" : words(fill.liquidity)) },
       ACCOUNT,
     ],
@@ -123,9 +150,68 @@ export const TABLES = [
       profit("Position", (position) => position.qty),
       number("Average price", (position) => position.averagePrice),
       number("Last price", (position) => state.assets.get(position.assetID)?.last),
+      margined("Mark", (position) => position.mark),
       profit("Unrealized", unrealized),
       profit("Realized", (position) => position.realizedProfit),
       profit("Profit", (position) => add(position.realizedProfit, unrealized(position) ?? "0")),
+      margined("Initial margin", (position) => grouped(position.initialMargin)),
+      margined("Maintenance", (position) => grouped(position.maintenanceMargin)),
+      {
+        ...margined("Liquidation", (position) => position.liquidationPrice),
+        tone: (position) => position.liquidationPrice && "warn",
+      },
+    ],
+    optionalActions: true,
+    actions: [
+      {
+        title: "Close",
+        key: "Delete",
+        run: askClose,
+        subject: (position) => `${sizeText(position)} ${position.ticker}`,
+        applies: (position) => may("trade") && isMargined(position) && state.assets.has(position.assetID),
+      },
+    ],
+  },
+  {
+    name: "balances",
+    title: "Balances",
+    empty: "You have no money here. An operator can deposit some.",
+    isOffered: hasMoney,
+    keyOf: balanceKey,
+    columns: [
+      { ...ACCOUNT, width: 130 },
+      CURRENCY,
+      amount("Balance", "balance"),
+      amount("On hold", "hold"),
+      amount("Margin", "margin"),
+      { ...amount("Available", "available"), tone: (row) => (sign(row.available) < 0 ? "sell" : "") },
+    ],
+    optionalActions: true,
+    actions: [
+      {
+        title: "Transfer",
+        key: "e",
+        run: askTransfer,
+        subject: (row) => `${row.currency} of account ${accountName(row.accountID)}`,
+        applies: (row) => ownAccounts().length > 1 && Boolean(commandNamed("TRANSFER")) && sign(row.available) > 0,
+      },
+    ],
+  },
+  {
+    name: "statement",
+    title: "Statement",
+    empty: "No entries.",
+    isOffered: hasMoney,
+    keyOf: (entry) => `${entry.seq} ${entry.accountID}`,
+    columns: [
+      TIME,
+      { ...ACCOUNT, width: 90 },
+      { title: "Kind", width: 96, text: (entry) => words(entry.kind) },
+      SYMBOL,
+      profit("Amount", (entry) => entry.amount),
+      amount("Cash after", "cash"),
+      CURRENCY,
+      { title: "For", style: "prose muted", text: causeOf },
     ],
   },
   {

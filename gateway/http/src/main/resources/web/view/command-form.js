@@ -1,17 +1,32 @@
 // The form of any operator command, made from the parameters that the gateway lists for it.
 
 import { element } from "../base/dom.js";
+import { isDerivative } from "../base/money.js";
 import { state } from "../base/state.js";
 import { clock, readTime, words } from "../base/words.js";
-import { assetPath } from "../link/http.js";
+import { assetPath, request } from "../link/http.js";
 import { loadLimits } from "../link/limits.js";
-import { post } from "../link/messages.js";
+import { post, problem } from "../link/messages.js";
 import { command } from "../link/requests.js";
-import { createInput, faultOf } from "../ticket/input.js";
+import { amountFault, createInput, faultOf } from "../ticket/input.js";
 import { ask } from "./ask.js";
 
-const KINDS = { INSTRUMENT: "choice", ENUM: "choice", PRICE: "price", QUANTITY: "quantity", TIME: "time" };
+const KINDS = {
+  INSTRUMENT: "choice",
+  CURRENCY: "choice",
+  ENUM: "choice",
+  PRICE: "price",
+  QUANTITY: "quantity",
+  TIME: "time",
+  AMOUNT: "amount",
+  RATE: "rate",
+};
 const ASSET_PATH = "/assets/{assetID}";
+const OF_DERIVATIVES = ["MARK", "INDEX", "FUNDING", "FINAL_PRICE", "INSURANCE", "PAYOUT"];
+// These take a currency in place of an instrument.
+const OF_POOLS = ["INSURANCE", "PAYOUT"];
+
+let currencies = [];
 
 function ownerOf({ participant, account, session }) {
   const part = (account && `account ${account} of `) || (session && `session ${session} of `) || "";
@@ -29,6 +44,13 @@ const DRASTIC = {
     `All orders of ${ownerOf(values)} are cancelled. New ones are refused until an operator releases it.`,
   HALT: ({ assetID = "all instruments" }) => `Trading stops in ${assetID} until an operator resumes it.`,
   TRADE_BUST: (values) => `${tradeOf(values)} is cancelled for both sides. This cannot be undone.`,
+  WITHDRAWAL: ({ amount, currency, account }) => `${amount} ${currency} leaves account ${account} and the exchange.`,
+  PAYOUT: ({ amount, source, assetID, currency = assetID }) =>
+    `${amount} from the ${source.toLowerCase()} of ${currency} leaves the exchange.`,
+  MARK: ({ assetID, price = "a computed mark" }) =>
+    `All positions in ${assetID} are settled at ${price}. Those that then lack margin are closed out.`,
+  FINAL_PRICE: ({ assetID, price }) =>
+    `${assetID} is settled at ${price} and closed for ever. All its orders and positions end.`,
 };
 
 const assetNamed = (wanted) => [...state.assets.values()].find(({ ticker }) => ticker === wanted);
@@ -37,21 +59,39 @@ const option = (value, text) => element("option", { value }, text);
 
 const textOf = (input) => input.control.value.trim();
 
-function createField(parameter, assetOf) {
+const isSymbol = ({ kind }) => kind === "INSTRUMENT" || kind === "CURRENCY";
+
+const currencyNamed = (wanted) => currencies.find(({ currency }) => currency === wanted);
+
+function symbolsFor(name, parameter) {
+  const symbols = currencies.map(({ currency }) => currency);
+  if (parameter.kind === "CURRENCY") return symbols;
+  const assets = [...state.assets.values()].filter((asset) => !OF_DERIVATIVES.includes(name) || isDerivative(asset));
+  return [...assets.map(({ ticker }) => ticker), ...(OF_POOLS.includes(name) ? symbols : [])];
+}
+
+function createField(name, parameter, assetOf) {
   const kind = KINDS[parameter.kind] ?? "text";
-  const input = createInput("command", { ...parameter, kind, label: words(parameter.label) }, assetOf);
+  const label = parameter.kind === "CURRENCY" ? "Currency" : words(parameter.label);
+  const input = createInput("command", { ...parameter, kind, label }, assetOf);
   input.control.title = parameter.description;
-  if (parameter.kind === "INSTRUMENT") {
+  if (isSymbol(parameter)) {
+    const symbols = symbolsFor(name, parameter);
     input.control.append(
       option("", parameter.optional ? "All" : ""),
-      ...[...state.assets.values()].map(({ ticker }) => option(ticker, ticker)),
+      ...symbols.map((symbol) => option(symbol, symbol)),
     );
-    input.control.value = parameter.optional ? "" : (state.asset?.ticker ?? "");
+    const usual = [state.asset?.ticker, state.asset?.clearing?.currency].find((symbol) => symbols.includes(symbol));
+    input.control.value = parameter.optional ? "" : (usual ?? "");
   } else if (parameter.kind === "ENUM") {
     input.control.append(
       option("", parameter.optional ? "Not stated" : ""),
       ...parameter.words.map((word) => option(word, words(word))),
     );
+  } else if (parameter.kind === "ACCOUNT" && !parameter.optional) {
+    input.control.placeholder = "OWNER/name";
+  } else if (kind === "rate") {
+    input.control.placeholder = "computed, or like 0.0001";
   } else if (parameter.name === "tradeID") {
     const trades = state.trades.map(({ tradeID, time, qty, price }) =>
       option(tradeID, `${clock(time)} ${qty} at ${price}`),
@@ -63,9 +103,14 @@ function createField(parameter, assetOf) {
 }
 
 /** The bounds of an order's quantity do not hold here, and the exchange judges a zero. */
-function faultOfField(input, asset) {
+function faultOfField(input, symbol) {
+  const asset = assetNamed(symbol);
   const text = textOf(input);
   if (!text) return input.optional ? undefined : `${input.label} is missing.`;
+  if (input.kind === "amount") {
+    const currency = currencyNamed(asset?.clearing?.currency ?? symbol);
+    return currency ? amountFault(input.label, text, currency) : `${input.label} needs a currency.`;
+  }
   if (["price", "quantity"].includes(input.kind) && !asset) return `${input.label} needs an instrument.`;
   return text === "0" ? undefined : faultOf({ kind: input.kind, label: input.label }, text, asset);
 }
@@ -86,9 +131,14 @@ export async function confirmAndSend({ name, path }, values) {
 /** Asks for the parameters of a command, and sends it. The form begins with the presets. */
 export async function askCommand(definition, presets = {}) {
   const { name, description, parameters } = definition;
-  const inputs = parameters.map((parameter) => createField(parameter, assetOf));
+  if (parameters.some(({ kind }) => kind === "AMOUNT")) {
+    const loaded = await request("GET", "/currencies").catch((error) => problem(error.message, words(name)));
+    if (!loaded) return;
+    currencies = loaded;
+  }
+  const inputs = parameters.map((parameter) => createField(name, parameter, assetOf));
   for (const input of inputs) input.control.value = presets[input.name] ?? input.control.value;
-  const symbol = inputs[parameters.findIndex(({ kind }) => kind === "INSTRUMENT")];
+  const symbol = inputs[parameters.findIndex(isSymbol)];
   function assetOf() {
     return assetNamed(symbol?.control.value);
   }
@@ -96,9 +146,10 @@ export async function askCommand(definition, presets = {}) {
     title: words(name),
     body: [element("p", {}, `${description}.`), ...inputs.map(({ row }) => row)],
     yes: "Send",
-    faultOf: () => inputs.map((input) => faultOfField(input, assetOf())).find(Boolean),
+    faultOf: () => inputs.map((input) => faultOfField(input, symbol?.control.value)).find(Boolean),
   });
   if (!isAgreed) return;
   const sent = (input) => (input.kind === "time" ? readTime(textOf(input)) : textOf(input));
+
   confirmAndSend(definition, Object.fromEntries(inputs.filter(textOf).map((input) => [input.name, sent(input)])));
 }

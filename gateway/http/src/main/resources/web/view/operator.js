@@ -72,7 +72,7 @@ byId("operator-risk").append(...riskButtons);
 
 const HAVE_BUTTONS = ["TRADING_PHASE", "UNCROSS", ...[bust, ...riskButtons].map(({ value }) => value)];
 const otherCommands = () =>
-  isRecorded() || !(may("market") || may("risk") || may("admin"))
+  isRecorded() || !["market", "risk", "money", "admin"].some(may)
     ? []
     : state.session.user.commands.filter(({ name }) => !HAVE_BUTTONS.includes(name));
 

@@ -1,4 +1,4 @@
-// Own orders as lines on the chart: drag one to replace it, close it to cancel it.
+// Own orders as lines on the chart: drag one to replace it, close it to cancel it. Positions have lines among them.
 
 import { compare, nearestTick } from "../base/decimal.js";
 import { arrowSteps, button, byId, element, keyedList, onDrag, setText } from "../base/dom.js";
@@ -11,6 +11,7 @@ import { stepped } from "../ticket/input.js";
 import { LineStyle } from "../vendor/lightweight-charts.js";
 import { chart, freezeScale, prices } from "./chart.js";
 import { colour } from "./layout.js";
+import { PositionLine, positionPrices } from "./position-lines.js";
 
 const MOST_LINES = 50;
 const SLOP_PX = 4;
@@ -40,7 +41,6 @@ class OrderLine {
       drop: (event) => this.drop(event),
       abort: () => this.abandon(),
     });
-    lines.add(this);
   }
 
   get price() {
@@ -142,7 +142,10 @@ function placeTags() {
     const exact = prices.priceToCoordinate(Number(line.price));
     line.node.hidden = exact === null;
     line.y = Math.max(TOP_PX, Math.min(height - TAG_PX / 2, exact));
-    setText(line.grip, `${line.label} ${exact < line.y ? "↑" : exact > line.y ? "↓" : "@"} ${line.price}`);
+    setText(
+      line.grip,
+      `${line.label} ${exact < line.y ? "↑" : exact > line.y ? "↓" : "@"} ${line.price}${line.suffix ?? ""}`,
+    );
   }
   for (const line of lines) line.width = line.grip.offsetWidth + line.close.offsetWidth + SLOP_PX;
   const placed = [];
@@ -161,16 +164,23 @@ function placeTags() {
 
 const showLines = keyedList(
   byId("lines"),
-  (order) => order.orderID,
-  (order) => new OrderLine(order),
+  (item) => item.key ?? item.orderID,
+  (item) => {
+    const line = item.position ? new PositionLine(item) : new OrderLine(item);
+    lines.add(line);
+    return line;
+  },
 );
 const placeSoon = draw([], placeTags);
 
-const redraw = draw(["orders", "asset", "theme", "session"], () => {
-  showLines(ordersOf(state.asset).filter(waitingPrice).slice(-MOST_LINES));
+const redraw = draw(["orders", "positions", "asset", "theme", "session"], () => {
+  showLines([
+    ...positionPrices().slice(0, MOST_LINES),
+    ...ordersOf(state.asset).filter(waitingPrice).slice(-MOST_LINES),
+  ]);
   for (const line of lines) {
     if (line.node.isConnected) continue;
-    line.finish();
+    line.finish?.();
     prices.removePriceLine(line.stroke);
     lines.delete(line);
   }

@@ -1,9 +1,10 @@
-// The selected instrument: its price, day, phase and auction.
+// The selected instrument: its price, day, phase and auction, and the marks of a derivative.
 
-import { abs, percentFrom, sign } from "../base/decimal.js";
+import { abs, divide, multiply, percentFrom, sign } from "../base/decimal.js";
 import { byId, element, setText } from "../base/dom.js";
+import { isDerivative, tradeValue } from "../base/money.js";
 import { draw, isCall, state } from "../base/state.js";
-import { grouped, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
+import { dateAndClock, grouped, money, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
 
 /** The change since the previous close; on the first day, since the open. */
 export function showChange(node, { last, open, previousClose = open }) {
@@ -23,9 +24,30 @@ function figures(id, titles) {
 const showDay = figures("day", ["Bid", "Ask", "High", "Low", "Volume", "Last auction"]);
 const showAuction = figures("auction", ["Indicative price", "Volume", "Surplus"]);
 
+const showMarks = figures("marks", ["Mark", "Index", "Last funding", "Insurance pool"]);
+
 const surplusText = (surplus = "0") => grouped(abs(surplus)) + [" to sell", "", " to buy"][sign(surplus) + 1];
 
-draw(["asset", "assets", "auction"], () => {
+/** What a lot paid, as a share of its value. */
+function fundingText({ fundingPerLot, price }, asset) {
+  const percent = divide(multiply(fundingPerLot, "100"), tradeValue(asset, asset.lotSize, price), 4);
+  return `${signed(percent)}%`;
+}
+
+const fundingTitle = ({ fundingPerLot, time }) =>
+  `${sign(fundingPerLot) < 0 ? "Shorts" : "Longs"} paid this funding at ${dateAndClock(time)} UTC`;
+
+draw(["asset", "marks"], () => {
+  const { asset } = state;
+  const { mark, index, funding, pool } = state.marks;
+  byId("marks").hidden = !isDerivative(asset);
+  if (!isDerivative(asset)) return;
+  byId("marks").dataset.kind = asset.clearing.kind;
+  byId("marks").children[2].title = funding ? fundingTitle(funding) : "";
+  showMarks(mark, index, funding && fundingText(funding, asset), money(pool, asset.clearing.currency));
+});
+
+draw(["asset", "assets", "auction", "marks"], () => {
   const asset = state.asset ?? {};
   const { indicative, uncross } = state.auction;
   document.title = asset.ticker ? `${asset.ticker} · Tallystick` : "Tallystick";
@@ -33,7 +55,7 @@ draw(["asset", "assets", "auction"], () => {
   setText(byId("last"), asset.last);
   showChange(byId("change"), asset);
   for (const badge of [byId("phase"), byId("ticket-phase")]) {
-    setText(badge, words(asset.phase));
+    setText(badge, state.marks.expired ? "Expired" : words(asset.phase));
     badge.className = `badge push ${toneOfPhase(asset.phase)}`;
   }
   // One strip takes the other's place, so nothing below them moves.

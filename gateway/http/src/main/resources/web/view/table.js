@@ -4,7 +4,7 @@ import { button, element, keyedList, setText } from "../base/dom.js";
 
 const PAGE_ROWS = 100;
 
-function createRow(columns, actions) {
+function createRow(columns, actions, headings) {
   let shown;
   const cells = columns.map(({ title }) => {
     const cell = element("td");
@@ -25,6 +25,7 @@ function createRow(columns, actions) {
   };
   const update = (item) => {
     shown = item;
+    for (const [i, cell] of [...node.children].entries()) cell.hidden = headings[i].hidden;
     node.className = item.ended ? "ended muted" : item.busted ? "busted" : "";
     columns.forEach(({ text, style = "", tone, share }, i) => {
       setText(cells[i], text(item));
@@ -48,21 +49,27 @@ function heading({ title, width, style = "" }) {
 /**
  * Returns the function that shows items, or a text if there are none.
  * A column is `{title, text(item), width, style, tone(item), share(item)}`. A share of 0 to 1 is drawn as a bar.
+ * A column that is `optional` is hidden while no item has a text for it, and so are `optionalActions` that apply to none.
  * An action is `{title, key, run(item), applies(item), subject(item)}`.
  */
-export function createTable(parent, { title, keyOf, columns, actions = [] }) {
+export function createTable(parent, { title, keyOf, columns, actions = [], optionalActions }) {
   const headings = columns.map(heading);
   if (actions.length > 0)
     headings.push(heading({ title: "Actions", style: "actions", width: 14 + 56 * actions.length }));
   const body = element("tbody");
-  const showRows = keyedList(body, keyOf, () => createRow(columns, actions));
+  const showRows = keyedList(body, keyOf, () => createRow(columns, actions, headings));
   const empty = element("p", { className: "empty" });
   const more = button("", null, { className: "flat" });
   const head = element("thead", {}, element("tr", {}, ...headings));
   parent.append(element("table", { className: "table", ariaLabel: title }, head, body), empty, more);
   let limit = PAGE_ROWS;
   return function show(items, emptyText) {
-    showRows(items.slice(0, limit));
+    const shown = items.slice(0, limit);
+    columns.forEach(({ optional, text }, i) => {
+      headings[i].hidden = Boolean(optional) && !shown.some(text);
+    });
+    if (optionalActions) headings.at(-1).hidden = !actions.some(({ applies }) => shown.some(applies));
+    showRows(shown);
     empty.hidden = items.length > 0;
     setText(empty, emptyText);
     more.hidden = items.length <= limit;

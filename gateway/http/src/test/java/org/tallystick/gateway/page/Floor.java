@@ -62,6 +62,13 @@ final class Floor implements AutoCloseable {
         fixture.setUp(market -> market.instrument(ticker, priceDecimals, tick, 0, 1));
     }
 
+    /** {@return a new participant with the accounts "main" and "spare"} */
+    String newTrader() {
+        String name = "T" + ++markets;
+        fixture.setUp(market -> market.participant(name, "main", "spare"));
+        return name;
+    }
+
     String newMarket() {
         String ticker = "M" + ++markets + "X";
         instrument(ticker, 2, 1);

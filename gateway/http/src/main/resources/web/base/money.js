@@ -1,0 +1,69 @@
+// What the views need to know about money and positions. The exchange computes balances and margins.
+
+import { abs, divide, multiply, round, sign } from "./decimal.js";
+import { state } from "./state.js";
+import { grouped, money } from "./words.js";
+
+export const isDerivative = (asset) => ["FUTURE", "PERPETUAL"].includes(asset?.clearing?.kind);
+
+/** Where nothing is cleared, the page says nothing about money. */
+export const hasMoney = () => state.balances.size > 0 || [...state.assets.values()].some((asset) => asset.clearing);
+
+export const balanceKey = ({ accountID, currency }) => `${accountID} ${currency}`;
+
+export const availableOf = (accountID, currency) =>
+  state.balances.get(balanceKey({ accountID, currency }))?.available ?? "0";
+
+export const ownAccounts = () => state.session.user?.accounts ?? [];
+
+export const accountChoices = (accounts) =>
+  accounts.map(({ accountID, name }) => [String(accountID), name || "(no name)"]);
+
+export const accountName = (id) => ownAccounts().find(({ accountID }) => accountID === id)?.name || id;
+
+/** In a cleared instrument it is a whole number of the currency's smallest unit, so nothing is rounded away. */
+export function tradeValue(asset, qty, price) {
+  const product = multiply(qty, price);
+  const { multiplier = "1", currencyDecimals } = asset?.clearing ?? {};
+  return asset?.clearing ? round(multiply(product, multiplier), currencyDecimals) : product;
+}
+
+/** 500 parts per million become "0.05%". */
+export const percentOfPpm = (ppm) => `${divide(String(ppm), "10000", 4).replace(/\.?0+$/, "")}%`;
+
+/** Only a position in a derivative has a mark. */
+export const isMargined = (position) => Boolean(position.mark) && sign(position.qty) !== 0;
+
+export const marginedIn = (asset) =>
+  [...state.positions.values()].filter((position) => position.assetID === asset?.assetID && isMargined(position));
+
+/** "long 2.5" */
+export const sizeText = ({ qty }) => `${sign(qty) > 0 ? "long" : "short"} ${grouped(abs(qty))}`;
+
+const MARGIN_EVENTS = {
+  CLOSE_OUT: (event, amount) => [
+    "Position closed out",
+    `Your ${sizeText(event)} went to the house at the mark of ${event.price}. ` +
+      `Its backing of ${amount("backing")} was below the maintenance margin of ${amount("maintenanceMargin")}` +
+      (sign(event.backing) > 0 ? ", and went to the insurance pool" : ""),
+  ],
+  MARGIN_CALL: ({ orders }, amount) => [
+    "Orders cancelled for margin",
+    `Your available money fell to ${amount("available")}, so the exchange cancelled ${orders} of your orders`,
+  ],
+  HAIRCUT: (_, amount) => [
+    "Gain cut",
+    `You were due ${amount("due")}, and got ${amount("paid")}. The losers and the insurance pools had no more`,
+  ],
+  LOSS_UNPAID: (_, amount) => [
+    "Loss above your cash",
+    `You owed ${amount("due")}, and paid ${amount("paid")}. No debt remains`,
+  ],
+};
+
+/** The `subject` and the `text` of a close-out, a margin call, a haircut or an unpaid loss. */
+export function marginNews(event) {
+  const [title, text] = MARGIN_EVENTS[event.event](event, (field) => money(event[field], event.currency));
+  const account = ownAccounts().length > 1 ? `, account ${accountName(event.accountID)}` : "";
+  return { subject: `${title}: ${event.ticker}${account}`, text };
+}

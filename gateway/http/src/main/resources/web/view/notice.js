@@ -1,0 +1,37 @@
+// The notice of a close-out, a margin call or a haircut. It stays until the trader dismisses it, also after a reload.
+
+import { byId, setText } from "../base/dom.js";
+import { marginNews } from "../base/money.js";
+import { draw, follow, isRecorded, state } from "../base/state.js";
+import { preferences } from "../base/storage.js";
+import { dateAndClock } from "../base/words.js";
+import { presentOwner } from "../link/account.js";
+import { focusTable } from "./blotter.js";
+
+let dismissedSeq = 0;
+
+const storageName = () => `dismissed.${state.session.user.participant}`;
+
+const redraw = draw(["marginEvents"], () => {
+  const unread = state.marginEvents.filter(({ seq }) => seq > dismissedSeq);
+  // Every run may bring a haircut. It must not hide a close-out.
+  const shown = unread.findLast(({ event }) => event === "CLOSE_OUT") ?? unread.at(-1);
+  byId("notice").hidden = !shown;
+  if (!shown) return;
+  const { subject, text } = marginNews(shown);
+  setText(byId("notice-title"), subject);
+  setText(byId("notice-text"), `${dateAndClock(shown.time)} UTC. ${text}.`);
+  byId("notice-more").hidden = unread.length < 2;
+  setText(byId("notice-more"), `${unread.length - 1} more`);
+});
+
+follow(["owner"], () => {
+  const { owner, seq } = preferences.get(storageName(), {});
+  dismissedSeq = owner === presentOwner() && !isRecorded() ? seq : 0;
+});
+byId("notice-more").onclick = () => focusTable("messages");
+byId("notice-dismiss").onclick = () => {
+  dismissedSeq = state.marginEvents.at(-1)?.seq ?? dismissedSeq;
+  if (!isRecorded()) preferences.set(storageName(), { owner: presentOwner(), seq: dismissedSeq });
+  redraw();
+};

@@ -1,0 +1,152 @@
+package org.tallystick.gateway.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** Each test has a trader of its own with 100.00 of a currency of its own, and a perpetual whose mark is 10.00. */
+class ClearedTradingTest extends InBrowser {
+    private String trader;
+    private String currency;
+    private Browser page;
+
+    @BeforeEach
+    @Override
+    void openPage() {
+        trader = floor.newTrader();
+        currency = trader + "USD";
+        ticker = trader + "PERP";
+        floor.command("/admin/currency", "{'symbol':'%s','decimals':2}".formatted(currency));
+        deposit(trader, currency, "100");
+        deposit("BOB", currency, "100000");
+        list(ticker, "'kind':'PERPETUAL','tiers':[{'fromValue':'0','initialPpm':100000,'maintenancePpm':50000}]");
+        operate("mark", "{'price':'10.00'}");
+        floor.order("BOB", ticker, "buy", 100, "9.95");
+        floor.order("BOB", ticker, "sell", 100, "10.05");
+        page = floor.page(0, trader, ticker);
+    }
+
+    private void list(String symbol, String terms) {
+        floor.command(
+                "/admin/asset",
+                "{'ticker':'%s','tickSize':'0.01','lotSize':'1','clearing':{'currency':'%s','makerFeePpm':1000,'takerFeePpm':2500,%s}}"
+                        .formatted(symbol, currency, terms));
+        floor.command("/assets/" + symbol + "/admin/phase", "{'phase':'continuous'}");
+    }
+
+    private void deposit(String user, String symbol, String amount) {
+        floor.command(
+                "/admin/deposit",
+                "{'currency':'%s','account':'%s/main','amount':'%s'}".formatted(symbol, user, amount));
+    }
+
+    private void operate(String command, String body) {
+        floor.command("/assets/" + ticker + "/admin/" + command, body);
+    }
+
+    private Browser previews(String figures) {
+        return page.shows("#preview", figures.replace("$", currency));
+    }
+
+    @Test
+    void shouldPreviewOpenAndCloseAPosition() {
+        page.fill("qty=50 limit=10.05");
+        // The margin is 10% of the value at the mark, and the 2.50 that the order would lose against it.
+        previews("Value 502.50 $ Fee as taker 1.26 $ Added margin 52.50 $ Available 100.00 $ Available after 47.50 $");
+        page.click("#send").click("#tab-fills").shows("#fills", "Buy 50 10.05 502.50 1.26 " + currency + " Taker");
+        page.click("#tab-positions").shows("#positions", "+50 10.05").shows("#positions", "50.00 25.00 8.50 Close");
+        page.shows("#lines", "Long 50").shows("#lines", "Liquidation ↓ 8.50");
+
+        operate("index", "{'price':'10.01'}");
+        operate("mark", "{'price':'10.10'}");
+        operate("funding", "{'rate':'0.001'}");
+        page.shows("#marks", "Mark 10.10 Index 10.01 Last funding +0.0990%").shows("#positions", "10.10 +2.50");
+        page.click("#tab-balances").shows("#balances", "main " + currency + " 100.74 0.00 50.50 50.24");
+        assertEquals(List.of(), page.unnamedControls());
+
+        page.press(Keys.ESCAPE, "p", Keys.DELETE)
+                .shows("#ask", "Sell 50 " + ticker + " market, reduce-only")
+                .click("#ask-yes");
+        page.counts(".position-line", 0).wasTold("Sold 50 at 9.95. Fee 1.25 " + currency);
+        page.fill("reduceOnly").shows("#checks", "Reduce-only is for orders that cannot rest");
+        page.expectFailedRequests()
+                .send("type=MARKET")
+                .shows("#refusal", "Refused")
+                .hasOrders(0);
+    }
+
+    @Test
+    void shouldHoldMoneyAndShowAShortfall() {
+        String coin = trader + "<i>";
+        floor.command("/admin/currency", "{'symbol':'%s','decimals':18}".formatted(coin));
+        deposit(trader, coin, "9.007199254740993001");
+        list(trader + "SPOT", "'kind':'SPOT','baseCurrency':'" + coin + "'");
+        page.select(trader + "SPOT").fill("qty=10 limit=10.01");
+        previews("Hold 100.40 $ Available 100.00 $ Available after -0.40 $").shows("#preview-error", "0.40");
+        page.expectFailedRequests().click("#send").shows("#refusal", "Shortfall 0.40 " + currency);
+        page.send("qty=6").click("#tab-balances").shows("#balances", "100.00 60.24 0.00 39.76");
+        page.click("#sell")
+                .shows("#preview", "Available after 3.007199254740993001 " + coin)
+                .counts("i", 0);
+    }
+
+    @Test
+    void shouldKeepTheNoticeOfAMarginCallAndACloseOutUntilItIsDismissed() {
+        page.send("qty=80 limit=10.05").send("qty=5 limit=9.90").hasOrders(1);
+        operate("mark", "{'price':'9.70'}");
+        page.shows("#notice", "Orders cancelled for margin").hasOrders(0);
+        operate("mark", "{'price':'9.20'}");
+        page.shows("#notice", "Your long 80 went to the house at the mark of 9.20")
+                .counts(".position-line", 0);
+        page.reload()
+                .shows("#notice", "Position closed out")
+                .click("#notice-more")
+                .shows("#messages", "Orders cancelled for margin");
+        page.click("#notice-dismiss").counts("#notice[hidden]", 1);
+        page.reload().shows("#messages", "Position closed out").drawn().counts("#notice[hidden]", 1);
+    }
+
+    @Test
+    void shouldTransferAndPageThroughTheStatement() {
+        for (int i = 0; i < 50; i++) {
+            deposit(trader, currency, "0.01");
+        }
+        page.click("#tab-balances").shows("#balances", "100.50").click("#balances [name=transfer]");
+        page.type("#transfer-amount", "0.001" + Keys.ENTER).shows("#ask-error", "has 2 decimals");
+        page.type("#transfer-amount", "101" + Keys.ENTER).shows("#ask-error", "Only 100.50");
+        page.type("#transfer-amount", "30.5" + Keys.ENTER).shows("#balances", "spare " + currency + " 30.50");
+
+        page.click("#tab-statement").shows("#statement", "Transfer -30.50 70.00 " + currency + " to account spare");
+        page.click("#statement-older").shows("#statement", "Page 2").shows("#statement", "Deposit +100.00 100.00");
+        page.choose("#statement-account", (String)
+                        page.run("return document.getElementById('statement-account').lastChild.value"))
+                .shows("#statement", "from account main")
+                .counts("#statement tbody tr", 1);
+    }
+
+    @Test
+    void shouldLetAnOperatorMoveMoneyAndGiveMarks() {
+        page = floor.page(0, "OPERATOR", ticker);
+        open("DEPOSIT").type("#command-account", trader + "/spare");
+        page.type("#command-amount", "1.234" + Keys.ENTER).shows("#ask-error", "has 2 decimals");
+        page.type("#command-amount", "1.23" + Keys.ENTER).wasTold("spare 1.23 Done");
+        open("INSURANCE").type("#command-amount", "40" + Keys.ENTER).shows("#marks", "40.00 " + currency);
+        open("INSURANCE")
+                .choose("#command-assetID", currency)
+                .type("#command-amount", "7" + Keys.ENTER)
+                .wasTold(currency + " 7 Done");
+        open("FUNDING").type("#command-rate", "-0.002" + Keys.ENTER).shows("#marks", "-0.2000%");
+        open("FINAL_PRICE")
+                .type("#command-price", "11" + Keys.ENTER)
+                .shows("#ask", "closed for ever")
+                .click("#ask-yes");
+        page.shows("#phase", "Expired").shows("#marks", "Mark 11.00");
+    }
+
+    private Browser open(String command) {
+        return page.choose("#operator-command", command).click("#operator-open").counts("#ask[open]", 1);
+    }
+}
