@@ -17,7 +17,7 @@ final class ControlBugs {
 
     private static SeededBug bug(List<SeededBug> bugs, String name) {
         SeededBug bug = SeededBug.bug(bugs, name);
-        bug.needsControls = true;
+        bug.needs = SeededBug.Needs.CONTROLS;
         return bug;
     }
 

@@ -11,13 +11,19 @@ final class SeededBug {
     /** One change to a file below {@code org/tallystick/engine}; any white space matches any other. */
     record Change(String file, String from, String to) {}
 
+    /** What a flow must have to show a bug. */
+    enum Needs {
+        ORDERS,
+        CONTROLS,
+        MONEY
+    }
+
     final String name;
     final List<Change> changes = new ArrayList<>();
 
     int firstSeed = 1;
 
-    /** Whether only flows with the requests of version 3 of the rules can show it. */
-    boolean needsControls;
+    Needs needs = Needs.ORDERS;
 
     SeededBug(String name) {
         this.name = name;
@@ -45,6 +51,7 @@ final class SeededBug {
         addCancelOnDisconnect(bugs);
         OrderTypeBugs.addTo(bugs);
         ControlBugs.addTo(bugs);
+        MoneyBugs.addTo(bugs);
         return bugs;
     }
 

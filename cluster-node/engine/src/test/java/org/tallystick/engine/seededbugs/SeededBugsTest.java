@@ -21,7 +21,7 @@ import org.tallystick.engine.randomflows.FlowMaker;
 /** Mistakes that somebody could make, each in a copy of the engine: every one of them is found. */
 @Tag("slow")
 class SeededBugsTest {
-    private static final int LEAST_BUGS = 100;
+    private static final int LEAST_BUGS = 120;
     private static final int FLOWS = 300;
     private static final int REQUESTS = 500;
     private static final int MAX_SECONDS = 60;
@@ -49,7 +49,10 @@ class SeededBugsTest {
     /** Every other one goes through the whole engine. */
     private final Flows flows = new Flows(seed -> FlowMaker.make(seed, REQUESTS, seed % 2 == 0));
 
-    private final Flows controlled = new Flows(seed -> FlowMaker.makeControlled(seed, REQUESTS));
+    private final Map<SeededBug.Needs, Flows> byNeeds = Map.of(
+            SeededBug.Needs.ORDERS, flows,
+            SeededBug.Needs.CONTROLS, new Flows(seed -> FlowMaker.makeControlled(seed, REQUESTS)),
+            SeededBug.Needs.MONEY, new Flows(seed -> FlowMaker.makeWithMoney(seed, REQUESTS)));
 
     @Test
     void shouldFindEveryBug() {
@@ -57,7 +60,7 @@ class SeededBugsTest {
         assertTrue(bugs.size() >= LEAST_BUGS);
         MutantCompiler compiler = new MutantCompiler();
         List<String> found = bugs.parallelStream()
-                .map(bug -> look(compiler.load(bug), bug.needsControls ? controlled : flows, bug.firstSeed))
+                .map(bug -> look(compiler.load(bug), byNeeds.get(bug.needs), bug.firstSeed))
                 .toList();
         List<String> unseen = new ArrayList<>();
         StringBuilder table = new StringBuilder("seeded bugs");
@@ -70,7 +73,7 @@ class SeededBugsTest {
         }
         System.out.println(table);
         assertEquals(List.of(), unseen, "bugs that were not found");
-        for (Flows tried : List.of(flows, controlled)) {
+        for (Flows tried : byNeeds.values()) {
             assertNull(BugDetector.look(List.copyOf(tried.made.values()), 1), "the same flows without a bug");
         }
     }

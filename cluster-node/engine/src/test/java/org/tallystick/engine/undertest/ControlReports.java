@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.engine.ExchangeEngine;
@@ -30,6 +32,10 @@ final class ControlReports {
             "ListedPosition");
     private static final WireMessage LIST_END = WireSchema.orderEntry().message("ListEnd");
 
+    private static final List<WireField> FEE = Stream.of("orderId", "fee")
+            .map(WireSchema.orderEntry().message("ExecutionReport")::field)
+            .toList();
+
     private final List<Event> reports = new ArrayList<>();
     private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
 
@@ -46,7 +52,7 @@ final class ControlReports {
         } else if (COMPARED.contains(message.name())) {
             reports.add(new Event.Reported(sessionId, WireFields.read(message, report, 0)));
         } else if ("ExecutionReport".equals(message.name())) {
-            Fields fee = WireFields.read("fee", List.of(message.field("orderId"), message.field("fee")), report, 0);
+            Fields fee = WireFields.read("fee", FEE, report, 0);
             if (fee != null && fee.number("fee", 0) != 0) {
                 reports.add(new Event.Reported(sessionId, fee));
             }

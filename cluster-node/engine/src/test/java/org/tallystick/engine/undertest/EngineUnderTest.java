@@ -32,7 +32,7 @@ public final class EngineUnderTest implements MarketUnderTest {
 
     /** An engine with what it says. */
     static final class Node implements FrameSink, EgressSink {
-        private final List<byte[]> said = new ArrayList<>();
+        final List<byte[]> said = new ArrayList<>();
         final ControlReports reports = new ControlReports();
         ExchangeEngine engine;
 

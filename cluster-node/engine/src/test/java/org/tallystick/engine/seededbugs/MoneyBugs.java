@@ -1,0 +1,120 @@
+package org.tallystick.engine.seededbugs;
+
+import java.util.List;
+
+/** Mistakes about money. */
+final class MoneyBugs {
+    private MoneyBugs() {}
+
+    static void addTo(List<SeededBug> bugs) {
+        addHolds(bugs);
+        addChecks(bugs);
+        addTrades(bugs);
+        addRuns(bugs);
+    }
+
+    private static SeededBug bug(List<SeededBug> bugs, String name) {
+        SeededBug bug = SeededBug.bug(bugs, name);
+        bug.needs = SeededBug.Needs.MONEY;
+        return bug;
+    }
+
+    private static void addHolds(List<SeededBug> bugs) {
+        bug(bugs, "an order that expires keeps its hold")
+                .fromSeed(2)
+                .in(
+                        "market/Cancellations.java",
+                        "live.recount(live.instruments().of(order), order); links.ended(order); live.retire(order);",
+                        "links.ended(order); live.retire(order);");
+        bug(bugs, "a peg holds at its price, not at its limit")
+                .in(
+                        "ledger/CountedOrders.java",
+                        "orders.ordType(order) == OrdType.PEGGED",
+                        "orders.ordType(order) == OrdType.PEGGED && orders.price(order) == Orders.NO_PRICE");
+        bug(bugs, "a withdrawal takes the margin").in("ledger/Payments.java", "from.spare()", "from.cash");
+        bug(bugs, "a refused payment uses up its reference")
+                .fromSeed(2)
+                .in("ClearingCommands.java", "if (problem == null) { keyed.bodyHash", "if (true) { keyed.bodyHash");
+    }
+
+    private static void addChecks(List<SeededBug> bugs) {
+        bug(bugs, "each order of a pair is checked alone")
+                .in("ledger/FundsCheck.java", "if (order.leg == 0) {", "if (true) {");
+        bug(bugs, "a reduce-only order may turn the position")
+                .fromSeed(9)
+                .in("ledger/FundsCheck.java", "order.quantity = Math.min(", "Math.min(");
+        bug(bugs, "several orders together reduce more than the position")
+                .in(
+                        "ledger/FundsCheck.java",
+                        "sideLots.set(position.counted(isBuy)).add(earlier[order.side]);",
+                        "sideLots.set(lots);");
+        bug(bugs, "the limit of a market buy forgets the fee")
+                .fromSeed(3)
+                .in("ledger/FundsCheck.java", "MILLION + contract.terms().takerFeePpm()", "MILLION");
+        bug(bugs, "unsettled gains are available")
+                .in(
+                        "ledger/ClearedInstrument.java",
+                        "position.maintenance)) .atLeastZero();",
+                        "position.maintenance));");
+    }
+
+    private static void addTrades(List<SeededBug> bugs) {
+        bug(bugs, "a rebate is more than the taker paid")
+                .fromSeed(3)
+                .in(
+                        "ledger/TradeBookings.java",
+                        "return -Math.min( paidBefore,",
+                        "return -Math.min(instrument.quote().fees().cash + paidBefore,");
+        bug(bugs, "a fee takes the cash that a loss needs")
+                .fromSeed(14)
+                .in("ledger/TradeBookings.java", ".subtract(balance.needs().unsettledLosses);", ";");
+        bug(bugs, "an own fee rate applies where it is higher")
+                .fromSeed(6)
+                .in("ledger/FeeRates.java", "Math.min(rate, usual)", "isTaker ? Math.min(rate, usual) : rate");
+        bug(bugs, "a position that turns keeps its cost")
+                .in("ledger/ClearedInstrument.java", "!enlarges && position.lots.signum() == change.signum()", "false");
+        bug(bugs, "a bust takes more than is available")
+                .fromSeed(11)
+                .in("ledger/TradeBookings.java", "available.subtract(scratch.atLeastZero());", "");
+        bug(bugs, "the fees of a trade are lost in the snapshot")
+                .in("snapshot/TradeRecords.java", "trade.fees[1] = each.sellFee();", "");
+    }
+
+    private static void addRuns(List<SeededBug> bugs) {
+        bug(bugs, "the common pool pays first")
+                .in(
+                        "ledger/Settlement.java",
+                        "sums.fromPool = cover(instrument.pool(), asset); sums.fromCommonPool = cover(asset.commonPool(), asset);",
+                        "sums.fromCommonPool = cover(asset.commonPool(), asset); sums.fromPool = cover(instrument.pool(), asset);");
+        bug(bugs, "a haircut is rounded before it is multiplied")
+                .fromSeed(15)
+                .in(
+                        "ledger/Settlement.java",
+                        ".multiply(money).divide(sums.gains)",
+                        ".divide(sums.gains).multiply(money)");
+        bug(bugs, "a backing that just meets the maintenance is closed out")
+                .fromSeed(6)
+                .in(
+                        "ledger/Settlement.java",
+                        "each.backing(due).isBelow(each.maintenance)",
+                        "!each.maintenance.isBelow(each.backing(due))");
+        bug(bugs, "the backing forgets the other positions")
+                .fromSeed(8)
+                .in("ledger/Position.java", ".subtract(balance.needs().maintenance) .add(maintenance);", ";");
+        bug(bugs, "a margin call cancels the orders that reduce")
+                .fromSeed(9)
+                .in("market/DistressedOrders.java", "&& !funds.reduces(instrument.cleared(), order)", "");
+        bug(bugs, "a run forgets the order loss of pegs")
+                .fromSeed(10)
+                .in("market/DistressedOrders.java", "int order = special.pegs.first();", "int order = Orders.NONE;");
+        bug(bugs, "the house's trades move the computed mark")
+                .fromSeed(19)
+                .in("ledger/TradeBookings.java", "accountIds[0] != HOUSE && accountIds[1] != HOUSE", "true");
+        bug(bugs, "funding accrues outside continuous trading")
+                .fromSeed(16)
+                .in(
+                        "ledger/ClearedInstrument.java",
+                        "isTrading ? prices.mark - prices.index : 0",
+                        "prices.mark - prices.index");
+    }
+}
