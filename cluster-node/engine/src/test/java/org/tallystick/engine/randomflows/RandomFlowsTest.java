@@ -16,14 +16,14 @@ import org.tallystick.engine.undertest.ExchangeUnderTest;
  * seeds have money, and with {@code -Dtallystick.random.money=true} all have.
  */
 class RandomFlowsTest {
-    private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 700);
+    private static final int FLOWS = Integer.getInteger("tallystick.random.flows", 800);
     private static final boolean ALL_WITH_MONEY = Boolean.getBoolean("tallystick.random.money");
     private static final long FIRST_SEED = Long.getLong("tallystick.random.seed", 1);
     private static final int REQUESTS = 500;
     /** Flows with money or controls go through the whole engine. Of the others, one in so many does. */
     private static final int WHOLE_ENGINE = 5;
     /** Flows in which everything must have happened that can. */
-    private static final int ENOUGH_FLOWS = 700;
+    private static final int ENOUGH_FLOWS = 800;
     /** The same from any first seed. */
     private static final int MANY_FLOWS = 4_000;
 
