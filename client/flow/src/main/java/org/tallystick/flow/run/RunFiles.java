@@ -18,8 +18,6 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaBook;
-import org.tallystick.client.market.ReplicaLevel;
-import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.entry.AccountDefinitionDecoder;
@@ -332,7 +330,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
             throw new EventStreamException("the market rebuilt from the events has the hash " + hex(market.marketHash())
                     + ", the exchange says " + hex(marketHash));
         }
-        writeBook();
+        BookFile.write(folder, market);
         if (report.hasRunAfter(lastSeqBefore)) {
             report.writeTo(folder);
         }
@@ -361,31 +359,6 @@ final class RunFiles implements EventHandler, AutoCloseable {
 
     private static String hex(long hash) {
         return String.format(Locale.ROOT, "%016x", hash);
-    }
-
-    /** Bids from the best price down, then asks from the best up, each price by priority. */
-    private void writeBook() throws IOException {
-        try (CsvFile csv =
-                new CsvFile(folder.resolve("book.csv"), "symbol,side,price,cl_ord_id,open_qty,displayed_qty")) {
-            for (ReplicaBook book : market.books()) {
-                writeOrders(csv, book, "B", book.bidsFromBest());
-                writeOrders(csv, book, "S", book.asksFromBest());
-            }
-        }
-    }
-
-    private static void writeOrders(CsvFile csv, ReplicaBook book, String side, Iterable<ReplicaLevel> levels) {
-        for (ReplicaLevel level : levels) {
-            for (ReplicaOrder order = level.first(); order != null; order = order.next()) {
-                csv.userText(book.symbol())
-                        .text(side)
-                        .decimal(order.price(), book.priceDecimals())
-                        .number(order.clOrdId())
-                        .decimal(order.leavesQty(), book.qtyDecimals())
-                        .decimal(order.displayedQty(), book.qtyDecimals())
-                        .endRow();
-            }
-        }
     }
 
     /** What the flow made each instrument trade. */
