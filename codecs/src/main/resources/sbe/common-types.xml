@@ -479,6 +479,7 @@
     <type name="WideQuantity" primitiveType="uint8" length="32" description="As Quantity, in 256 bits of two's complement, the lowest byte first"/>
     <type name="Ppm" primitiveType="int32" description="A rate in parts per million"/>
     <type name="OptionalPpm" primitiveType="int32" presence="optional" description="As Ppm; absent where it does not apply"/>
+    <type name="OptionalMillis" primitiveType="int32" presence="optional" description="A duration in milliseconds, 0 or more"/>
     <type name="OptionalRate" primitiveType="int64" presence="optional" description="A signed fraction with nine decimals: 100000 stands for 0.0001"/>
     <type name="OptionalNumber" primitiveType="int64" presence="optional" description="Any number; its field says what it means"/>
     <enum name="ClearingKind" encodingType="uint8" description="How the trades of an instrument are cleared">
@@ -533,7 +534,7 @@
     </enum>
     <composite name="clearingTerms" description="How an instrument is cleared, but for its margin tiers">
         <ref name="multiplier" type="Bound" description="Its digits; 1 for spot"/>
-        <ref name="markIntervalMs" type="OptionalId" description="Time from a run to the next timed mark; absent: no timed marks"/>
+        <ref name="markIntervalMs" type="OptionalMillis" description="Time from a run to the next timed mark; absent: no timed marks"/>
         <ref name="quoteAssetId" type="Id"/>
         <ref name="baseAssetId" type="OptionalId" description="Spot only"/>
         <ref name="makerFeePpm" type="Ppm" description="Negative for a rebate"/>

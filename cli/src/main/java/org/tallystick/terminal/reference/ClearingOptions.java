@@ -140,8 +140,8 @@ final class ClearingOptions {
                     .bounded("maker-fee", percentNumber(taker));
         }
         require(
-                markInterval == null || markInterval.toMillis() <= Integer.MAX_VALUE,
-                "--mark-interval: expected at most 24d");
+                markInterval == null || markInterval.toMillis() >= 1 && markInterval.toMillis() <= Integer.MAX_VALUE,
+                "--mark-interval: expected 1ms to 24d");
         require(mark == null || Amounts.price(planned, mark) > 0, "--mark " + mark + ": expected a price above 0");
         ClearingTerms terms = base != null
                 ? ClearingTerms.spot(base.id(), quote.id(), maker, taker)

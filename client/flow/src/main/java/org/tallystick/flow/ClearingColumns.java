@@ -135,7 +135,7 @@ public final class ClearingColumns {
                 makerFee(taker),
                 taker,
                 tiers(before.get(quote).qtyDecimals()),
-                whole("mark_interval_ms", 1, Integer.MAX_VALUE, ABSENT),
+                whole("mark_interval_ms", 0, Integer.MAX_VALUE, ABSENT),
                 whole("house_range_ppm", 0, MILLION - 1, ABSENT),
                 whole("max_positions", 1, MessageLimits.MAX_POSITIONS, ABSENT));
         checkWhole(

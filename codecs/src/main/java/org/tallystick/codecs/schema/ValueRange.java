@@ -24,6 +24,7 @@ public record ValueRange(long min, long max) {
             case "Decimal" -> new ValueRange(0, MessageLimits.MAX_DECIMAL);
             case "Percent" -> new ValueRange(1, MessageLimits.HUNDRED_PERCENT);
             case "Seconds" -> new ValueRange(1, MessageLimits.MAX_SECONDS);
+            case "Millis" -> new ValueRange(0, Integer.MAX_VALUE);
             case "Hour" -> new ValueRange(0, 23);
             default -> ANY;
         };

@@ -228,7 +228,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         if (!isFlow) {
             renewExpiries(type, originalNs);
             WireField interval = type.field("markIntervalMs");
-            if (isStated(interval) && interval.number(sent, BODY) > 0) {
+            if (isStated(interval)) {
                 interval.put(sent, BODY, interval.absent());
             }
         }

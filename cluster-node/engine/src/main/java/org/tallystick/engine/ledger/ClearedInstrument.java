@@ -210,7 +210,7 @@ public final class ClearedInstrument {
         if (intervalMs != ClearingTerms.ABSENT
                 && isTrading
                 && hasMark()
-                && prices.lastRunNs + intervalMs * MILLISECOND_NS > 0) {
+                && prices.lastRunNs + intervalMs * MILLISECOND_NS >= 0) {
             timedMarks.add(id, prices.lastRunNs + intervalMs * MILLISECOND_NS, id);
         }
     }
