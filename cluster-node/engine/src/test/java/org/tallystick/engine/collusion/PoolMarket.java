@@ -126,19 +126,16 @@ final class PoolMarket {
     }
 
     private void note(Fields event) {
-        switch (event.message()) {
-            case "blamed" -> bound = event.number("badFieldBound", 0);
-            case "refusal" -> shortfall = event.number("shortfall", 0);
-            case "ClosedOut" -> lacking += event.number("maintenance") - event.number("backing");
-            case "HaircutApplied" ->
-                haircuts += isOfPair(event.number("accountId")) ? 0 : event.number("due") - event.number("paid");
-            case "TransferBooked" -> {
-                if (!"OUTSIDE".equals(event.text("fromLedger")) && !"OUTSIDE".equals(event.text("toLedger"))) {
-                    count(event, "from", -event.number("amount"));
-                    count(event, "to", event.number("amount"));
-                }
-            }
-            default -> {}
+        String message = event.message();
+        bound += event.number("badFieldBound", 0);
+        shortfall += event.number("shortfall", 0);
+        if ("ClosedOut".equals(message)) {
+            lacking += event.number("maintenance") - event.number("backing");
+        } else if ("HaircutApplied".equals(message) && !isOfPair(event.number("accountId"))) {
+            haircuts += event.number("due") - event.number("paid");
+        } else if ("TransferBooked".equals(message) && !event.values().containsValue("OUTSIDE")) {
+            count(event, "from", -event.number("amount"));
+            count(event, "to", event.number("amount"));
         }
     }
 

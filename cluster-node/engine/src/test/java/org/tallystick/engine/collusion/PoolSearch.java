@@ -154,7 +154,9 @@ final class PoolSearch {
                 case CANCEL -> market.cancel(account);
                 case WITHDRAW -> market.withdraw(account);
                 case TRANSFER -> market.transfer(account);
-                default -> fair = run(market, fair, move.distance);
+                default -> {
+                    fair = run(market, fair, move.distance);
+                }
             }
         }
         return new Trial(moves, market.expire(fair), market.lacking());
