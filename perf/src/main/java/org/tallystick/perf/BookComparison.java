@@ -37,6 +37,7 @@ final class BookComparison {
     private final int count;
     private final int rounds;
     private final boolean isProtected;
+    private final int accounts;
     private final List<Contender> contenders;
     private final List<Subject> subjects;
 
@@ -51,7 +52,7 @@ final class BookComparison {
 
         static final List<Contender> ALL = List.of(BOOK, MARKET, ENGINE, PEER);
 
-        /** Those that tell what clearing costs. Their orders are of many accounts. */
+        /** Those that tell what clearing costs. */
         static final List<Contender> CLEARING = List.of(MARKET, CLEARED_MARKET, ENGINE, CLEARED_ENGINE);
         /** Those that tell what the depth of a book costs. */
         static final List<Contender> BOOKS = List.of(BOOK, MARKET, PEER);
@@ -98,7 +99,9 @@ final class BookComparison {
             BookOperations operations,
             int rounds,
             List<Contender> contenders,
-            boolean isProtected) {
+            boolean isProtected,
+            int accounts) {
+        this.accounts = accounts;
         this.isProtected = isProtected;
         this.contenders = contenders;
         this.name = name;
@@ -125,10 +128,7 @@ final class BookComparison {
     }
 
     private BenchFunding funding(Contender contender) {
-        if (!contenders.equals(Contender.CLEARING)) {
-            return BenchFunding.ONE_ACCOUNT;
-        }
-        return contender.base() == Contender.PEER ? BenchFunding.MANY_ACCOUNTS : BenchFunding.CLEARED;
+        return new BenchFunding(accounts, contender.base() != Contender.PEER);
     }
 
     private MarketBook market(Contender contender) {

@@ -15,7 +15,8 @@ import org.tallystick.perf.rig.Benchmark;
 
 /**
  * Our book, our market and the whole engine beside exchange-core's book, with so many operations in each round: on each
- * profile, then with ever more orders in one book, then with ever more instruments of a thousand orders each.
+ * profile, then with ever more orders in one book, then with ever more instruments of a thousand orders each. With
+ * cleared accounts, a power of two, market and engine are also compared with and without cleared spot.
  */
 public record EngineBenchmark(
         List<FlowProfile> profiles,
@@ -25,7 +26,7 @@ public record EngineBenchmark(
         int rounds,
         long seed,
         boolean isProtected,
-        boolean isCleared)
+        int clearedAccounts)
         implements Benchmark {
     /** With it, both series have as many orders in all: one in a single book, the other in many. */
     private static final int RESTING_IN_EACH = 1_000;
@@ -40,7 +41,7 @@ public record EngineBenchmark(
             int operations,
             int rounds,
             long seed) {
-        this(profiles, resting, instruments, operations, rounds, seed, false, false);
+        this(profiles, resting, instruments, operations, rounds, seed, false, 0);
     }
 
     @Override
@@ -80,7 +81,7 @@ public record EngineBenchmark(
             byInstruments.set("" + size, series(name, size, size, RESTING_IN_EACH, Contender.MARKETS, notes));
         }
         ObjectNode cleared = details.putObject("cleared");
-        if (isCleared) {
+        if (clearedAccounts > 0) {
             compareClearing(cleared, notes, listener);
         }
         List<String> doubts = new ArrayList<>();
@@ -95,15 +96,14 @@ public record EngineBenchmark(
 
     /** It comes last, so that the code of the other rows is compiled without having seen money. */
     private void compareClearing(ObjectNode byProfile, BenchNotes notes, Listener listener) {
-        notes.remark(
-                "a cleared row's ratio is to the row above it; both have %,d accounts", BenchFunding.CLEARED.accounts);
+        notes.remark("a cleared row's ratio is to the row above it");
         for (FlowProfile profile : profiles) {
             listener.onProgress("clearing", "profiles", byProfile.size(), profiles.size());
             FlowGenerator flow = new FlowGenerator(profile, Long.MAX_VALUE, seed);
             byProfile.set(
                     profile.label(),
                     compare(
-                            profile.label() + ", many accounts",
+                            String.format(Locale.ROOT, "%s, %,d accounts", profile.label(), clearedAccounts),
                             flow,
                             StreamMaker.resting(profile),
                             rounds,
@@ -125,7 +125,9 @@ public record EngineBenchmark(
             String name, FlowGenerator flow, long wanted, int times, List<Contender> contenders, BenchNotes notes) {
         notes.sample();
         BookOperations stream = StreamMaker.make(flow, wanted, operations);
-        return new BookComparison(name, flow.instruments(), stream, times, contenders, isProtected).run(notes);
+        int accounts = contenders.equals(Contender.CLEARING) ? clearedAccounts : 1;
+        return new BookComparison(name, flow.instruments(), stream, times, contenders, isProtected, accounts)
+                .run(notes);
     }
 
     static BigDecimal decimal(double value) {

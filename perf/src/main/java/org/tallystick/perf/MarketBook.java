@@ -57,7 +57,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
                 MessageLimits.MAX_FILLS_PER_COMMAND,
                 MessageLimits.MAX_WORK_PER_STEP);
         exchange.follow(MessageLimits.MAX_RULES_VERSION, this);
-        ClearingTerms terms = funding == BenchFunding.CLEARED ? BenchFunding.terms(instruments) : null;
+        ClearingTerms terms = funding.isCleared() ? BenchFunding.terms(instruments) : null;
         if (terms != null) {
             fund(terms.baseAssetId(), "BASE", 0);
             fund(terms.quoteAssetId(), "QUOTE", 2);
@@ -80,9 +80,9 @@ final class MarketBook implements BenchedBook, AccountOwners {
     private void fund(int assetId, String symbol, int decimals) {
         Clearing clearing = exchange.clearing();
         clearing.defineAsset(assetId, symbol, decimals);
-        for (int account = 1; account <= funding.accounts; account++) {
+        for (int account = 1; account <= funding.accounts(); account++) {
             clearing.payments()
-                    .deposit(clearing.ledger().assets().get(assetId), account, BenchFunding.DEPOSIT, NewOrder.ABSENT);
+                    .deposit(clearing.ledger().assets().get(assetId), account, funding.deposit(), NewOrder.ABSENT);
         }
     }
 

@@ -139,19 +139,19 @@ final class WholeEngine implements BenchedBook {
         CommandTape(Instruments instruments, BookOperations operations, boolean isProtected, BenchFunding funding) {
             this.funding = funding;
             RowSender sender = new RowSender(this);
-            for (int account = 1; account <= funding.accounts; account++) {
+            for (int account = 1; account <= funding.accounts(); account++) {
                 sender.defineAccount(account, account == ACCOUNT ? "" : "a" + account);
             }
-            if (funding.accounts > 1) {
+            if (funding.accounts() > 1) {
                 command(OperatorCommand.of("SelfTradeDefaultRequest")
                         .set("participantId", 1)
                         .set("selfTradePrevention", "none"));
             }
-            if (funding == BenchFunding.CLEARED) {
+            if (funding.isCleared()) {
                 clear(instruments);
             }
             for (int i = 0; i < instruments.count(); i++) {
-                if (funding != BenchFunding.CLEARED) {
+                if (!funding.isCleared()) {
                     sender.define(instruments, i);
                 }
                 tradingPhase(i + 1, TradingPhase.CONTINUOUS);
@@ -172,11 +172,11 @@ final class WholeEngine implements BenchedBook {
                         .set("newId", asset)
                         .set("symbol", "ASSET" + asset)
                         .set("decimals", 0));
-                for (int account = 1; account <= funding.accounts; account++) {
+                for (int account = 1; account <= funding.accounts(); account++) {
                     command(OperatorCommand.of("DepositRequest")
                             .set("assetId", asset)
                             .set("accountId", account)
-                            .set("amount", BenchFunding.DEPOSIT));
+                            .set("amount", funding.deposit()));
                 }
             }
             for (int i = 0; i < instruments.count(); i++) {

@@ -30,7 +30,7 @@ final class EngineBenchmarkTest {
         List<FlowProfile> profiles = List.of(FlowProfile.EQUITY, FlowProfile.CRASH);
         BenchNotes notes = BenchNotes.begin("engine", null);
 
-        new EngineBenchmark(profiles, List.of(), List.of(), OPERATIONS, 1, 3, true, true)
+        new EngineBenchmark(profiles, List.of(), List.of(), OPERATIONS, 1, 3, true, 64)
                 .run(null, notes, (stage, unit, done, total) -> {});
 
         BenchRun run = notes.finish();

@@ -32,6 +32,7 @@ final class EngineCommands {
             footer = "  tally bench engine --profile equity,deep --rounds 5")
     static final class Engine extends BenchmarkCommand {
         // The bounds that an exchange has unless its genesis says otherwise.
+        private static final int MOST_CLEARED_ACCOUNTS = 8192;
         private static final long MOST_RESTING = 10_000_000;
         private static final long MOST_INSTRUMENTS = 1_000;
 
@@ -83,15 +84,24 @@ final class EngineCommands {
 
         @Option(
                 names = "--clear",
+                paramLabel = "ACCOUNTS",
+                arity = "0..1",
+                fallbackValue = "1024",
                 description =
-                        "Also compares market and whole engine with and without cleared spot, on the orders of many accounts.")
-        private boolean isCleared;
+                        "Also compares market and whole engine with and without cleared spot. The orders are of so many accounts, a power of two; default: 1024.")
+        private Integer clearedAccounts;
 
         @Override
         Benchmark benchmark() {
             checkPositive("--rounds", rounds);
             checkPositive("--count", count);
             profiles.forEach(each -> check(each.isPlainBook(), each + " is not for a book in continuous trading"));
+            check(
+                    clearedAccounts == null
+                            || Integer.bitCount(clearedAccounts) == 1
+                                    && clearedAccounts > 1
+                                    && clearedAccounts <= MOST_CLEARED_ACCOUNTS,
+                    "--clear: expected a power of two from 2 to " + MOST_CLEARED_ACCOUNTS);
             return new EngineBenchmark(
                     profiles,
                     series("--resting", resting, MOST_RESTING),
@@ -100,7 +110,7 @@ final class EngineCommands {
                     rounds,
                     seed,
                     isProtected,
-                    isCleared);
+                    clearedAccounts == null ? 0 : clearedAccounts);
         }
 
         private List<Long> series(String option, List<Long> sizes, long most) {

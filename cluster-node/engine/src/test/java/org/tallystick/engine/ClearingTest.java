@@ -164,6 +164,14 @@ class ClearingTest {
     }
 
     @Test
+    void shouldMarkInEveryTransactionWithAnIntervalOfZero() {
+        log.cleared(3, "FAST", PERPETUAL.withMarkInterval(0)).mark(3, 5);
+        log.timeNs -= 1_000;
+        log.deposit(USD, ANN, 1).timer();
+        assertEquals(List.of("GIVEN", "TIMED", "TIMED"), values(scenario.fullEvents(), "MarkSet", "markKind"));
+    }
+
+    @Test
     void shouldBoundTheOrdersThatARunCanCancel() {
         EngineScenario small = new EngineScenario(ClockMode.LOG);
         small.log.rulesVersion = 3;

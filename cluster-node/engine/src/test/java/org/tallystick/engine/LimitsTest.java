@@ -44,7 +44,8 @@ class LimitsTest {
         bid(2, 1_000, 6);
         log.replace(ALICE, INSTRUMENT, 1, Long.MIN_VALUE, 1_600, 10).quote(ALICE, 10, 5_051, 6_000);
 
-        String refusal = "limitValue=1505000|limitAsked=1600000|collarPrice=-|limitKind=OPEN_VALUE|limitScope=ACCOUNT";
+        String refusal =
+                "limitValue=1505000|limitAsked=1600000|collarPrice=-|shortfall=-|assetId=-|limitKind=OPEN_VALUE|limitScope=ACCOUNT";
         List<String> events = scenario.fullEvents();
         List<String> reports = scenario.fullReports(alice.sessionId);
         assertEquals(3, reports.size(), "the quote has one report");
@@ -136,7 +137,8 @@ class LimitsTest {
                         "limitValue",
                         1);
 
-        assertTrue(scenario.fullReports(1).get(0).endsWith("reason=UNKNOWN_ACCOUNT|badField=accountId"));
+        assertTrue(
+                scenario.fullReports(1).get(0).endsWith("reason=UNKNOWN_ACCOUNT|badField=accountId|badFieldBound=-"));
         assertTrue(scenario.engine.venue().exchange().limits().isEmpty());
     }
 }

@@ -19,6 +19,9 @@ public final class Contract {
     /** The whole, in parts per million. */
     public static final int MILLION = 1_000_000;
 
+    /** Below it, a value times a rate fits 63 bits. */
+    private static final long SMALL_VALUE = 1L << 43;
+
     private final ClearingTerms terms;
     private final Units units;
     private final long tickValue;
@@ -149,6 +152,10 @@ public final class Contract {
 
     /** The same for a value that fits 63 bits. */
     public static long fee(long value, int ratePpm) {
+        return value < SMALL_VALUE ? (value * ratePpm + MILLION - 1) / MILLION : largeFee(value, ratePpm);
+    }
+
+    private static long largeFee(long value, int ratePpm) {
         long millions = value / MILLION;
         return millions * ratePpm + ((value - millions * MILLION) * ratePpm + MILLION - 1) / MILLION;
     }

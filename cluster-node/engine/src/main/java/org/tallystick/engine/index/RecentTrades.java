@@ -73,9 +73,6 @@ public final class RecentTrades {
         cells[at + CL_ORD_ID + 1] = orders.clOrdId(sell);
         cells[at + SESSIONS] = sessions(orders.sessionId(buy), orders.sessionId(sell));
         cells[at + IDS] = ids(orders.accountId(buy), orders.accountId(sell), orders.instrumentId(buy));
-        if (feeRows > 0) {
-            fees(0, 0);
-        }
     }
 
     /** As a snapshot says. */
@@ -92,15 +89,20 @@ public final class RecentTrades {
         fees(trade.fees[0], trade.fees[1]);
     }
 
-    /** Notes the fees of the newest trade. */
+    /** Notes the fees of the trade that was just added. Every trade needs it, because its row was that of another. */
     public void fees(long buyFee, long sellFee) {
-        for (; feeRows < rows && (feeRows | buyFee | sellFee) != 0; feeRows++) {
+        if ((feeRows | buyFee | sellFee) != 0) {
+            writeFees(nextRow - 1 & capacity - 1, buyFee, sellFee);
+        }
+    }
+
+    private void writeFees(int row, long buyFee, long sellFee) {
+        for (; feeRows < rows; feeRows++) {
             fees.allocate();
         }
-        if (feeRows > 0) {
-            fees.set(rowOf(lastId), 0, buyFee);
-            fees.set(rowOf(lastId), 1, sellFee);
-        }
+        long[] cells = fees.chunkOf(row);
+        cells[fees.offsetOf(row)] = buyFee;
+        cells[fees.offsetOf(row) + 1] = sellFee;
     }
 
     private static long sessions(int buy, int sell) {

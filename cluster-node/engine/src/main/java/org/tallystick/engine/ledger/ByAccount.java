@@ -14,6 +14,11 @@ public final class ByAccount<T> {
 
     private int count;
 
+    @SuppressWarnings("unchecked")
+    static <T> ByAccount<T>[] pair(ByAccount<T> first, ByAccount<T> second) {
+        return (ByAccount<T>[]) new ByAccount<?>[] {first, second};
+    }
+
     /** Null where the account has none. */
     @SuppressWarnings("unchecked")
     public T get(int accountId) {

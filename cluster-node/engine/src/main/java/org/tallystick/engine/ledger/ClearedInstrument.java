@@ -38,6 +38,9 @@ public final class ClearedInstrument {
     /** By side, the asset that a spot order holds. */
     private final Asset[] held;
 
+    /** By side, its balances. A derivative has none here. */
+    private final ByAccount<Balance>[] holders;
+
     private final Divisor tick;
     private final Divisor lot;
     private final Balance pool;
@@ -59,6 +62,9 @@ public final class ClearedInstrument {
         this.timedMarks = timedMarks;
         this.clock = clock;
         held = new Asset[] {quote, base};
+        holders = ByAccount.pair(
+                base == null ? new ByAccount<>() : quote.balances(),
+                base == null ? new ByAccount<>() : base.balances());
         isDerivative = contract.terms().isDerivative();
         tick = new Divisor(contract.units().tickSize());
         lot = new Divisor(contract.units().lotSize());
@@ -88,6 +94,10 @@ public final class ClearedInstrument {
     /** The asset that a spot order holds. Side 0 is a buy, side 1 a sell. */
     Asset heldBy(int side) {
         return held[side];
+    }
+
+    ByAccount<Balance> holders(int side) {
+        return holders[side];
     }
 
     /** What a spot order holds; negative where that exceeds 63 bits. A sell needs no limit. */

@@ -8,16 +8,16 @@ import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
 
-/** Keeps holds and margin in step with the orders of cleared instruments. It remembers what it has counted of each order. */
+/** Keeps the margin in step with the orders of derivatives. It remembers what it has counted of each order. */
 public final class CountedOrders {
     private final Ledger ledger;
     private final Orders orders;
     private final ExactNumber scratch = new ExactNumber();
 
-    /** By handle: the hold of a spot order, the lots of a derivative's; 0 where the order does not count. */
+    /** By handle: the lots; 0 where the order does not count. */
     private long[] counted = {};
 
-    /** By handle: the limit of a derivative's order, in ticks. */
+    /** By handle: the limit, in ticks. */
     private long[] limits = {};
 
     public CountedOrders(Ledger ledger, Orders orders) {
@@ -29,97 +29,37 @@ public final class CountedOrders {
         return standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
     }
 
-    /** The hold of a spot order, or the lots of a derivative's; 0 also for {@link Orders#NONE}. */
+    /** The lots that an order counts with; 0 also for {@link Orders#NONE}. */
     public long of(int order) {
         return order >= 0 && order < counted.length ? counted[order] : 0;
     }
 
-    /** Of a derivative's order that counts. */
+    /** Of an order that counts. */
     long limitTicks(int order) {
         return limits[order];
     }
 
     /** An order was accepted, has changed or has ended. */
     public void recount(ClearedInstrument instrument, int order) {
-        if (instrument.isDerivative()) {
-            recountMargin(instrument, order);
-        } else {
-            recountHold(instrument, order);
-        }
-    }
-
-    private void recountMargin(ClearedInstrument instrument, int order) {
         Position position = recountLots(instrument, order);
         if (position != null) {
             ledger.closeIfEmpty(instrument, position);
         }
     }
 
-    private void recountHold(ClearedInstrument instrument, int order) {
-        long before = of(order);
-        long hold = holdOf(instrument, order);
-        if (hold != before) {
-            ledger.hold(note(instrument, order, before, hold), hold - before, instrument.id(), orders.orderId(order));
-        }
-    }
-
-    /** Counts an order of a snapshot, without an event. */
-    public void restore(ClearedInstrument instrument, int order) {
-        if (instrument.isDerivative()) {
-            recountLots(instrument, order);
-        } else if (holdOf(instrument, order) != 0) {
-            Ledger.hold(note(instrument, order, 0, holdOf(instrument, order)), counted[order]);
-        }
-    }
-
-    /** Notes the hold of an order, and answers the balance that has it. */
-    private Balance note(ClearedInstrument instrument, int order, long before, long hold) {
-        if (before == 0) {
-            begin(instrument, order);
-        }
-        counted[order] = hold;
-        return ledger.open(instrument.heldBy(orders.sideIndex(order)), orders.accountId(order));
-    }
-
-    /** An account gets both balances with its order, so that no trade lacks the room for one. */
-    private void begin(ClearedInstrument instrument, int order) {
-        if (order >= counted.length) {
-            counted = grown(counted, order);
-        }
-        ledger.ensure(instrument.heldBy(1 - orders.sideIndex(order)), orders.accountId(order));
-    }
-
-    private long holdOf(ClearedInstrument instrument, int order) {
-        long open = orders.leavesQty(order);
-        return orders.hasTerms(order) || orders.price(order) == Orders.NO_PRICE
-                ? holdOfSpecial(instrument, order)
-                : instrument.hold(orders.sideIndex(order), orders.price(order), open);
-    }
-
-    private long limitOf(int order) {
+    static long limitOf(Orders orders, int order) {
         return orders.hasTerms(order) && orders.ordType(order) == OrdType.PEGGED
                 ? orders.terms().get(order, Term.PEG_LIMIT)
                 : orders.price(order);
     }
 
-    private long countedLots(ClearedInstrument instrument, int order) {
-        return !orders.hasTerms(order) || counts(orders.terms().standing(order))
-                ? instrument.lots(orders.leavesQty(order))
-                : 0;
-    }
-
-    private long holdOfSpecial(ClearedInstrument instrument, int order) {
-        long limit = limitOf(order);
-        boolean holds = countedLots(instrument, order) > 0 && (limit != Orders.NO_PRICE || !orders.isBuy(order));
-        return holds ? instrument.hold(orders.sideIndex(order), limit, orders.leavesQty(order)) : 0;
-    }
-
     /** Answers the position that it has changed, which stays open, or null. */
     Position recountLots(ClearedInstrument instrument, int order) {
-        long limit = limitOf(order);
-        long lots = limit == Orders.NO_PRICE || orders.accountId(order) == Contract.HOUSE
-                ? 0
-                : countedLots(instrument, order);
+        long limit = limitOf(orders, order);
+        boolean isCounted = limit != Orders.NO_PRICE
+                && orders.accountId(order) != Contract.HOUSE
+                && counts(orders.terms().standing(order));
+        long lots = isCounted ? instrument.lots(orders.leavesQty(order)) : 0;
         if (lots == 0 && of(order) == 0) {
             return null;
         }
@@ -135,7 +75,7 @@ public final class CountedOrders {
         return position;
     }
 
-    /** Sets a number to the order loss of a derivative's order as it was counted, and answers that number. */
+    /** Sets a number to the loss of an order as it was counted, and answers that number. */
     ExactNumber lossOf(ClearedInstrument instrument, int order, ExactNumber into) {
         return of(order) == 0
                 ? into.set(0)
@@ -159,7 +99,7 @@ public final class CountedOrders {
         position.orderLoss.add(loss);
     }
 
-    private static long[] grown(long[] values, int order) {
+    static long[] grown(long[] values, int order) {
         return order < values.length
                 ? values
                 : Arrays.copyOf(values, Math.max(Orders.LEAST_ORDERS, 2 * Integer.highestOneBit(order)));

@@ -31,6 +31,11 @@ public final class FeeRates {
         return null;
     }
 
+    /** Whether no participant ever had rates of its own. */
+    boolean isEmpty() {
+        return byParticipant.length == 0;
+    }
+
     /** Null where it has none. */
     public Own of(int participantId) {
         return participantId < byParticipant.length ? byParticipant[participantId] : null;

@@ -2,7 +2,6 @@ package org.tallystick.engine.ledger;
 
 import static org.tallystick.codecs.clearing.Contract.MILLION;
 
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.CancelReason;
@@ -29,6 +28,7 @@ public final class FundsCheck {
     private final Ledger ledger;
     private final Orders orders;
     private final CountedOrders counted;
+    private final Holds holds;
     private final Position noPosition = new Position();
 
     /** Of the earlier orders of the message, by side: the holds on spot, the lots on a derivative. */
@@ -50,25 +50,11 @@ public final class FundsCheck {
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
 
-    public FundsCheck(Ledger ledger, Orders orders, CountedOrders counted) {
+    public FundsCheck(Ledger ledger, Orders orders, CountedOrders counted, Holds holds) {
+        this.holds = holds;
         this.ledger = ledger;
         this.orders = orders;
         this.counted = counted;
-    }
-
-    /** Passes most plain spot orders and their moves with few steps. Only {@link #check} refuses. */
-    public boolean certainlyCovers(
-            ClearedInstrument instrument, int accountId, int order, int side, long price, long quantity) {
-        return !instrument.isDerivative()
-                && ledger.balanceCount() < MessageLimits.MAX_BALANCES
-                && covers(
-                        instrument.heldBy(side).balances().get(accountId),
-                        order,
-                        instrument.hold(side, price, quantity));
-    }
-
-    private boolean covers(Balance balance, int order, long hold) {
-        return balance != null && hold >= 0 && hold <= balance.spare() + counted.of(order);
     }
 
     /** Null where the order passes. The best opposite price is {@link Orders#NO_PRICE} where that side is empty. */
@@ -145,7 +131,7 @@ public final class FundsCheck {
         Asset asset = instrument.heldBy(order.side);
         findAvailable(asset, order.accountId);
         instrument.contract().hold(need.set(instrument.lots(order.quantity)), order.side == 0, ticks);
-        slack.set(available).subtract(earlier[order.side]).add(counted.of(order.order));
+        slack.set(available).subtract(earlier[order.side]).add(holds.of(order.order));
         earlier[order.side].add(need);
         return isCovered(order) ? null : refuse(order, asset);
     }

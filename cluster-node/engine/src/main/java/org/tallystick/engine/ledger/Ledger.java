@@ -113,13 +113,6 @@ public final class Ledger {
         return balance == null ? begin(asset, accountId) : balance;
     }
 
-    /** The same for who does not need it yet. */
-    void ensure(Asset asset, int accountId) {
-        if (!asset.balances().has(accountId)) {
-            begin(asset, accountId);
-        }
-    }
-
     private Balance begin(Asset asset, int accountId) {
         Balance balance = new Balance(asset.id(), LedgerAccount.CASH, accountId);
         asset.balances().add(accountId, balance);

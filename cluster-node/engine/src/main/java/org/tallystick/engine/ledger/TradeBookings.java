@@ -22,6 +22,7 @@ public final class TradeBookings {
     private final Ledger ledger;
     private final Orders orders;
     private final CountedOrders counted;
+    private final Holds holds;
     private final LedgerEvents events;
     private final IntUnaryOperator participants;
     private final FeeRates rates = new FeeRates();
@@ -43,7 +44,13 @@ public final class TradeBookings {
 
     /** {@code participants} tells the owner of an account. */
     public TradeBookings(
-            Ledger ledger, Orders orders, CountedOrders counted, LedgerEvents events, IntUnaryOperator participants) {
+            Ledger ledger,
+            Orders orders,
+            CountedOrders counted,
+            Holds holds,
+            LedgerEvents events,
+            IntUnaryOperator participants) {
+        this.holds = holds;
         this.ledger = ledger;
         this.orders = orders;
         this.counted = counted;
@@ -65,20 +72,47 @@ public final class TradeBookings {
             ClearedInstrument instrument, long price, long quantity, int buy, int sell, AggressorSide aggressor) {
         describe(instrument, price, quantity, orders.accountId(buy), orders.accountId(sell));
         if (instrument.isDerivative()) {
-            counted.recountLots(instrument, buy);
-            counted.recountLots(instrument, sell);
-            changePositions(instrument, lots);
-            if (accountIds[0] != HOUSE && accountIds[1] != HOUSE) {
-                instrument.prices().lastTrade = ticks;
-            }
+            preparePositions(instrument, buy, sell);
         }
         first = aggressor == AggressorSide.SELL ? 1 : 0;
-        boolean isAuction = aggressor == AggressorSide.NONE;
-        fees[first] = feeOf(instrument, first, isAuction, 0);
-        fees[1 - first] = feeOf(instrument, 1 - first, isAuction, fees[first]);
+        if (instrument.isDerivative() || aggressor == AggressorSide.NONE) {
+            findExactFees(instrument, aggressor == AggressorSide.NONE);
+        } else {
+            findSpotFees(instrument.contract().terms(), value.saturated());
+        }
         if ((fees[0] | fees[1]) != 0) {
             events.tradeFees(fees[0], fees[1]);
         }
+    }
+
+    private void preparePositions(ClearedInstrument instrument, int buy, int sell) {
+        counted.recountLots(instrument, buy);
+        counted.recountLots(instrument, sell);
+        changePositions(instrument, lots);
+        if (accountIds[0] != HOUSE && accountIds[1] != HOUSE) {
+            instrument.prices().lastTrade = ticks;
+        }
+    }
+
+    private int rateOf(ClearingTerms terms, int side, boolean isTaker) {
+        return rates.rate(rates.isEmpty() ? 0 : participants.applyAsInt(accountIds[side]), terms, isTaker);
+    }
+
+    /** The value of a spot trade was on hold, so it fits 63 bits. */
+    private void findSpotFees(ClearingTerms terms, long amount) {
+        int makerRate = rateOf(terms, 1 - first, false);
+        fees[first] = Contract.fee(amount, rateOf(terms, first, true));
+        fees[1 - first] = makerRate < 0 ? rebate(makerRate, fees[first]) : Contract.fee(amount, makerRate);
+    }
+
+    private void findExactFees(ClearedInstrument instrument, boolean isAuction) {
+        fees[first] = feeOf(instrument, first, isAuction, 0);
+        fees[1 - first] = feeOf(instrument, 1 - first, isAuction, fees[first]);
+    }
+
+    private long rebate(int rate, long paidBefore) {
+        return -Math.min(
+                paidBefore, scratch.set(value).multiply(-rate).divide(MILLION).saturated());
     }
 
     private void describe(ClearedInstrument instrument, long price, long quantity, int buyer, int seller) {
@@ -104,20 +138,15 @@ public final class TradeBookings {
             return 0;
         }
         ClearingTerms terms = instrument.contract().terms();
-        int participantId = participants.applyAsInt(accountIds[side]);
-        int rate = rates.rate(participantId, terms, side == first);
+        int rate = rateOf(terms, side, side == first);
         if (isAuction) {
             scratch.set(value)
-                    .multiply(Math.max(0, rate + rates.rate(participantId, terms, side != first)))
+                    .multiply(Math.max(0, rate + rateOf(terms, side, side != first)))
                     .divideUp(2L * MILLION);
         } else if (rate < 0) {
-            return -Math.min(
-                    paidBefore,
-                    scratch.set(value).multiply(-rate).divide(MILLION).saturated());
-        } else if (instrument.isDerivative()) {
-            Contract.fee(scratch.set(value), rate);
+            return rebate(rate, paidBefore);
         } else {
-            return Contract.fee(value.saturated(), rate);
+            Contract.fee(scratch.set(value), rate);
         }
         if (!instrument.isDerivative()) {
             return scratch.saturated();
@@ -136,13 +165,26 @@ public final class TradeBookings {
         cause.set(instrument.id(), tradeId);
         if (instrument.isDerivative()) {
             tellPositions(instrument, lots, PositionCause.TRADE);
+            payFees(instrument.quote().fees(), balanceOf(instrument.quote(), 0), balanceOf(instrument.quote(), 1));
         } else {
-            counted.recount(instrument, buy);
-            counted.recount(instrument, sell);
-            deliver(instrument, 0, TransferKind.TRADE);
+            bookSpot(instrument, buy, sell);
         }
-        payFee(instrument.quote(), first);
-        payFee(instrument.quote(), 1 - first);
+    }
+
+    private void bookSpot(ClearedInstrument instrument, int buy, int sell) {
+        Balance buyer = balanceOf(instrument.quote(), 0);
+        Balance seller = balanceOf(instrument.quote(), 1);
+        Balance goods = balanceOf(instrument.base(), 1);
+        holds.onFill(instrument, buy, buyer);
+        holds.onFill(instrument, sell, goods);
+        ledger.transfer(
+                goods,
+                balanceOf(instrument.base(), 0),
+                lots * instrument.contract().lotAmount(),
+                TransferKind.TRADE,
+                cause);
+        ledger.transfer(buyer, seller, value.saturated(), TransferKind.TRADE, cause);
+        payFees(instrument.quote().fees(), buyer, seller);
     }
 
     private void tellPositions(ClearedInstrument instrument, long bought, PositionCause why) {
@@ -161,24 +203,16 @@ public final class TradeBookings {
         }
     }
 
-    /** One side gets the quantity, and pays the value. */
-    private void deliver(ClearedInstrument instrument, int side, TransferKind kind) {
-        long amount = Math.multiplyExact(lots, instrument.contract().lotAmount());
-        ledger.transfer(
-                balanceOf(instrument.base(), 1 - side), balanceOf(instrument.base(), side), amount, kind, cause);
-        ledger.transfer(
-                balanceOf(instrument.quote(), side),
-                balanceOf(instrument.quote(), 1 - side),
-                value.saturated(),
-                kind,
-                cause);
+    private void payFees(Balance exchange, Balance buyer, Balance seller) {
+        ledger.transfer(first == 0 ? buyer : seller, exchange, fees[first], TransferKind.FEE, cause);
+        payFeeOrRebate(exchange, first == 0 ? seller : buyer, fees[1 - first]);
     }
 
-    private void payFee(Asset quote, int side) {
-        if (fees[side] > 0) {
-            ledger.transfer(balanceOf(quote, side), quote.fees(), fees[side], TransferKind.FEE, cause);
-        } else if (fees[side] < 0) {
-            ledger.transfer(quote.fees(), balanceOf(quote, side), -fees[side], TransferKind.REBATE, cause);
+    private void payFeeOrRebate(Balance exchange, Balance payer, long fee) {
+        if (fee < 0) {
+            ledger.transfer(exchange, payer, -fee, TransferKind.REBATE, cause);
+        } else {
+            ledger.transfer(payer, exchange, fee, TransferKind.FEE, cause);
         }
     }
 
@@ -247,7 +281,13 @@ public final class TradeBookings {
             changePositions(instrument, -lots);
             tellPositions(instrument, -lots, PositionCause.BUST);
         } else {
-            deliver(instrument, 1, TransferKind.BUST);
+            ledger.transfer(
+                    balanceOf(instrument.base(), 0),
+                    balanceOf(instrument.base(), 1),
+                    lots * instrument.contract().lotAmount(),
+                    TransferKind.BUST,
+                    cause);
+            ledger.transfer(balanceOf(quote, 1), balanceOf(quote, 0), value.saturated(), TransferKind.BUST, cause);
         }
     }
 }

@@ -30,7 +30,7 @@ final class Cancellations {
     void expire(int order) {
         leave(order);
         events.orderExpired(order, close(order));
-        live.recount(live.instruments().of(order), order);
+        live.uncount(live.instruments().of(order), order);
         links.ended(order);
         live.retire(order);
     }
@@ -38,7 +38,7 @@ final class Cancellations {
     /** Ends an order that has no place; its record is the caller's to free. */
     void end(int order, CancelReason reason) {
         events.orderCancelled(order, close(order), reason);
-        live.recount(live.instruments().of(order), order);
+        live.uncount(live.instruments().of(order), order);
         if (orders.hasTerms(order)) {
             links.ended(order);
         }

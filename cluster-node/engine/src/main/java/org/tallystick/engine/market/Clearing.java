@@ -1,5 +1,6 @@
 package org.tallystick.engine.market;
 
+import java.util.function.ObjIntConsumer;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -117,9 +118,9 @@ public final class Clearing {
         for (ClearedInstrument cleared : ledger.instruments().values()) {
             Instrument instrument = instruments.get(cleared.id());
             cleared.restorePhase(instrument.phase() == TradingPhase.CONTINUOUS);
-            instrument
-                    .sides()
-                    .forEach(side -> side.forEachOrder(order -> live.counted().restore(cleared, order)));
+            ObjIntConsumer<ClearedInstrument> count =
+                    cleared.isDerivative() ? live.counted()::recount : live.holds()::restore;
+            instrument.sides().forEach(side -> side.forEachOrder(order -> count.accept(cleared, order)));
         }
         ledger.trialBalance().checkAll();
     }

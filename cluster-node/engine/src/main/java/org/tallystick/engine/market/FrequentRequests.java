@@ -68,7 +68,7 @@ final class FrequentRequests {
         live.limits().ended(order, open);
         live.shares().countOrder(order, -1);
         events.orderCancelled(order, open, CancelReason.REQUESTED);
-        live.recount(instrument, order);
+        live.uncount(instrument, order);
         orders.freeRecord(order);
         return true;
     }

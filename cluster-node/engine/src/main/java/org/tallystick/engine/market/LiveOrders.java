@@ -10,7 +10,9 @@ import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OrderNames;
 import org.tallystick.engine.index.OwnedOrders;
+import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.CountedOrders;
+import org.tallystick.engine.ledger.Holds;
 import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.ledger.LedgerEvents;
 import org.tallystick.engine.request.EngineClock;
@@ -31,6 +33,7 @@ final class LiveOrders {
     private final Limits limits;
     private final Ledger ledger;
     private final CountedOrders counted;
+    private final Holds holds;
     private final EngineClock clock = new EngineClock();
     private final long indexSeed;
 
@@ -48,6 +51,7 @@ final class LiveOrders {
         terms = orders.terms();
         ledger = new Ledger(events, clock);
         counted = new CountedOrders(ledger, orders);
+        holds = new Holds(ledger, orders);
         instruments = new ListedInstruments(orders, ledger);
         names = new OrderNames(orders, indexSeed);
         byId = new OrderIds(orders, indexSeed);
@@ -106,6 +110,10 @@ final class LiveOrders {
         return ledger;
     }
 
+    Holds holds() {
+        return holds;
+    }
+
     CountedOrders counted() {
         return counted;
     }
@@ -113,7 +121,30 @@ final class LiveOrders {
     /** Lets hold or margin follow an order, after the event that has accepted, changed or ended it. */
     void recount(Instrument instrument, int order) {
         if (instrument.cleared() != null) {
-            counted.recount(instrument.cleared(), order);
+            recount(instrument.cleared(), order);
+        }
+    }
+
+    private void recount(ClearedInstrument instrument, int order) {
+        if (instrument.isDerivative()) {
+            counted.recount(instrument, order);
+        } else {
+            holds.recount(instrument, order);
+        }
+    }
+
+    /** The same for an order that has ended. */
+    void uncount(Instrument instrument, int order) {
+        if (instrument.cleared() != null) {
+            uncount(instrument.cleared(), order);
+        }
+    }
+
+    private void uncount(ClearedInstrument instrument, int order) {
+        if (instrument.isDerivative()) {
+            counted.recount(instrument, order);
+        } else {
+            holds.release(instrument, order);
         }
     }
 

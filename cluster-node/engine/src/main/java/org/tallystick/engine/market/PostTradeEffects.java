@@ -27,7 +27,8 @@ public final class PostTradeEffects {
     PostTradeEffects(LiveOrders live, LinkedOrders links, MarketEvents events) {
         this.orders = live.orders();
         this.limits = live.limits();
-        this.bookings = new TradeBookings(live.ledger(), orders, live.counted(), events, live::participantOfAccount);
+        this.bookings = new TradeBookings(
+                live.ledger(), orders, live.counted(), live.holds(), events, live::participantOfAccount);
         this.links = links;
         this.events = events;
     }
@@ -77,6 +78,8 @@ public final class PostTradeEffects {
         if (cleared != null) {
             bookings.prepare(cleared, price, quantity, buy, sell, aggressor);
             recent.fees(bookings.fee(0), bookings.fee(1));
+        } else {
+            recent.fees(0, 0);
         }
         events.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
         if (cleared != null) {

@@ -13,6 +13,7 @@ import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.ledger.FundsCheck;
+import org.tallystick.engine.ledger.Holds;
 import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.OrderChange;
@@ -39,6 +40,7 @@ public final class PreTradeChecks {
     private final TraderBlocks blocks;
     private final Limits limits;
     private final FundsCheck funds;
+    private final Holds holds;
     private final OrderCandidate candidate = new OrderCandidate();
     private OrderCheck[] checks = {};
     private int refusedLeg;
@@ -56,7 +58,8 @@ public final class PreTradeChecks {
         this.replaces = replaces;
         this.pegs = pegs;
         this.blocks = blocks;
-        funds = new FundsCheck(live.ledger(), orders, live.counted());
+        holds = live.holds();
+        funds = new FundsCheck(live.ledger(), orders, live.counted(), holds);
     }
 
     FundsCheck funds() {
@@ -110,7 +113,7 @@ public final class PreTradeChecks {
         return isUnhindered(request.accountId, instrument, side, request.price)
                 && (limits.isEmpty() || limits.certainlyAllow(request, valuePrice(instrument, side, request.price)))
                 && (instrument.cleared() == null
-                        || funds.certainlyCovers(
+                        || holds.certainlyCover(
                                 instrument.cleared(),
                                 request.accountId,
                                 Orders.NONE,
@@ -127,7 +130,7 @@ public final class PreTradeChecks {
                 && isUnhindered(request.accountId, instrument, side, request.price)
                 && (limits.isEmpty() || limits.certainlyAllow(order, valuePrice(instrument, side, request.price), open))
                 && (instrument.cleared() == null
-                        || funds.certainlyCovers(
+                        || holds.certainlyCover(
                                 instrument.cleared(), request.accountId, order, side, request.price, open));
     }
 

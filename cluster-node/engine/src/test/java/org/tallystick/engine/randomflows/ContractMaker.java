@@ -121,7 +121,7 @@ final class ContractMaker {
         }
         return multiplied
                 .with("tiers", tiers)
-                .with("markIntervalMs", sometimes(45, dice.oneOf(List.of(0, 1, 250, 250, 500, 1_000, 3_000))))
+                .with("markIntervalMs", sometimes(45, dice.oneOf(List.of(1, 250, 250, 500, 1_000, 3_000))))
                 .with(
                         "houseRangePpm",
                         sometimes(

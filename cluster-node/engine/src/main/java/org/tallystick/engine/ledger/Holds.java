@@ -1,0 +1,117 @@
+package org.tallystick.engine.ledger;
+
+import org.tallystick.engine.book.Orders;
+
+/** Keeps the holds in step with the orders of spot instruments. Every such order passes here, so the steps are few. */
+public final class Holds {
+    private final Ledger ledger;
+    private final Orders orders;
+
+    /** By handle; 0 where the order does not count. */
+    private long[] held = {};
+
+    // What the check has found for the order that it has just passed. The balance is null once that order is counted.
+    private Balance checked;
+    private long checkedHold;
+
+    public Holds(Ledger ledger, Orders orders) {
+        this.ledger = ledger;
+        this.orders = orders;
+    }
+
+    /** 0 also for {@link Orders#NONE}. */
+    long of(int order) {
+        return order >= 0 && order < held.length ? held[order] : 0;
+    }
+
+    /**
+     * Passes most plain orders and their moves; only the {@link FundsCheck} refuses. An order that passes is the next to be
+     * {@linkplain #recount counted}.
+     */
+    public boolean certainlyCover(
+            ClearedInstrument instrument, int accountId, int order, int side, long price, long quantity) {
+        return instrument.holders(1 - side).has(accountId)
+                && cover(instrument.holders(side).get(accountId), order, instrument.hold(side, price, quantity));
+    }
+
+    private boolean cover(Balance balance, int order, long hold) {
+        if (balance == null || hold < 0 || hold > balance.spare() + of(order)) {
+            return false;
+        }
+        checked = balance;
+        checkedHold = hold;
+        return true;
+    }
+
+    /** An order was accepted, has changed or has ended. */
+    public void recount(ClearedInstrument instrument, int order) {
+        if (checked == null) {
+            countAnew(instrument, order);
+        } else {
+            set(instrument, order, checked, checkedHold);
+            checked = null;
+        }
+    }
+
+    private void countAnew(ClearedInstrument instrument, int order) {
+        long hold = holdOf(instrument, order);
+        if (hold != of(order)) {
+            set(instrument, order, open(instrument, order), hold);
+        }
+    }
+
+    /** The same for an order that has ended. */
+    public void release(ClearedInstrument instrument, int order) {
+        set(instrument, order, instrument.holders(orders.sideIndex(order)).get(orders.accountId(order)), 0);
+    }
+
+    /** The same for an order that was filled, and has its hold in this balance. */
+    void onFill(ClearedInstrument instrument, int order, Balance balance) {
+        set(instrument, order, balance, holdOf(instrument, order));
+    }
+
+    /** Counts an order of a snapshot, without an event. */
+    public void restore(ClearedInstrument instrument, int order) {
+        long hold = holdOf(instrument, order);
+        if (hold != 0) {
+            Ledger.hold(open(instrument, order), note(order, hold));
+        }
+    }
+
+    /** An account gets both balances with its order, so that no trade lacks the room for one. */
+    private Balance open(ClearedInstrument instrument, int order) {
+        ledger.open(instrument.heldBy(1 - orders.sideIndex(order)), orders.accountId(order));
+        return ledger.open(instrument.heldBy(orders.sideIndex(order)), orders.accountId(order));
+    }
+
+    private void set(ClearedInstrument instrument, int order, Balance balance, long hold) {
+        long change = note(order, hold);
+        if (change != 0) {
+            ledger.hold(balance, change, instrument.id(), orders.orderId(order));
+        }
+    }
+
+    /** Answers by how much the hold changes. */
+    private long note(int order, long hold) {
+        if (order >= held.length) {
+            held = CountedOrders.grown(held, order);
+        }
+        long change = hold - held[order];
+        held[order] = hold;
+        return change;
+    }
+
+    private long holdOf(ClearedInstrument instrument, int order) {
+        long price = orders.price(order);
+        return orders.hasTerms(order) || price == Orders.NO_PRICE
+                ? holdOfSpecial(instrument, order)
+                : instrument.hold(orders.sideIndex(order), price, orders.leavesQty(order));
+    }
+
+    private long holdOfSpecial(ClearedInstrument instrument, int order) {
+        long limit = CountedOrders.limitOf(orders, order);
+        boolean holds = CountedOrders.counts(orders.terms().standing(order))
+                && (limit != Orders.NO_PRICE || !orders.isBuy(order));
+        return holds ? instrument.hold(orders.sideIndex(order), limit, orders.leavesQty(order)) : 0;
+    }
+}
