@@ -192,7 +192,7 @@ final class EventDumpTest {
         assertTrue(
                 lines.get(1)
                         .endsWith(",TRADES,Trade,1,10.00,40,1,11,10.00,60,40,1,house,1,main,2,22,10.00,0,40,2,fund,2,"
-                                + "desk,1,ABC,SELL,,,"),
+                                + "desk,1,ABC,SELL,,,,,"),
                 lines.get(1));
     }
 }

@@ -116,7 +116,7 @@ final class LogRowsCommandTest {
 
         List<String> lines = Files.readAllLines(file);
         assertEquals(2, lines.size());
-        assertTrue(lines.get(1).endsWith(",ABC,SELL,,,"), lines.get(1));
+        assertTrue(lines.get(1).endsWith(",ABC,SELL,,,,,"), lines.get(1));
         assertTrue(out.toString().startsWith(file + ": 1 events, "), out::toString);
     }
 
