@@ -12,6 +12,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.FundsCheck;
 import org.tallystick.engine.ledger.Holds;
 import org.tallystick.engine.request.LimitBreach;
@@ -74,11 +75,11 @@ public final class PreTradeChecks {
 
     /** Whether anything but the matching rules could refuse an order. */
     private boolean hasChecks(Instrument instrument) {
-        return checks.length > 0
+        return instrument.cleared() != null
+                || checks.length > 0
                 || blocks.count() > 0
                 || !limits.isEmpty()
-                || instrument.protection() != null
-                || instrument.cleared() != null;
+                || instrument.protection() != null;
     }
 
     /** A new order, which may be {@linkplain NewOrder#isOrdinary ordinary}; its instrument is null where that is unknown. */
@@ -107,19 +108,22 @@ public final class PreTradeChecks {
         return reason;
     }
 
-    /** Accepts most ordinary orders without describing them. Only {@link #judge} refuses. */
+    /** Accepts most ordinary orders without describing them. Only {@link #judge} and the check of money refuse. */
     private boolean isCertainlyAllowed(NewOrder request, Instrument instrument) {
         int side = request.side.ordinal();
         return isUnhindered(request.accountId, instrument, side, request.price)
-                && (limits.isEmpty() || limits.certainlyAllow(request, valuePrice(instrument, side, request.price)))
-                && (instrument.cleared() == null
-                        || holds.certainlyCover(
-                                instrument.cleared(),
-                                request.accountId,
-                                Orders.NONE,
-                                side,
-                                request.price,
-                                request.quantity));
+                && (limits.isEmpty() || limitsAllow(request, instrument, side))
+                && isCovered(request, instrument.cleared(), side);
+    }
+
+    private boolean limitsAllow(NewOrder request, Instrument instrument, int side) {
+        return limits.certainlyAllow(request, valuePrice(instrument, side, request.price));
+    }
+
+    private boolean isCovered(NewOrder request, ClearedInstrument instrument, int side) {
+        return instrument == null
+                || holds.certainlyCover(
+                        instrument, request.accountId, Orders.NONE, side, request.price, request.quantity);
     }
 
     /** The same for the move of an ordinary order. */
