@@ -37,6 +37,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
     private final NewOrder[] bySide = NewOrder.bySide();
     private final OrderChange change = new OrderChange();
     private final BenchFunding funding;
+    private final boolean hasAccounts;
 
     MarketBook(long tickSize, long lotSize) {
         this(1, tickSize, lotSize);
@@ -49,6 +50,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
     /** Lists equal instruments with the numbers from 1. */
     MarketBook(int instruments, long tickSize, long lotSize, BenchFunding funding) {
         this.funding = funding;
+        hasAccounts = funding.accounts() > 1;
         exchange.begin(
                 0,
                 ClockMode.FLOW,
@@ -67,6 +69,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
         }
         for (NewOrder newOrder : bySide) {
             newOrder.sessionId = SESSION;
+            newOrder.accountId = ACCOUNT;
         }
         change.sessionId = SESSION;
         change.accountId = ACCOUNT;
@@ -107,6 +110,12 @@ final class MarketBook implements BenchedBook, AccountOwners {
         }
     }
 
+    private void account(int accountId) {
+        change.accountId = accountId;
+        bySide[0].accountId = accountId;
+        bySide[1].accountId = accountId;
+    }
+
     /** Says which instrument the orders from now on are for. */
     void instrument(int instrument) {
         change.instrumentId = instrument;
@@ -117,7 +126,9 @@ final class MarketBook implements BenchedBook, AccountOwners {
         for (int i = from; i < to; i++) {
             long id = operations.id(i);
             change.origClOrdId = id;
-            change.accountId = funding.accountOf(id);
+            if (hasAccounts) {
+                account(funding.accountOf(id));
+            }
             byte kind = operations.kind(i);
             instrument(operations.instrument(i));
             exchange.advance(i);
@@ -146,7 +157,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
     private RejectReason place(NewOrder newOrder, long id, TimeInForce timeInForce, long price, long quantity) {
         newOrder.instrumentId = change.instrumentId;
         newOrder.clOrdId = id;
-        newOrder.accountId = change.accountId;
+
         newOrder.kind(OrdType.LIMIT, timeInForce);
         newOrder.price = price;
         newOrder.quantity = quantity;

@@ -239,6 +239,13 @@ abstract class ExecutionReports implements EventSink {
     @Override
     public void trade(
             long tradeId, long price, long quantity, int buy, int sell, AggressorSide aggressor, boolean isSelfTrade) {
+        reportTrade(buy, tradeId, price, quantity, aggressor, isSelfTrade);
+        reportTrade(sell, tradeId, price, quantity, aggressor, isSelfTrade);
+    }
+
+    /** The same for a trade with fees. */
+    final void tradeWithFees(
+            long tradeId, long price, long quantity, int buy, int sell, AggressorSide aggressor, boolean isSelfTrade) {
         fee = buyFee == 0 ? NO_LONG : buyFee;
         reportTrade(buy, tradeId, price, quantity, aggressor, isSelfTrade);
         fee = sellFee == 0 ? NO_LONG : sellFee;

@@ -292,7 +292,11 @@ abstract class OrderEventEncoder implements EventSink {
                     .putSellClOrdText(terms.textOf(sell), 0)
                     .selfTrade((short) (isSelfTrade ? 1 : 0));
         }
-        reports.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
+        if (hasFees) {
+            reports.tradeWithFees(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
+        } else {
+            reports.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
+        }
     }
 
     private int claimTradeWithFees() {

@@ -223,6 +223,7 @@ public final class ClearedInstrument {
                 && prices.lastRunNs + intervalMs * MILLISECOND_NS >= 0) {
             timedMarks.add(id, prices.lastRunNs + intervalMs * MILLISECOND_NS, id);
         }
+        clock.firstMarkNs = timedMarks.firstTimeNs();
     }
 
     /** A run begins at this mark. */

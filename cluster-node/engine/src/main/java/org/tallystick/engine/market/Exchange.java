@@ -141,7 +141,7 @@ public final class Exchange {
         if (timetable.isDue(nowNs)) {
             steps.takeDue();
         }
-        if (runs.isMarkDue(nowNs) && (isFlowRow || isTimerClock)) {
+        if (clock.firstMarkNs <= nowNs && (isFlowRow || isTimerClock)) {
             runs.takeTimedMarks(nowNs);
         }
     }
@@ -159,7 +159,7 @@ public final class Exchange {
         expiries.resume();
         expire(nowNs);
         steps.onTimer(hash);
-        if (isTimerClock && runs.isMarkDue(nowNs)) {
+        if (isTimerClock && clock.firstMarkNs <= nowNs) {
             runs.takeTimedMarks(nowNs);
         }
     }

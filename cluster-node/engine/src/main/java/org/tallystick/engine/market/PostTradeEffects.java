@@ -7,7 +7,6 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.index.RecentTrades;
-import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.TradeBookings;
 import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.TradeEffect;
@@ -74,16 +73,14 @@ public final class PostTradeEffects {
         for (TradeEffect effect : effects) {
             effect.onTrade(tradeId, price, quantity, buy, sell, aggressor);
         }
-        ClearedInstrument cleared = instrument.cleared();
-        if (cleared != null) {
-            bookings.prepare(cleared, price, quantity, buy, sell, aggressor);
-            recent.fees(bookings.fee(0), bookings.fee(1));
-        } else {
+        if (instrument.cleared() == null) {
             recent.fees(0, 0);
-        }
-        events.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
-        if (cleared != null) {
-            bookings.book(cleared, tradeId, buy, sell);
+            events.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
+        } else {
+            bookings.prepare(instrument.cleared(), price, quantity, buy, sell, aggressor);
+            recent.fees(bookings.fee(0), bookings.fee(1));
+            events.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
+            bookings.book(instrument.cleared(), tradeId, buy, sell);
         }
         if (instrument.special() != null) {
             links.traded(buy, quantity);

@@ -132,7 +132,11 @@ public final class PreTradeChecks {
         return request.isMove()
                 && orders.isOrdinary(order, instrument.id())
                 && isUnhindered(request.accountId, instrument, side, request.price)
-                && (limits.isEmpty() || limits.certainlyAllow(order, valuePrice(instrument, side, request.price), open))
+                && isAffordable(request, order, instrument, side, open);
+    }
+
+    private boolean isAffordable(OrderChange request, int order, Instrument instrument, int side, long open) {
+        return (limits.isEmpty() || limits.certainlyAllow(order, valuePrice(instrument, side, request.price), open))
                 && (instrument.cleared() == null
                         || holds.certainlyCover(
                                 instrument.cleared(), request.accountId, order, side, request.price, open));

@@ -114,10 +114,6 @@ public final class Runs {
         return Math.max(Math.min(bid, ask), Math.min(Math.max(bid, ask), last));
     }
 
-    boolean isMarkDue(long nowNs) {
-        return timedMarks.isDue(nowNs);
-    }
-
     void takeTimedMarks(long nowNs) {
         while (timedMarks.isDue(nowNs)) {
             due.set(timedMarks.first());

@@ -3,4 +3,7 @@ package org.tallystick.engine.request;
 /** Engine time of the present transaction, for the rules that read it. */
 public final class EngineClock {
     public long nowNs;
+
+    /** When the first timed mark is due. It stands here because every transaction compares it. */
+    public long firstMarkNs = Long.MAX_VALUE;
 }
