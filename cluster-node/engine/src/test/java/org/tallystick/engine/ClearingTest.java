@@ -19,6 +19,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.ledger.TrialBalance;
+import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.snapshot.SnapshotException;
 
@@ -210,6 +211,21 @@ class ClearingTest {
         assertEquals(
                 "the ledger does not balance: USD has 11101 in its balances and 0 in settlement, but 11100 came in",
                 assertThrows(IllegalStateException.class, scenario::apply).getMessage());
+    }
+
+    @Test
+    void shouldStopSoonWhereAnOrderHoldsTooLittle() {
+        log.asset(11, "BTC")
+                .cleared(3, "BTC-USD", ClearingTerms.spot(11, USD, 0, 0))
+                .deposit(USD, 1, 100);
+        log.order(1, 3, 9, Side.BUY, 10, 5, TimeInForce.GTC).timer();
+        Exchange exchange = scenario.apply().engine.venue().exchange();
+        exchange.forEachOrder(
+                exchange.instruments().get(3), order -> scenario.engine.orders().reprice(order, 10, 6));
+        log.timer();
+        assertTrue(assertThrows(IllegalStateException.class, scenario::apply)
+                .getMessage()
+                .endsWith("holds 50, but needs 60"));
     }
 
     @Test

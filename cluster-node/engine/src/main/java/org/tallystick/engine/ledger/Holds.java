@@ -78,6 +78,15 @@ public final class Holds {
         }
     }
 
+    /** Throws unless a handle holds what its order needs now. The instrument is null unless that is a live spot order. */
+    public void verify(ClearedInstrument instrument, int order) {
+        long needed = instrument == null ? 0 : holdOf(instrument, order);
+        if (of(order) != needed) {
+            throw new IllegalStateException("the ledger does not balance: order " + orders.orderId(order) + " holds "
+                    + of(order) + ", but needs " + needed);
+        }
+    }
+
     /** An account gets both balances with its order, so that no trade lacks the room for one. */
     private Balance open(ClearedInstrument instrument, int order) {
         ledger.open(instrument.heldBy(1 - orders.sideIndex(order)), orders.accountId(order));

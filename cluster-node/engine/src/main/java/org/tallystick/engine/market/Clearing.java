@@ -6,6 +6,7 @@ import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.ContractRules;
@@ -17,8 +18,8 @@ import org.tallystick.engine.request.Problem;
 
 /** The way to all that {@code docs/clearing.md} specifies. A method that refuses answers the problem, otherwise null. */
 public final class Clearing {
-    /** Balances that one timer event adds up. */
-    private static final int BALANCES_PER_STEP = 1_024;
+    /** Balances that one timer event adds up, and orders whose holds it works out anew. */
+    private static final int CHECKS_PER_STEP = 1_024;
 
     private final LiveOrders live;
     private final ListedInstruments instruments;
@@ -27,6 +28,9 @@ public final class Clearing {
     private final FeeRates feeRates;
     private final Runs runs;
     private final MarketEvents events;
+
+    /** The handle whose hold is checked next. It is no part of the state. */
+    private int nextOrder;
 
     Clearing(LiveOrders live, FeeRates feeRates, Runs runs, MarketEvents events) {
         this.live = live;
@@ -88,7 +92,15 @@ public final class Clearing {
     }
 
     void onTimer() {
-        ledger.trialBalance().step(BALANCES_PER_STEP);
+        ledger.trialBalance().step(CHECKS_PER_STEP);
+        Orders orders = live.orders();
+        int count = ledger.instruments().isEmpty() ? 0 : Math.min(CHECKS_PER_STEP, orders.handleCount());
+        for (int i = 0; i < count; i++) {
+            nextOrder = (nextOrder + 1) % orders.handleCount();
+            Instrument instrument = orders.isLive(nextOrder) ? instruments.of(nextOrder) : null;
+            live.holds()
+                    .verify(instrument == null || instrument.isDerivative() ? null : instrument.cleared(), nextOrder);
+        }
     }
 
     /** As a snapshot says, after the instruments: an asset. */
