@@ -17,6 +17,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.ledger.TrialBalance;
 import org.tallystick.engine.market.Exchange;
@@ -170,6 +171,18 @@ class ClearingTest {
         log.timeNs -= 1_000;
         log.deposit(USD, ANN, 1).timer();
         assertEquals(List.of("GIVEN", "TIMED", "TIMED"), values(scenario.fullEvents(), "MarkSet", "markKind"));
+    }
+
+    @Test
+    void shouldExpireWhileItsDayOrdersDo() {
+        for (int id = 2; id < 2 + 3 * log.maxWorkPerStep; id++) {
+            log.as(bob).order(BOB, PERP, id, Side.BUY, 1, 1, TimeInForce.DAY);
+        }
+        log.as(log.operator).phase(PERP, TradingPhase.CLOSED).command("HaltRequest", "instrumentId", PERP);
+        log.command("FinalPriceRequest", "instrumentId", PERP, "price", 1_000);
+        Exchange exchange = scenario.apply().engine.venue().exchange();
+        assertEquals(0, exchange.openOrders());
+        assertEquals(1, exchange.pendingWork());
     }
 
     @Test

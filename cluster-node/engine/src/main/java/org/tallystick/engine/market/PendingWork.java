@@ -57,9 +57,12 @@ final class PendingWork {
         begin();
     }
 
+    /** An instrument has one expiry at a time. Only a final price can close it during one, and that leaves no orders. */
     void expire(Instrument instrument) {
-        add(new DayOrderExpiry(live, cancellations, instrument));
-        begin();
+        if (!instrument.isExpiring()) {
+            add(new DayOrderExpiry(live, cancellations, instrument));
+            begin();
+        }
     }
 
     /** Adds the cancel of a session's orders, or lets the one that is pending reach further; {@link #begin} is to follow. */

@@ -76,6 +76,9 @@ record ReferencePhases(ReferenceMarket market) {
     }
 
     void expireDayOrders(ReferenceInstrument instrument) {
+        if (instrument.expiring) {
+            return;
+        }
         instrument.expiring = true;
         market.works.begin(ReferenceWork.expiry(instrument, instrument.placed()));
     }
