@@ -168,11 +168,14 @@ public final class StatementCommand extends AboutAccounts {
             });
             desk().read(feed, err());
         } catch (CommandFailure e) {
-            throw e.is(RejectReason.MISSING_ROLE)
-                    ? new CommandFailure(
-                            RejectReason.MISSING_ROLE,
-                            "A statement comes from the event stream, and this key lacks the role view. 'tally account balances' needs no role.")
-                    : e;
+            if (!e.is(RejectReason.MISSING_ROLE)) {
+                throw e;
+            }
+            CommandFailure failure = new CommandFailure(
+                    RejectReason.MISSING_ROLE,
+                    "A statement comes from the event stream, and this key lacks the role view. 'tally account balances' needs no role.");
+            failure.addSuppressed(e);
+            throw failure;
         }
     }
 

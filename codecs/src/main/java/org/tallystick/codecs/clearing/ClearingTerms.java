@@ -26,6 +26,8 @@ import org.tallystick.codecs.types.ClearingTermsEncoder;
  * @param houseRangePpm  how far from the mark the house trades
  * @param maxPositions   most accounts with a position, an unsettled amount or a counted order
  */
+// PMD does not see that Javadoc belongs to a compact constructor, and the compiler requires it there.
+@SuppressWarnings("PMD.DanglingJavadoc")
 public record ClearingTerms(
         ClearingKind kind,
         int quoteAssetId,

@@ -24,12 +24,12 @@ import org.tallystick.codecs.types.LedgerAccount;
  */
 public final class LedgerReplica implements LedgerView, EventHandler {
     private final LedgerState state = new LedgerState();
-    private final LedgerEvents events = new LedgerEvents(state);
+    private final LedgerEvents events;
     private LedgerListener[] listeners = {};
 
     /** An empty ledger. */
     public LedgerReplica() {
-        // Events fill it.
+        events = new LedgerEvents(state);
     }
 
     /**

@@ -130,11 +130,13 @@ final class LedgerState {
             for (IntHashSet.IntIterator ids = changedInstruments.iterator(); ids.hasNext(); ) {
                 listener.onInstrument(ids.nextValue());
             }
-            for (int i = 0; i < changedAccounts.size(); i++) {
-                listener.onAccount(changedAccounts.get(i).id);
+            for (ReplicaAccount account : changedAccounts) {
+                listener.onAccount(account.id);
             }
         }
-        changedAccounts.forEach(account -> account.isChanged = false);
+        for (ReplicaAccount account : changedAccounts) {
+            account.isChanged = false;
+        }
         changedAccounts.clear();
         changedAssets.clear();
         changedInstruments.clear();

@@ -74,12 +74,14 @@ final class EarlierFlows implements EventHandler {
                 operator = genesis.operator();
                 rulesVersion = genesis.rulesVersion();
             }
-            case RulesUpgradedDecoder.TEMPLATE_ID ->
+            case RulesUpgradedDecoder.TEMPLATE_ID -> {
                 rulesVersion = new RulesUpgradedDecoder()
                         .wrapAndApplyHeader(buffer, offset, header)
                         .rulesVersion();
-            case TradeDecoder.TEMPLATE_ID ->
+            }
+            case TradeDecoder.TEMPLATE_ID -> {
                 lastTrade = trade.wrapAndApplyHeader(buffer, offset, header).tradeId();
+            }
             case ParticipantDefinedDecoder.TEMPLATE_ID -> {
                 participant.wrapAndApplyHeader(buffer, offset, header);
                 lastParticipant = Math.max(lastParticipant, participant.participantId());
