@@ -24,7 +24,7 @@ final class MoneyBugs {
                 .fromSeed(2)
                 .in(
                         "market/Cancellations.java",
-                        "live.recount(live.instruments().of(order), order); links.ended(order); live.retire(order);",
+                        "live.uncount(live.instruments().of(order), order); links.ended(order); live.retire(order);",
                         "links.ended(order); live.retire(order);");
         bug(bugs, "a peg holds at its price, not at its limit")
                 .in(
