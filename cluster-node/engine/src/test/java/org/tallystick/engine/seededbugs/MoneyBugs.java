@@ -64,7 +64,7 @@ final class MoneyBugs {
                 .in(
                         "ledger/TradeBookings.java",
                         "return -Math.min( paidBefore,",
-                        "return -Math.min(instrument.quote().fees().cash + paidBefore,");
+                        "return -Math.min(2 * paidBefore + 1,");
         bug(bugs, "a fee takes the cash that a loss needs")
                 .fromSeed(14)
                 .in("ledger/TradeBookings.java", ".subtract(balance.needs().unsettledLosses);", ";");
