@@ -84,6 +84,7 @@
         <field name="nextReportSeq" id="5003" type="Sequence"/>
         <field name="oldestReportSeq" id="5004" type="Sequence"/>
         <field name="sessionId" id="5005" type="Id"/>
+        <field name="maxBundleCount" id="5600" type="uint8" presence="optional" sinceVersion="2" description="Most messages of a Bundle; absent where the exchange takes none"/>
     </sbe:message>
     <sbe:message name="EstablishmentReject" id="6" description="Exchange: no (FIXP EstablishmentReject)">
         <field name="attachId" id="5001" type="Sequence"/>
@@ -396,6 +397,10 @@
     </sbe:message>
     <sbe:message name="ConnectionCut" id="51" sinceVersion="1" description="Exchange, not sequenced: this connection counts no more. Connect again, unless the reason forbids it">
         <field name="reason" id="5006" type="RejectReason"/>
+    </sbe:message>
+
+    <sbe:message name="Bundle" id="52" sinceVersion="2" description="Both directions, not sequenced: messages that travel together. They follow this block, packed as docs/protocol.md says">
+        <field name="count" id="5601" type="uint8" description="Messages that follow, 1 to 64"/>
     </sbe:message>
 
     <!-- Protection and limits: sequenced, answered by AdminReport. -->

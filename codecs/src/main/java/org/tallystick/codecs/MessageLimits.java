@@ -10,6 +10,9 @@ public final class MessageLimits {
     /** Greatest length in bytes of a message that a client sends, its SBE header included. */
     public static final int MAX_CLIENT_MESSAGE_LENGTH = 1024;
 
+    /** Most messages of a bundle. Packed, a bundle is no longer than any other message of a client. */
+    public static final int MAX_BUNDLE_COUNT = 64;
+
     /** Greatest number of entries in a repeating group. Of long entries, such as quotes, a message holds fewer. */
     public static final int MAX_GROUP_ENTRIES = 100;
 

@@ -28,7 +28,9 @@ public record Rules(int version) {
         /** The bounds that participants have in common keep a reserve. */
         SHARES(3),
         /** Limits, blocks, bands, schedules and mass quotes; the recent trades are kept for a bust. */
-        CONTROLS(3);
+        CONTROLS(3),
+        /** A message of the log may be a bundle of several. */
+        BUNDLES(3);
 
         private final int since;
 
