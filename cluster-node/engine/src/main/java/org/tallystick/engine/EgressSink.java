@@ -22,4 +22,10 @@ public interface EgressSink {
 
     /** The genesis was applied or restored, or its rules were upgraded. */
     default void onRules(Genesis genesis) {}
+
+    /** The commands of a bundle follow. Its sender can read bundles, too. */
+    default void onBundle(long connectionId) {}
+
+    /** One command of a bundle was applied. Its reports may wait for those of the rest, unless a ring would evict them. */
+    default void onBundledCommand() {}
 }

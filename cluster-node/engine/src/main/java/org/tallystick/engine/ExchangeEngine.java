@@ -6,7 +6,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.entry.BlockHashDecoder;
+import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
@@ -56,6 +58,7 @@ public final class ExchangeEngine {
     private final RulesUpgradeDecoder upgrade = new RulesUpgradeDecoder();
     private final GenesisDecoder genesisMessage = new GenesisDecoder();
     private final BlockHashDecoder blockHash = new BlockHashDecoder();
+    private final BundleReader bundle = new BundleReader();
     private final SessionReplies replies;
     private final FrameEncoder events;
     private final Blocks blocks;
@@ -122,8 +125,34 @@ public final class ExchangeEngine {
         events.end();
     }
 
-    /** One message of a client; nothing outside its range of the buffer is read. */
+    /**
+     * One message of a client; nothing outside its range of the buffer is read. Each message of a bundle is a transaction of
+     * its own, at the position that {@link BundleReader#logPosition} gives it.
+     */
     public void onCommand(
+            long connectionId, long logTimeNs, long logPosition, DirectBuffer buffer, int offset, int length) {
+        if (BundleReader.isBundle(buffer, offset, length) && takesBundles() && bundle.read(buffer, offset, length)) {
+            applyBundle(connectionId, logTimeNs, logPosition);
+        } else {
+            apply(connectionId, logTimeNs, logPosition, buffer, offset, length);
+        }
+    }
+
+    /** Whether the rules in force know bundles. Otherwise a bundle is one message of an unknown template. */
+    public boolean takesBundles() {
+        return hasGenesis() && venue.genesis().rules().has(Rules.Feature.BUNDLES);
+    }
+
+    private void applyBundle(long connectionId, long logTimeNs, long bundlePosition) {
+        egress.onBundle(connectionId);
+        for (int i = 0; i < bundle.count(); i++) {
+            long position = bundle.logPosition(i, bundlePosition);
+            apply(connectionId, logTimeNs, position, bundle.buffer(), bundle.offset(i), bundle.length(i));
+            egress.onBundledCommand();
+        }
+    }
+
+    private void apply(
             long connectionId, long logTimeNs, long logPosition, DirectBuffer buffer, int offset, int length) {
         begin(CauseKind.CONNECTION, logTimeNs, logPosition);
         counts.commands++;
@@ -131,7 +160,8 @@ public final class ExchangeEngine {
         if (reason != RejectReason.NONE && isOfNewerRules(reason, buffer, offset, length)) {
             applyNewer(connectionId, reason, buffer, offset);
         } else if (reason != RejectReason.NONE) {
-            refuse(connectionId, reason);
+            boolean isBadBundle = validator.templateId() == BundleDecoder.TEMPLATE_ID && takesBundles();
+            refuse(connectionId, isBadBundle ? RejectReason.BAD_GROUP : reason);
         } else if (validator.isSequenced()) {
             applySequenced(connectionId, buffer, offset);
         } else {
@@ -325,6 +355,7 @@ public final class ExchangeEngine {
         }
         venue = venue.upgrade(version);
         egress.onRules(venue.genesis());
+        replies.takeBundles(takesBundles());
         validator = CommandValidator.ofRules(version);
         events.rulesUpgraded(version);
         replies.rulesUpgraded(connectionId, version);
@@ -379,6 +410,7 @@ public final class ExchangeEngine {
         validator = CommandValidator.ofRules(genesis.rules().version());
         venue = TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs);
         egress.onRules(genesis);
+        replies.takeBundles(takesBundles());
         keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
         sessionCommands = new SessionCommands(venue.sessions());
         dispatcher = new CommandDispatcher(

@@ -91,6 +91,11 @@ public final class Session {
         return reports.reach();
     }
 
+    /** Bytes that its ring holds now. */
+    public int ringCapacity() {
+        return reports.capacity();
+    }
+
     public long attachId() {
         return attachId;
     }

@@ -1,6 +1,8 @@
 package org.tallystick.engine.session;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.AlreadyAppliedEncoder;
 import org.tallystick.codecs.entry.ConnectionCutEncoder;
 import org.tallystick.codecs.entry.EstablishmentAckEncoder;
@@ -40,8 +42,15 @@ public final class SessionReplies {
     private final MessageRejectEncoder messageReject = new MessageRejectEncoder();
     private final GenesisAckEncoder genesisAck = new GenesisAckEncoder();
 
+    private boolean takesBundles;
+
     public SessionReplies(EgressSink egress) {
         this.egress = egress;
+    }
+
+    /** Says whether an {@code EstablishmentAck} offers bundles. */
+    public void takeBundles(boolean areTaken) {
+        takesBundles = areTaken;
     }
 
     private void reply(long connectionId, int blockLength) {
@@ -95,8 +104,13 @@ public final class SessionReplies {
                 .nextClientSeq(session.nextClientSeq())
                 .nextReportSeq(session.nextReportSeq())
                 .oldestReportSeq(session.oldestReportSeq())
-                .sessionId(session.id());
-        reply(session.connectionId(), EstablishmentAckEncoder.BLOCK_LENGTH);
+                .sessionId(session.id())
+                .maxBundleCount((short) MessageLimits.MAX_BUNDLE_COUNT);
+        int length = takesBundles
+                ? EstablishmentAckEncoder.BLOCK_LENGTH
+                : EstablishmentAckEncoder.maxBundleCountEncodingOffset();
+        header.blockLength(length).version(takesBundles ? TaggedTerms.VERSION : 0);
+        reply(session.connectionId(), length);
     }
 
     void establishmentReject(long connectionId, long attachId, int sessionId, RejectReason reason) {

@@ -6,7 +6,10 @@ import io.aeron.logbuffer.BufferClaim;
 import java.util.ArrayDeque;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
@@ -16,10 +19,14 @@ import org.tallystick.node.access.Gate;
 /**
  * Sends what the engine says to connections. What is lost here is asked for again and read from the session's ring. A
  * session that cannot take more is passed over and tried again later, so it holds up nobody.
+ *
+ * <p>A connection that has sent a bundle gets the reports that are ready together in bundles. No report waits for another.
  */
 final class Egress implements EgressSink {
-    /** Reports sent in the callback of a message, at most: it must stay short. */
+    /** Reports sent for a command, at most: the callback of a message must stay short. */
     private static final int MESSAGE_BUDGET = 256;
+    /** Room in a ring that a report takes, rather too much. */
+    private static final int REPORT_BYTES = 512;
 
     /** Reports sent in the callback of the timer, at most. */
     private static final int TIMER_BUDGET = 16 * 1024;
@@ -39,6 +46,16 @@ final class Egress implements EgressSink {
     private final ArrayDeque<Cursor> blocked = new ArrayDeque<>();
     private final BufferClaim claim = new BufferClaim();
     private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
+    private final LongHashSet readersOfBundles = new LongHashSet();
+    private final BundleWriter bundle = new BundleWriter();
+    /** Whose each report of the bundle is, to take it back if the connection does not take the bundle. */
+    private final Cursor[] bundled = new Cursor[MessageLimits.MAX_BUNDLE_COUNT];
+
+    private ClientSession bundleConnection;
+    /** Commands of the present bundle whose reports have not been sent. */
+    private int undrainedCommands;
+
+    private boolean isRingFilling;
     private ExchangeEngine engine;
     private long skipped;
     private boolean isLeading;
@@ -75,7 +92,28 @@ final class Egress implements EgressSink {
     }
 
     @Override
+    public void onBundle(long connectionId) {
+        readersOfBundles.add(connectionId);
+    }
+
+    void onClosed(long connectionId) {
+        readersOfBundles.remove(connectionId);
+    }
+
+    @Override
+    public void onBundledCommand() {
+        undrainedCommands++;
+        if (isRingFilling) {
+            drain();
+        }
+    }
+
+    @Override
     public void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {
+        if (undrainedCommands > 0) {
+            // The reply must not overtake the reports of earlier commands.
+            drain();
+        }
         ClientSession connection = cluster.getClientSession(connectionId);
         if (connection != null) {
             send(connection, buffer, offset, length);
@@ -85,7 +123,11 @@ final class Egress implements EgressSink {
     @Override
     public void onReportsReady(int sessionId) {
         Cursor cursor = isLeading ? cursors.get(sessionId) : null;
-        if (cursor != null && !cursor.isQueued) {
+        if (cursor == null) {
+            return;
+        }
+        isRingFilling |= --cursor.reportsThatMayWait == 0;
+        if (!cursor.isQueued) {
             cursor.isQueued = true;
             ready.addLast(cursor);
         }
@@ -119,7 +161,10 @@ final class Egress implements EgressSink {
      */
     int drain() {
         tryBlocked(Math.min(BLOCKED_TRIED, blocked.size()));
-        return ready.isEmpty() ? 0 : drain(MESSAGE_BUDGET);
+        int budget = MESSAGE_BUDGET * Math.max(1, undrainedCommands);
+        undrainedCommands = 0;
+        isRingFilling = false;
+        return ready.isEmpty() ? 0 : drain(budget);
     }
 
     /** Sends what is ready and what was blocked; at the end of every firing of the timer. */
@@ -152,6 +197,7 @@ final class Egress implements EgressSink {
         while (left > 0 && (cursor = ready.pollFirst()) != null) {
             left = drain(cursor, left);
         }
+        flush();
         return budget - left;
     }
 
@@ -162,6 +208,13 @@ final class Egress implements EgressSink {
             cursor.isQueued = false;
             return budget;
         }
+        if (!connection.equals(bundleConnection)) {
+            flush();
+            bundleConnection = connection;
+        }
+        boolean readsBundles = readersOfBundles.contains(cursor.connectionId);
+        int ringCapacity = engine.venue().sessions().get(cursor.sessionId).ringCapacity();
+        cursor.reportsThatMayWait = Math.max(1, ringCapacity / REPORT_BYTES);
         int left = budget;
         // What the ring has evicted is gone: the numbers jump, and the client asks.
         cursor.nextReportSeq = Math.max(cursor.nextReportSeq, engine.oldestReportSeq(cursor.sessionId));
@@ -170,12 +223,9 @@ final class Egress implements EgressSink {
                 ready.addLast(cursor);
                 return 0;
             }
-            if (!send(connection, report, 0, report.capacity())) {
-                blocked.addLast(cursor);
-                if (!cursor.isBlocked) {
-                    cursor.isBlocked = true;
-                    skipped++;
-                }
+            // Packing for a connection that is still full would be in vain.
+            if (!(readsBundles && !cursor.isBlocked ? pack(cursor) : sendAlone())) {
+                block(cursor);
                 return left;
             }
             cursor.isBlocked = false;
@@ -184,6 +234,50 @@ final class Egress implements EgressSink {
         }
         cursor.isQueued = false;
         return left;
+    }
+
+    private void block(Cursor cursor) {
+        blocked.addLast(cursor);
+        cursor.isQueued = true;
+        if (!cursor.isBlocked) {
+            cursor.isBlocked = true;
+            skipped++;
+        }
+    }
+
+    /** False where the connection takes no more. */
+    private boolean pack(Cursor cursor) {
+        if (!bundle.add(report, 0, report.capacity())) {
+            if (!flush()) {
+                return false;
+            }
+            if (!bundle.add(report, 0, report.capacity())) {
+                return sendAlone();
+            }
+        }
+        bundled[bundle.count() - 1] = cursor;
+        return true;
+    }
+
+    private boolean sendAlone() {
+        return flush() && send(bundleConnection, report, 0, report.capacity());
+    }
+
+    /** Sends the bundle. Where that fails, its sessions are blocked, and go on with its reports later. */
+    private boolean flush() {
+        if (bundle.count() == 0) {
+            return true;
+        }
+        DirectBuffer message = bundle.message();
+        boolean isSent = send(bundleConnection, message, 0, message.capacity());
+        for (int i = 0; !isSent && i < bundle.count(); i++) {
+            bundled[i].nextReportSeq--;
+            if (!bundled[i].isQueued) {
+                block(bundled[i]);
+            }
+        }
+        bundle.clear();
+        return isSent;
     }
 
     /** On a node that does not lead, and while the log is replayed, Aeron pretends: then everything counts as sent. */
@@ -218,6 +312,9 @@ final class Egress implements EgressSink {
         private final int sessionId;
         private long connectionId;
         private long nextReportSeq;
+        /** Until its ring is so full that the reports of a bundle leave before its end. */
+        private int reportsThatMayWait;
+
         private boolean isQueued;
         private boolean isBlocked;
         private boolean isDetached;

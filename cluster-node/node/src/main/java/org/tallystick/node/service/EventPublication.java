@@ -119,10 +119,14 @@ final class EventPublication implements FrameSink, AutoCloseable {
         if (frameHeader.wrapAndApplyHeader(frame, offset, messageHeader).flags().lastOfTransaction()) {
             frames = 0;
         } else if (++frames % FRAMES_A_TURN == 0) {
-            // Reports progress first: this is no wait that could time out.
-            idle.idle(1);
-            idle.idle();
+            giveWay();
         }
+    }
+
+    void giveWay() {
+        // Reports progress first: this is no wait that could time out.
+        idle.idle(1);
+        idle.idle();
     }
 
     long position() {

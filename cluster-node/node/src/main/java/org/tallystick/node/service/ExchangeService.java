@@ -32,6 +32,8 @@ import org.tallystick.node.storage.EventStreamPoint;
  */
 public final class ExchangeService implements ClusteredService {
     private static final String PART = "the exchange service";
+    /** Aeron bounds the entries of a round, and not the commands in them. */
+    private static final int COMMANDS_A_TURN = 1000;
 
     private final AeronArchive.Context archiveContext;
     private final NodeStorage storage;
@@ -53,6 +55,8 @@ public final class ExchangeService implements ClusteredService {
     private ServiceWatch watch;
     private ServiceTimer timer;
     private boolean isInFrame;
+    /** Commands of bundles since the other parts of the node last had a turn, beyond one for each entry. */
+    private int commandsOfRound;
 
     /** Written by one thread. */
     private volatile long firings;
@@ -130,6 +134,7 @@ public final class ExchangeService implements ClusteredService {
         guarded(() -> {
             engine.onConnectionClose(session.id(), timestamp, cluster.logPosition());
             gate.throttle().onClosed(session.id());
+            egress.onClosed(session.id());
             egress.drain();
             watch.onConnection();
         });
@@ -142,11 +147,17 @@ public final class ExchangeService implements ClusteredService {
         failStop.check();
         try {
             long began = watch.beginMessage();
+            long commandsBefore = engine.counts().commands();
             message.wrap(buffer, offset, length);
             engine.onCommand(session.id(), timestamp, cluster.logPosition(), message, 0, length);
             egress.drain();
             gate.throttle().onApplied(cluster.logPosition());
-            watch.endMessage(began);
+            int commands = (int) (engine.counts().commands() - commandsBefore);
+            watch.endMessage(began, commands);
+            commandsOfRound += commands - 1;
+            if (commandsOfRound >= COMMANDS_A_TURN) {
+                giveWay();
+            }
         } catch (Throwable e) {
             throw failStop.fail(PART, e);
         }
@@ -255,6 +266,7 @@ public final class ExchangeService implements ClusteredService {
 
     /** Sends requests for the timer and reports that are due; Aeron's own place for such work allows no sending. */
     public int betweenCallbacks() {
+        commandsOfRound = 0;
         try {
             return egress == null ? 0 : timer.sendOwed() + egress.drain();
         } catch (Throwable e) {
@@ -267,7 +279,7 @@ public final class ExchangeService implements ClusteredService {
         return firings;
     }
 
-    /** Whether it is in the middle of a transaction, writing a frame of events. For the parts that it drives meanwhile. */
+    /** Whether it is in the middle of a message, and drives the other parts from there. For those parts. */
     public boolean isInFrame() {
         return isInFrame;
     }
@@ -315,6 +327,13 @@ public final class ExchangeService implements ClusteredService {
     private void onFrame(DirectBuffer buffer, int offset, int length) {
         isInFrame = true;
         events.onFrame(buffer, offset, length);
+        isInFrame = false;
+    }
+
+    private void giveWay() {
+        commandsOfRound = 0;
+        isInFrame = true;
+        events.giveWay();
         isInFrame = false;
     }
 

@@ -38,9 +38,11 @@ final class ServiceWatch {
         return applyTimes.isNextTimed() ? System.nanoTime() : NOT_TIMED;
     }
 
-    void endMessage(long began) {
+    /** The commands of a bundle share its time. */
+    void endMessage(long began, int commands) {
+        otherInputs += commands - 1;
         if (began != NOT_TIMED) {
-            applyTimes.record(System.nanoTime() - began);
+            applyTimes.record((System.nanoTime() - began) / commands);
         }
     }
 

@@ -85,6 +85,12 @@ final class Allowance {
         }
     }
 
+    /** The messages that were charged at {@link BundlingLog#NOT_YET} have entered the log, and end at this position. */
+    void onAppended(long position) {
+        olderEnd = Math.min(olderEnd, position);
+        newerEnd = Math.min(newerEnd, position);
+    }
+
     /** The log may have been cut below the positions that were noted. */
     void forgetBacklog() {
         olderCost = 0;

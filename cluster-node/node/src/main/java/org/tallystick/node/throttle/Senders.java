@@ -44,6 +44,10 @@ final class Senders {
         final Int2ObjectHashMap<HeldMessages> represented = new Int2ObjectHashMap<>();
         boolean isClosing;
         long closingSinceNs;
+        /** Whether its client has sent a bundle. Only then are its messages packed into one entry of the log. */
+        boolean sendsBundles;
+        /** Messages that were taken of a bundle whose rest got back pressure. Aeron offers that bundle again. */
+        int takenOfBundle;
 
         private Connection(HeldMessages own) {
             this.own = own;
@@ -189,6 +193,7 @@ final class Senders {
     void onNewTerm() {
         allowances.values().forEach(Allowance::forgetBacklog);
         for (long id : List.copyOf(connections.keySet())) {
+            connections.get(id).takenOfBundle = 0;
             if (connections.get(id).own.allowance.participantId == STRANGERS
                     && connections.get(id).represented.isEmpty()) {
                 onClosed(id);

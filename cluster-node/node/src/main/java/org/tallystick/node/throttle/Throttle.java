@@ -1,8 +1,12 @@
 package org.tallystick.node.throttle;
 
+import io.aeron.cluster.client.AeronCluster;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.node.throttle.Senders.Attachment;
 import org.tallystick.node.throttle.Senders.Connection;
 
@@ -13,6 +17,9 @@ import org.tallystick.node.throttle.Senders.Connection;
  * <p>A message that may not pass yet waits in a queue of its participant and connection. Leaving it in the transport would
  * hold up a gateway's other participants, and would hide the cancels behind it. A session's messages cannot overtake each
  * other, so a cancel speeds up those ahead of it. Only a full queue causes back pressure.
+ *
+ * <p>Each message of a bundle is judged as if it had come alone, so a bundle gains its sender nothing here. Those that pass
+ * together are packed again, and are one entry of the log.
  *
  * <p>It runs on the consensus module's thread, and has no clock but the time that {@link #onRound} is given.
  */
@@ -37,12 +44,17 @@ public final class Throttle {
     private static final long WARN_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long WARN_EVERY_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int MESSAGES_OF_A_TURN = 256;
+    private static final int HEADER = AeronCluster.SESSION_HEADER_LENGTH;
 
     private final ThrottleLink link;
-    private final Log log;
+    private final BundlingLog log;
     private final Consumer<String> warnings;
     private final HeldQueues queues = new HeldQueues();
     private final ClientMessage arrived = new ClientMessage();
+    private final BundleReader bundle = new BundleReader();
+    /** One message of a bundle, behind a copy of the bundle's session header. */
+    private final UnsafeBuffer unpacked = new UnsafeBuffer(new byte[HEADER + MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
+
     private final Senders senders;
     private long nowNs;
     private long quietUntilNs;
@@ -56,7 +68,7 @@ public final class Throttle {
 
     public Throttle(MessageRates rates, ThrottleLink link, Log log, Consumer<String> warnings) {
         this.link = link;
-        this.log = log;
+        this.log = new BundlingLog(log);
         this.warnings = warnings;
         this.senders = new Senders(rates, queues, () -> nowNs);
     }
@@ -73,24 +85,46 @@ public final class Throttle {
     /** The node has begun or ceased to lead. What waits is dropped: sessions send it again to the new leader. */
     public void onNewTerm() {
         queues.clearAll();
+        log.clear();
         senders.onNewTerm();
     }
 
     /** Appends, holds or sheds a message that begins with Aeron's session header. False asks for back pressure. */
     public boolean offer(long connectionId, DirectBuffer buffer, int length) {
-        ClientMessage message = arrived.wrap(buffer, 0, length);
         Connection connection = senders.connection(connectionId);
-        Attachment attachment = senders.attachment(connectionId, message.sessionId());
+        boolean isTaken = bundle.read(buffer, HEADER, length - HEADER)
+                ? offerBundle(connection, buffer)
+                : offer(connection, arrived.wrap(buffer, 0, length));
+        log.flush();
+        return isTaken;
+    }
+
+    private boolean offerBundle(Connection connection, DirectBuffer sessionHeader) {
+        connection.sendsBundles = true;
+        unpacked.putBytes(0, sessionHeader, 0, HEADER);
+        for (int i = connection.takenOfBundle; i < bundle.count(); i++) {
+            unpacked.putBytes(HEADER, bundle.buffer(), bundle.offset(i), bundle.length(i));
+            if (!offer(connection, arrived.wrap(unpacked, 0, HEADER + bundle.length(i)))) {
+                connection.takenOfBundle = i;
+                return false;
+            }
+        }
+        connection.takenOfBundle = 0;
+        return true;
+    }
+
+    private boolean offer(Connection connection, ClientMessage message) {
+        Attachment attachment = senders.attachment(connection.own.connectionId, message.sessionId());
         HeldMessages queue = attachment == null || attachment.allowance.equals(connection.own.allowance)
                 ? connection.own
                 : connection.represented.getOrDefault(attachment.allowance.participantId, connection.own);
         if (queue.count() == 0) {
             if (isFree(message, attachment)) {
-                return log.append(connectionId, buffer, 0, length) >= 0;
+                return log.append(queue, message, connection.sendsBundles) >= 0;
             }
             MessageKind payer = mayAppend(queue.allowance) ? payer(queue, message.kind()) : null;
             if (payer != null) {
-                return append(queue, message, attachment, payer);
+                return append(queue, message, attachment, payer, connection.sendsBundles);
             }
         }
         if (!message.isTooLong() && queues.add(queue, message, nowNs)) {
@@ -110,11 +144,11 @@ public final class Throttle {
             connection.isClosing = true;
             connection.closingSinceNs = nowNs;
         }
-        return !connection.holdsMessages() || nowNs - connection.closingSinceNs >= CLOSING_NS;
+        return log.flush() && !connection.holdsMessages() || nowNs - connection.closingSinceNs >= CLOSING_NS;
     }
 
     public boolean holdsMessages() {
-        return queues.messages() > 0;
+        return queues.messages() > 0 || !log.isEmpty();
     }
 
     /** Gives each participant with waiting messages a turn. Only while the log takes messages of clients. */
@@ -128,6 +162,7 @@ public final class Throttle {
                 }
             }
         }
+        log.flush();
     }
 
     /** False if the log takes no more. */
@@ -144,9 +179,10 @@ public final class Throttle {
                 index++;
                 continue;
             }
+            boolean mayBundle = senders.connection(queue.connectionId).sendsBundles;
             boolean isTaken = isFree
-                    ? log.append(queue.connectionId, message.buffer(), message.offset(), message.length()) >= 0
-                    : append(queue, message, attachment, payer);
+                    ? log.append(queue, message, mayBundle) >= 0
+                    : append(queue, message, attachment, payer, mayBundle);
             if (!isTaken) {
                 return false;
             }
@@ -185,8 +221,9 @@ public final class Throttle {
         return isStopping && allowance.hasBudget(MessageKind.STOP, nowNs) ? MessageKind.STOP : null;
     }
 
-    private boolean append(HeldMessages queue, ClientMessage message, Attachment attachment, MessageKind payer) {
-        long position = log.append(queue.connectionId, message.buffer(), message.offset(), message.length());
+    private boolean append(
+            HeldMessages queue, ClientMessage message, Attachment attachment, MessageKind payer, boolean mayBundle) {
+        long position = log.append(queue, message, mayBundle);
         if (position < 0) {
             return false;
         }
