@@ -12,8 +12,10 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.AeronClusterLink;
+import org.tallystick.client.transport.BundlingSender;
 import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.keys.Handshake;
@@ -37,7 +39,9 @@ public final class ExchangeConnection implements AutoCloseable {
     private final PendingGenesis pendingGenesis = new PendingGenesis();
     private final UnsafeBuffer out = new UnsafeBuffer(new byte[512]);
     private final Outbound outbound = new Sending();
+    private final Link events;
     private final ClusterLink link;
+    private final BundlingSender sender;
     private long nowNs;
     private long lastAttachId;
     private boolean hasBeenConnected;
@@ -54,7 +58,9 @@ public final class ExchangeConnection implements AutoCloseable {
         this.listener = listener;
         this.clock = clock;
         nowNs = clock.nanoTime();
-        link = factory.create(new Link());
+        events = new Link();
+        link = factory.create(events);
+        sender = new BundlingSender(link);
     }
 
     /**
@@ -157,6 +163,7 @@ public final class ExchangeConnection implements AutoCloseable {
      * @return a positive number, or a negative result of {@link ExchangeSession}; then nothing was sent
      */
     public long sendGenesis(GenesisParameters genesis) {
+        endBundle();
         return pendingGenesis.send(genesis, link, out);
     }
 
@@ -172,7 +179,22 @@ public final class ExchangeConnection implements AutoCloseable {
         new RulesUpgradeEncoder()
                 .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder())
                 .rulesVersion(rulesVersion);
-        return link.offer(out, 0, MessageHeaderEncoder.ENCODED_LENGTH + RulesUpgradeEncoder.BLOCK_LENGTH);
+        return sender.offer(out, 0, MessageHeaderEncoder.ENCODED_LENGTH + RulesUpgradeEncoder.BLOCK_LENGTH);
+    }
+
+    /**
+     * Lets the commands of all its sessions travel together, from now until {@link #endBundle} or the next {@link #poll}.
+     * Call it before commands that are ready at the same time: a bundle costs the exchange far less than its commands alone.
+     * Each command keeps its number, its transaction and its answer. A full bundle leaves at once, and a command that stays
+     * alone is sent as it is. It has no effect where the exchange takes no bundles, or where a bundle has begun already.
+     */
+    public void beginBundle() {
+        sender.begin();
+    }
+
+    /** Sends the commands that were collected since {@link #beginBundle}. Under back pressure, a later poll sends them. */
+    public void endBundle() {
+        sender.end();
     }
 
     /**
@@ -184,13 +206,23 @@ public final class ExchangeConnection implements AutoCloseable {
         if (hasEnded) {
             return 0;
         }
+        sender.end();
         nowNs = clock.nanoTime();
+        if (events.undelivered > 0) {
+            events.deliverBundle();
+        }
         int work = link.poll(nowNs);
         if (!link.isConnected()) {
             return work;
         }
         pendingGenesis.resend(link, out);
-        return work + sessions.poll(nowNs);
+        // What sessions resend is ready together.
+        sender.begin();
+        try {
+            return work + sessions.poll(nowNs);
+        } finally {
+            sender.end();
+        }
     }
 
     /** {@return whether the connection lives; false once it has ended, and does not come back} */
@@ -235,13 +267,24 @@ public final class ExchangeConnection implements AutoCloseable {
     @Override
     public void close() {
         hasEnded = true;
+        sender.end();
         link.close();
     }
 
     private final class Sending implements Outbound {
         @Override
         public long offer(DirectBuffer buffer, int offset, int length) {
-            return link.offer(buffer, offset, length);
+            return sender.offer(buffer, offset, length);
+        }
+
+        @Override
+        public long offerCommand(DirectBuffer buffer, int offset, int length) {
+            return sender.offerCommand(buffer, offset, length);
+        }
+
+        @Override
+        public void onBundlesTaken(boolean areTaken) {
+            sender.areTaken(areTaken);
         }
 
         @Override
@@ -288,6 +331,9 @@ public final class ExchangeConnection implements AutoCloseable {
     private final class Link implements ClusterLink.Listener {
         private final AnswerRouter router =
                 new AnswerRouter(sessions, pendingGenesis, listener, reason -> link.onCut(reason));
+        private final BundleReader bundle = new BundleReader();
+        /** Messages of the bundle that no listener has got yet, because one threw. */
+        private int undelivered;
 
         @Override
         public void onConnected(long connectionId) {
@@ -302,12 +348,15 @@ public final class ExchangeConnection implements AutoCloseable {
 
         @Override
         public void onLost(String detail) {
+            sender.discard();
+            sender.areTaken(false);
             sessions.forEach(dialog -> dialog.onConnectionLost(false));
             listener.onDisconnected(detail);
         }
 
         @Override
         public void onEnded(String detail) {
+            sender.discard();
             hasEnded = true;
             sessions.forEach(dialog -> dialog.onConnectionLost(true));
             listener.onEnded(detail);
@@ -315,6 +364,7 @@ public final class ExchangeConnection implements AutoCloseable {
 
         @Override
         public void onNewLeader(int memberId) {
+            sender.discard();
             pendingGenesis.onPossibleLoss();
             sessions.forEach(SessionDialog::onNewLeader);
             listener.onNewLeader(memberId);
@@ -322,7 +372,25 @@ public final class ExchangeConnection implements AutoCloseable {
 
         @Override
         public void onMessage(DirectBuffer buffer, int offset, int length) {
-            router.onMessage(buffer, offset, length);
+            if (bundle.read(buffer, offset, length)) {
+                undelivered = bundle.count();
+                deliverBundle();
+            } else {
+                router.onMessage(buffer, offset, length);
+            }
+        }
+
+        /** What listeners send in answer to reports that came together, leaves together. */
+        private void deliverBundle() {
+            sender.begin();
+            try {
+                while (undelivered > 0 && !hasEnded) {
+                    int i = bundle.count() - undelivered--;
+                    router.onMessage(bundle.buffer(), bundle.offset(i), bundle.length(i));
+                }
+            } finally {
+                sender.end();
+            }
         }
     }
 }

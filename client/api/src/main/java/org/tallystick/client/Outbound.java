@@ -7,6 +7,14 @@ interface Outbound {
     /** Sends bytes; returns a positive number, or a negative result of {@link ExchangeSession}. */
     long offer(DirectBuffer buffer, int offset, int length);
 
+    /** The same for a sequenced message, which may travel in a bundle. */
+    default long offerCommand(DirectBuffer buffer, int offset, int length) {
+        return offer(buffer, offset, length);
+    }
+
+    /** The exchange has said whether it takes bundles. */
+    default void onBundlesTaken(boolean areTaken) {}
+
     /** Time of the present poll, as {@link System#nanoTime}. */
     long nowNs();
 

@@ -123,7 +123,7 @@ final class Resending {
         UnsafeBuffer buffer = unacknowledged.buffer();
         int offset = unacknowledged.offset(next);
         command.wrap(buffer, offset + BODY).token(token).sessionId(sessionId);
-        if (connection.offer(buffer, offset, unacknowledged.length(next)) < 0) {
+        if (connection.offerCommand(buffer, offset, unacknowledged.length(next)) < 0) {
             return false;
         }
         next++;

@@ -148,7 +148,7 @@ final class SessionDialog {
 
     /** Sends and keeps the message that was encoded at this offset; returns its number, or why it was not sent. */
     long send(int offset, int length) {
-        long result = connection.offer(unacknowledged.buffer(), offset, length);
+        long result = connection.offerCommand(unacknowledged.buffer(), offset, length);
         if (result < 0) {
             return result;
         }
@@ -334,6 +334,7 @@ final class SessionDialog {
         isConnectionLost = false;
         reports.onAttaching();
         progress();
+        connection.onBundlesTaken(ack.maxBundleCount() != EstablishmentAckDecoder.maxBundleCountNullValue());
         connection.onEstablished(this);
         reports.onLostBelow(ack.oldestReportSeq());
         if (isFirst) {

@@ -1,0 +1,76 @@
+package org.tallystick.client.transport;
+
+import org.agrona.DirectBuffer;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.bundle.BundleWriter;
+
+/** Sends the messages of a connection in order, and packs the commands into bundles while it is told to collect them. */
+public final class BundlingSender {
+    private final ClusterLink link;
+    private final BundleWriter bundle = new BundleWriter();
+
+    private boolean isTaken;
+    private boolean isCollecting;
+    /** While there is no leader, each command is offered at once, so that its sender hears of that. */
+    private boolean isLeaderMissing;
+
+    public BundlingSender(ClusterLink link) {
+        this.link = link;
+    }
+
+    /** Says whether the exchange takes bundles. */
+    public void areTaken(boolean takesBundles) {
+        isTaken = takesBundles;
+    }
+
+    public void begin() {
+        isCollecting = true;
+    }
+
+    /** Sends what it has collected. What the link does not take now stays, and leaves before anything else. */
+    public void end() {
+        isCollecting = false;
+        flush();
+    }
+
+    /** Sends or collects a sequenced message; returns a positive number, or a negative result of {@link ExchangeSession}. */
+    public long offerCommand(DirectBuffer buffer, int offset, int length) {
+        if (!isCollecting || !isTaken || isLeaderMissing) {
+            return offer(buffer, offset, length);
+        }
+        if (bundle.add(buffer, offset, length)) {
+            return 1;
+        }
+        long result = flush();
+        return result < 0 || bundle.add(buffer, offset, length) ? result : offer(buffer, offset, length);
+    }
+
+    /** Sends a message alone, behind those that were collected. */
+    public long offer(DirectBuffer buffer, int offset, int length) {
+        long result = flush();
+        return result < 0 ? result : send(buffer, offset, length);
+    }
+
+    /** Forgets what it has collected, as if that were lost on its way: sessions resend it, unless it has become too old. */
+    public void discard() {
+        bundle.clear();
+    }
+
+    private long flush() {
+        if (bundle.count() == 0) {
+            return 1;
+        }
+        DirectBuffer message = bundle.message();
+        long result = send(message, 0, message.capacity());
+        if (result != ExchangeSession.BACK_PRESSURED) {
+            bundle.clear();
+        }
+        return result;
+    }
+
+    private long send(DirectBuffer buffer, int offset, int length) {
+        long result = link.offer(buffer, offset, length);
+        isLeaderMissing = result < 0 && result != ExchangeSession.BACK_PRESSURED;
+        return result;
+    }
+}
