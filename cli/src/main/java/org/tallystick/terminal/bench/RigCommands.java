@@ -242,6 +242,11 @@ final class RigCommands {
                 description = "Add a second echo, which also records a stream as long as the exchange's events.")
         private boolean hasRecorder;
 
+        @Option(
+                names = "--no-bundles",
+                description = "Send each message alone; default: those that are due together share a bundle.")
+        private boolean isSingle;
+
         /** Options with their defaults; lengths in seconds. */
         RigOptions(long rate, int rounds, int seconds, int warmUp) {
             cluster = new ClusterBenchCommands.ClusterBenchOptions(rate, rounds, Topology.THREE);
@@ -282,7 +287,8 @@ final class RigCommands {
                     Duration.ofSeconds(warmUp),
                     Duration.ofSeconds(seconds),
                     !isAlone,
-                    hasRecorder);
+                    hasRecorder,
+                    !isSingle);
         }
     }
 }

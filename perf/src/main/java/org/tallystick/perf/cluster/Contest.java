@@ -100,7 +100,7 @@ final class Contest implements AutoCloseable {
         Deployment deployment = terms.topology().isProcesses()
                 ? new ClusterDeployment(cluster(name, durability).build(), terms.threading())
                 : new EmbeddedDeployment(folder.resolve(name), durability, null, false);
-        return add(Entrant.exchange(name, deployment, terms.mix(), maxSessions));
+        return add(Entrant.exchange(name, deployment, terms.mix(), maxSessions, terms.hasBundles()));
     }
 
     private void addEcho(String name, boolean isRecording) {

@@ -17,11 +17,14 @@ final class Entrant implements AutoCloseable {
     private final MixChoice mix;
     private final int maxSessions;
     private final EchoSizes echo;
+    private final boolean hasBundles;
     private Market market;
     private Access access;
     private Peer peer;
 
-    private Entrant(String name, Deployment deployment, MixChoice mix, int maxSessions, EchoSizes echo) {
+    private Entrant(
+            String name, Deployment deployment, MixChoice mix, int maxSessions, EchoSizes echo, boolean hasBundles) {
+        this.hasBundles = hasBundles;
         this.name = name;
         this.deployment = deployment;
         this.mix = mix;
@@ -29,12 +32,12 @@ final class Entrant implements AutoCloseable {
         this.echo = echo;
     }
 
-    static Entrant exchange(String name, Deployment deployment, MixChoice mix, int maxSessions) {
-        return new Entrant(name, deployment, mix, maxSessions, null);
+    static Entrant exchange(String name, Deployment deployment, MixChoice mix, int maxSessions, boolean hasBundles) {
+        return new Entrant(name, deployment, mix, maxSessions, null, hasBundles);
     }
 
     static Entrant echo(String name, Deployment deployment, EchoSizes sizes) {
-        return new Entrant(name, deployment, null, 0, sizes);
+        return new Entrant(name, deployment, null, 0, sizes, false);
     }
 
     private Peer connect(int sessions, boolean isNew) throws IOException {
@@ -45,7 +48,7 @@ final class Entrant implements AutoCloseable {
             closeMix();
             market = new Market(mix.create(), maxSessions);
         }
-        return new ExchangeClient(access, market, sessions);
+        return new ExchangeClient(access, market, sessions).bundles(hasBundles);
     }
 
     private void closeMix() throws IOException {

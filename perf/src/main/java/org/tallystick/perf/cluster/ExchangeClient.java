@@ -34,6 +34,7 @@ final class ExchangeClient implements Peer {
     private final WallClock clock = WallClock.now();
     private Answers answers;
     private long firstOfMix;
+    private boolean isBundling = true;
 
     /** Connects, attaches so many sessions, and opens the market where that was not done. */
     ExchangeClient(Access access, Market market, int sessions) throws IOException {
@@ -85,6 +86,12 @@ final class ExchangeClient implements Peer {
         return new ExchangeClient(new MarketClient(access), access.idleStrategy(), new Market(mix, 1), 1);
     }
 
+    /** Says whether messages that are due together leave in a bundle, where the exchange takes those. They do at first. */
+    ExchangeClient bundles(boolean areSent) {
+        isBundling = areSent;
+        return this;
+    }
+
     /** The connection, which hears of new leaders. */
     MarketClient connection() {
         return client;
@@ -129,6 +136,10 @@ final class ExchangeClient implements Peer {
     @Override
     public boolean send(long number, long dueNs) {
         Lane lane = lanes[(int) (number % lanes.length)];
+        if (isBundling) {
+            // The next poll ends the bundle, so it holds what is due together.
+            client.connection().beginBundle();
+        }
         lane.session.transactTimeNs(clock.epochNs(dueNs));
         if (lane.sender.send(firstOfMix + number) < 0) {
             return false;

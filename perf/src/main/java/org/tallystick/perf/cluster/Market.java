@@ -4,12 +4,12 @@ import org.tallystick.perf.mix.Mix;
 
 /** The market of a measured exchange, which outlives its clients. */
 final class Market {
-    private static final long GREATEST_RING_BYTES = 2L << 20;
+    private static final long GREATEST_RING_BYTES = 8L << 20;
     private static final long LEAST_RING_BYTES = 64L << 10;
     /** Half of what the exchange has for all rings of reports. */
     private static final long ALL_RINGS_BYTES = 128L << 20;
 
-    private static final int MAX_UNANSWERED = 8192;
+    static final int MAX_UNANSWERED = 32_768;
     /** More than the reports of a message take in a ring. */
     private static final long ANSWER_BYTES = 256;
 

@@ -22,7 +22,8 @@ public record RigTerms(
         Duration warmUp,
         Duration steady,
         boolean hasEcho,
-        boolean hasRecorder) {
+        boolean hasRecorder,
+        boolean hasBundles) {
     Round round() {
         return new Round(ratePerSecond, warmUp, steady, Round.GRACE, sessions);
     }

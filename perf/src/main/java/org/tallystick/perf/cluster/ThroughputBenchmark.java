@@ -22,7 +22,7 @@ import org.tallystick.perf.rig.RoundResult;
  */
 public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Benchmark {
     private static final int LEAST_WINDOW = 256;
-    private static final int GREATEST_WINDOW = 8192;
+    private static final int GREATEST_WINDOW = Market.MAX_UNANSWERED;
     /** Share of the greatest rate with which a smaller window is good enough. */
     private static final double GOOD_ENOUGH = 0.97;
     /** A trial of a window lasts this part of a round. */

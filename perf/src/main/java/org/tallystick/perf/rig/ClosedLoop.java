@@ -1,13 +1,12 @@
 package org.tallystick.perf.rig;
 
-import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Keeps a window of messages under way and sends the next when one is answered: the highest rate of a peer. */
 public final class ClosedLoop {
-    /** More than any peer can do. */
-    private static final long GREATEST_RATE = 4_000_000;
+    /** Far more messages than any window holds. */
+    private static final long REMEMBERED = 1 << 24;
 
     private final Peer peer;
     private final IdleStrategy idle;
@@ -21,10 +20,8 @@ public final class ClosedLoop {
         this.idle = idle;
         this.window = window;
         sentNs = new long[BitUtil.findNextPositivePowerOfTwo(window)];
-        long maxCount = TimeUnit.NANOSECONDS.toMillis(
-                        round.warmUp().toNanos() + round.steady().toNanos())
-                * (GREATEST_RATE / 1000);
-        recorder = new RoundRecorder(sent -> sentNs[slot(sent)], round, steadyNs, endNs, maxCount);
+
+        recorder = new RoundRecorder(sent -> sentNs[slot(sent)], round, steadyNs, endNs, REMEMBERED);
     }
 
     /** Runs a round of rate 0 on the calling thread; a message is due when it is first sent. */
@@ -56,7 +53,7 @@ public final class ClosedLoop {
         long nowNs = System.nanoTime();
         while (nowNs - untilNs < 0) {
             long first = number;
-            while (recorder.underWay() < window && number - first < OpenLoop.BURST && number < recorder.maxCount()) {
+            while (recorder.underWay() < window && number - first < OpenLoop.BURST) {
                 sentNs[slot(number)] = nowNs;
                 if (!peer.send(number, nowNs)) {
                     break;

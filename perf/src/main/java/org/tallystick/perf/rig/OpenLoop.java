@@ -5,8 +5,8 @@ import org.agrona.concurrent.IdleStrategy;
 
 /** Sends every message when it is due, or as soon after that as the peer takes it, without waiting for answers. */
 public final class OpenLoop {
-    /** Messages sent between two looks at what has come. */
-    static final int BURST = 32;
+    /** Most messages sent between two looks at what has come. A look ends a bundle, so these fill several. */
+    static final int BURST = 256;
 
     /** Time until the first message is due: room for a long round is found meanwhile. */
     private static final long LEAD_NS = TimeUnit.MILLISECONDS.toNanos(200);

@@ -3,6 +3,7 @@ package org.tallystick.perf.rig;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
 import org.HdrHistogram.Histogram;
+import org.agrona.BitUtil;
 
 /**
  * Counts and times the answers of a round, and finds what is lost, repeated or out of order. All its memory is taken before
@@ -25,7 +26,7 @@ final class RoundRecorder implements Peer.Answers {
     private final int lanes;
     private final WallClock clock = WallClock.now();
 
-    /** A bit for every message that was answered. */
+    /** A bit for each of the latest messages, set once it is answered. Its length is a power of two. */
     private final long[] seen;
 
     private final long[] expected;
@@ -47,14 +48,14 @@ final class RoundRecorder implements Peer.Answers {
     private long allocatedAtBegin;
     private long allocated;
 
-    /** Prepares for at most {@code maxCount} messages; {@code due} tells when each is due, by its number. */
-    RoundRecorder(LongUnaryOperator due, Round round, long steadyBeginNs, long steadyEndNs, long maxCount) {
+    /** Remembers the latest {@code remembered} messages at least; {@code due} tells when each is due, by its number. */
+    RoundRecorder(LongUnaryOperator due, Round round, long steadyBeginNs, long steadyEndNs, long remembered) {
         this.due = due;
         this.ratePerSecond = round.ratePerSecond();
         this.steadyBeginNs = steadyBeginNs;
         this.steadyEndNs = steadyEndNs;
         this.lanes = round.lanes();
-        seen = new long[Math.toIntExact(maxCount / Long.SIZE + 1)];
+        seen = new long[BitUtil.findNextPositivePowerOfTwo(Math.toIntExact((remembered - 1) / Long.SIZE + 1))];
         expected = new long[lanes];
         for (int lane = 0; lane < lanes; lane++) {
             expected[lane] = lane;
@@ -73,10 +74,6 @@ final class RoundRecorder implements Peer.Answers {
         return new Histogram(GREATEST_NS, 3);
     }
 
-    long maxCount() {
-        return (long) seen.length * Long.SIZE;
-    }
-
     void beginSteady() {
         allocatedAtBegin = ThisMachine.allocatedBytes();
     }
@@ -90,6 +87,7 @@ final class RoundRecorder implements Peer.Answers {
     }
 
     void onSent(long dueNs) {
+        seen[word(sent)] &= ~(1L << sent);
         sent++;
         if (isSteady(dueNs)) {
             steadySent++;
@@ -105,7 +103,7 @@ final class RoundRecorder implements Peer.Answers {
     @Override
     public void onAnswer(long number, long loggedNs) {
         long nowNs = System.nanoTime();
-        if (number < 0 || number >= sent || isSeen(number)) {
+        if (number < 0 || number >= sent || sent - number > (long) seen.length * Long.SIZE || isSeen(number)) {
             repeated++;
             return;
         }
@@ -133,8 +131,12 @@ final class RoundRecorder implements Peer.Answers {
         refused++;
     }
 
+    private int word(long number) {
+        return (int) (number / Long.SIZE) & seen.length - 1;
+    }
+
     private boolean isSeen(long number) {
-        int word = (int) (number / Long.SIZE);
+        int word = word(number);
         long bit = 1L << number;
         boolean wasSeen = (seen[word] & bit) != 0;
         seen[word] |= bit;

@@ -29,7 +29,8 @@ final class IdleBenchmarkTest extends TinyRuns {
                         Duration.ZERO,
                         Duration.ofSeconds(1),
                         false,
-                        false)));
+                        false,
+                        true)));
 
         double share = value(run, "tallystick: share of a core").value();
         assertTrue(share > 0 && share < 1, () -> "" + share);

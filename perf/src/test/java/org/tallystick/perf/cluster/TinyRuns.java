@@ -35,7 +35,8 @@ abstract class TinyRuns {
                 Duration.ZERO,
                 Duration.ofMillis(200),
                 hasEcho,
-                hasRecorder);
+                hasRecorder,
+                true);
     }
 
     BenchRun run(String bench, Benchmark benchmark) throws Exception {
