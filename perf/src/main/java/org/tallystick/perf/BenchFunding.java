@@ -5,18 +5,18 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 /**
  * Whose the orders of a benchmark are, and whether their trades move money.
  *
- * @param accounts  a power of two; their ids are from 1
+ * @param accounts  1 or an even number; their ids are from 1
  * @param isCleared whether the instruments are spot with fees for both sides. No account runs out of money
  */
 record BenchFunding(int accounts, boolean isCleared) {
     static final BenchFunding ONE_ACCOUNT = new BenchFunding(1, false);
 
-    private static final int MAKER_FEE_PPM = 100;
-    private static final int TAKER_FEE_PPM = 250;
+    static final int MAKER_FEE_PPM = 100;
+    static final int TAKER_FEE_PPM = 250;
 
-    /** The account of the order with this id. */
-    int accountOf(long id) {
-        return 1 + ((int) id & accounts - 1);
+    /** A single account is the anonymous one, which has no self-trade prevention. */
+    boolean isAnonymous() {
+        return accounts == 1;
     }
 
     /** Of each account in each asset, in its smallest unit. */

@@ -7,6 +7,11 @@ interface BenchedBook {
     /** Executes the operations {@code from} to {@code to - 1}. */
     void apply(BookOperations operations, int from, int to);
 
+    /** Executes one operation as if no other were waiting. */
+    default void applyAlone(BookOperations operations, int index) {
+        apply(operations, index, index + 1);
+    }
+
     /** What was traded so far. */
     TradeDigest trades();
 

@@ -36,28 +36,24 @@ final class BookComparison {
     private final BookOperations operations;
     private final int count;
     private final int rounds;
-    private final boolean isProtected;
-    private final int accounts;
-    private final List<Contender> contenders;
+    private final Terms terms;
+
     private final List<Subject> subjects;
 
     /** What can be compared. */
     enum Contender {
-        BOOK("book", "our book"),
         MARKET("market", "our market"),
         ENGINE("engine", "the whole engine"),
         PEER("exchange-core", "exchange-core's book"),
         CLEARED_MARKET("cleared-market", "our market with cleared spot"),
         CLEARED_ENGINE("cleared-engine", "the whole engine with cleared spot");
 
-        static final List<Contender> ALL = List.of(BOOK, MARKET, ENGINE, PEER);
+        static final List<Contender> ALL = List.of(MARKET, ENGINE, PEER);
 
         /** Those that tell what clearing costs. */
         static final List<Contender> CLEARING = List.of(MARKET, CLEARED_MARKET, ENGINE, CLEARED_ENGINE);
         /** Those that tell what the depth of a book costs. */
-        static final List<Contender> BOOKS = List.of(BOOK, MARKET, PEER);
-        /** Those that have several instruments. */
-        static final List<Contender> MARKETS = List.of(MARKET, ENGINE);
+        static final List<Contender> BOOKS = List.of(MARKET, PEER);
 
         private final String label;
         private final String title;
@@ -72,6 +68,21 @@ final class BookComparison {
             return this == CLEARED_MARKET ? MARKET : this == CLEARED_ENGINE ? ENGINE : PEER;
         }
     }
+
+    /** What is done with the result of a comparison. */
+    enum Purpose {
+        /** Targets are for the ratios of market and engine. */
+        PROFILE,
+        /** A step of a series whose ratio of the market has a target. */
+        JUDGED_STEP,
+        /** A step of a series that only shows how times grow. */
+        STEP,
+        /** Shows what clearing costs. */
+        CLEARING
+    }
+
+    /** How the operations reach the contenders. Only the whole engine has limits and bundles. */
+    record Terms(Purpose purpose, int accounts, boolean isProtected, int bundleSize) {}
 
     /** A contender and its measurements. */
     private static final class Subject {
@@ -92,18 +103,16 @@ final class BookComparison {
         }
     }
 
-    /** Compares on a stream of this name; only a market and an engine take one with several instruments. */
+    /** Compares on a stream of this name. */
     BookComparison(
             String name,
             Instruments instruments,
             BookOperations operations,
             int rounds,
             List<Contender> contenders,
-            boolean isProtected,
-            int accounts) {
-        this.accounts = accounts;
-        this.isProtected = isProtected;
-        this.contenders = contenders;
+            Terms terms) {
+        this.terms = terms;
+
         this.name = name;
         this.instruments = instruments;
         this.operations = operations;
@@ -116,19 +125,18 @@ final class BookComparison {
 
     private Supplier<BenchedBook> factory(Contender contender) {
         return switch (contender) {
-            case BOOK -> () -> new OurBook(instruments.get(0).tickSize());
             case MARKET, CLEARED_MARKET -> () -> market(contender);
             case ENGINE, CLEARED_ENGINE -> {
-                WholeEngine.CommandTape tape =
-                        new WholeEngine.CommandTape(instruments, operations, isProtected, funding(contender));
+                WholeEngine.CommandTape tape = new WholeEngine.CommandTape(
+                        instruments, operations, terms.isProtected(), funding(contender), terms.bundleSize());
                 yield () -> new WholeEngine(tape);
             }
-            case PEER -> ExchangeCoreBook::new;
+            case PEER -> () -> new ExchangeCoreBook(instruments.count());
         };
     }
 
     private BenchFunding funding(Contender contender) {
-        return new BenchFunding(accounts, contender.base() != Contender.PEER);
+        return new BenchFunding(terms.accounts(), contender.base() != Contender.PEER);
     }
 
     private MarketBook market(Contender contender) {
@@ -140,8 +148,7 @@ final class BookComparison {
     ObjectNode run(BenchNotes notes) {
         List<Subject> order = new ArrayList<>(subjects);
         // Series come behind a profile, which has warmed the code up.
-        int warmUpRounds =
-                isOnProfile() || contenders.equals(Contender.CLEARING) ? Math.min(WARM_UP_ROUNDS, rounds) : 1;
+        int warmUpRounds = isOnProfile() || terms.purpose() == Purpose.CLEARING ? Math.min(WARM_UP_ROUNDS, rounds) : 1;
         for (int i = -warmUpRounds; i < rounds; i++) {
             measure(order, i);
             Collections.reverse(order);
@@ -160,15 +167,19 @@ final class BookComparison {
         for (Subject subject : subjects) {
             note(notes, subject, details);
         }
+        if (details.has("market_ratio")) {
+            // Readers of earlier releases know these keys. The market is the only book that the exchange runs.
+            details.set("book", details.get("market"));
+            details.set("book_ratio", details.get("market_ratio"));
+        }
         if (isOnProfile()) {
             notes.remark("profile %s: %s", name, mix());
         }
         return details;
     }
 
-    /** Series leave somebody out, and have no figures whose names targets are for. */
     private boolean isOnProfile() {
-        return contenders.equals(Contender.ALL);
+        return terms.purpose() == Purpose.PROFILE;
     }
 
     private void note(BenchNotes notes, Subject subject, ObjectNode details) {
@@ -180,6 +191,9 @@ final class BookComparison {
         double ratio = Spread.of(ratios).median();
         if (!ratios.isEmpty() && subject.contender != Contender.PEER) {
             details.put(label.replace('-', '_') + "_ratio", EngineBenchmark.decimal(ratio));
+        }
+        if (terms.purpose() == Purpose.JUDGED_STEP && subject.contender == Contender.MARKET) {
+            ratios.forEach(notes.figure(title + " to exchange-core's, " + name, "ratio")::add);
         }
         if (isOnProfile()) {
             if (subject.contender != Contender.PEER) {
@@ -262,7 +276,7 @@ final class BookComparison {
         subject.serviceTime.reset();
         for (int i = operations.buildCount(); i < operations.count(); i++) {
             long began = System.nanoTime();
-            built.apply(operations, i, i + 1);
+            built.applyAlone(operations, i);
             subject.serviceTime.recordValue(System.nanoTime() - began);
         }
     }

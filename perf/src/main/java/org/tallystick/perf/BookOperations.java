@@ -1,6 +1,8 @@
 package org.tallystick.perf;
 
 import java.util.Arrays;
+import java.util.SplittableRandom;
+import org.agrona.collections.Long2LongHashMap;
 
 /**
  * A stream of operations that every book of the comparison executes with the same meaning, in flat arrays made before
@@ -30,6 +32,7 @@ final class BookOperations {
     private long[] ids = new long[1 << 16];
     private long[] prices = new long[1 << 16];
     private long[] quantities = new long[1 << 16];
+    private int[] accounts = new int[1 << 16];
     private int count;
     private int buildCount;
 
@@ -62,15 +65,32 @@ final class BookOperations {
             kinds = Arrays.copyOf(kinds, count * 2);
             instruments = Arrays.copyOf(instruments, count * 2);
             ids = Arrays.copyOf(ids, count * 2);
+            accounts = Arrays.copyOf(accounts, count * 2);
             prices = Arrays.copyOf(prices, count * 2);
             quantities = Arrays.copyOf(quantities, count * 2);
         }
         kinds[count] = kind;
         instruments[count] = instrument;
         ids[count] = id;
+        accounts[count] = 1;
         prices[count] = price;
         quantities[count] = quantity;
         count++;
+    }
+
+    /**
+     * Gives each order one of so many accounts, an even number, at random. Odd accounts buy and even ones sell. So no order meets
+     * one of its own account, and the peer, which has no self-trade prevention, makes the same trades.
+     */
+    void spreadOver(int accountCount) {
+        SplittableRandom random = new SplittableRandom(1);
+        Long2LongHashMap owners = new Long2LongHashMap(0);
+        for (int i = 0; i < count; i++) {
+            if (isPlace(kinds[i])) {
+                owners.put(ids[i], 1 + side(kinds[i]) + 2L * random.nextInt(accountCount / 2));
+            }
+            accounts[i] = (int) Math.max(1, owners.get(ids[i]));
+        }
     }
 
     /** Says that the book is built by the operations so far. */
@@ -93,6 +113,11 @@ final class BookOperations {
     /** Number of the instrument, from 1. */
     int instrument(int index) {
         return instruments[index];
+    }
+
+    /** The account, from 1. */
+    int account(int index) {
+        return accounts[index];
     }
 
     long id(int index) {

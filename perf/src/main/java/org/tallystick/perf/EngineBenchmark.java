@@ -7,14 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.perf.BookComparison.Contender;
+import org.tallystick.perf.BookComparison.Purpose;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
 
 /**
- * Our book, our market and the whole engine beside exchange-core's book, with so many operations in each round: on each
+ * Our market and the whole engine beside exchange-core's book, with so many operations in each round: on each
  * profile, then with ever more orders in one book, then with ever more instruments of a thousand orders each. With
  * cleared accounts, a power of two, market and engine are also compared with and without cleared spot.
  */
@@ -26,11 +28,18 @@ public record EngineBenchmark(
         int rounds,
         long seed,
         boolean isProtected,
-        int clearedAccounts)
+        int clearedAccounts,
+        int accounts,
+        int bundleSize)
         implements Benchmark {
+    /** Named accounts, unless others are asked for. */
+    public static final int ACCOUNTS = 1_000;
+
+    /** The step of the second series that has a target, and so all rounds. */
+    private static final int JUDGED_INSTRUMENTS = 1_000;
     /** With it, both series have as many orders in all: one in a single book, the other in many. */
     private static final int RESTING_IN_EACH = 1_000;
-    /** Series show how times grow, and are not judged. */
+    /** The other steps of a series show how times grow, and are not judged. */
     private static final int ROUNDS_OF_SERIES = 3;
 
     /** With no limit, collar, band or schedule set. */
@@ -41,7 +50,17 @@ public record EngineBenchmark(
             int operations,
             int rounds,
             long seed) {
-        this(profiles, resting, instruments, operations, rounds, seed, false, 0);
+        this(
+                profiles,
+                resting,
+                instruments,
+                operations,
+                rounds,
+                seed,
+                false,
+                0,
+                ACCOUNTS,
+                MessageLimits.MAX_BUNDLE_COUNT);
     }
 
     @Override
@@ -49,6 +68,9 @@ public record EngineBenchmark(
         notes.remark(
                 "%,d operations a round, %d rounds; figures are of the thread's processor time", operations, rounds);
         notes.remark("service times include %d ns for reading the clock", BookComparison.clockNs());
+        notes.remark(
+                "accounts: %,d; the whole engine gets up to %d commands at once, and single ones for service times",
+                accounts, bundleSize);
         if (isProtected) {
             notes.remark("the whole engine has every limit, collar, bands and a schedule set");
         }
@@ -58,13 +80,16 @@ public record EngineBenchmark(
                 .put("rounds", rounds)
                 .put("seed", seed)
                 .put("protected", isProtected)
+                .put("accounts", accounts)
+                .put("bundle", bundleSize)
                 .put("java", Runtime.version().toString());
         ObjectNode byProfile = details.putObject("profiles");
         for (FlowProfile profile : profiles) {
             listener.onProgress("comparing books", "profiles", byProfile.size(), profiles.size());
             FlowGenerator flow = new FlowGenerator(profile, Long.MAX_VALUE, seed);
             long wanted = StreamMaker.resting(profile);
-            byProfile.set(profile.label(), compare(profile.label(), flow, wanted, rounds, Contender.ALL, notes));
+            byProfile.set(
+                    profile.label(), compare(profile.label(), flow, wanted, Purpose.PROFILE, Contender.ALL, notes));
         }
         FlowProfile first = profiles.contains(FlowProfile.EQUITY) ? FlowProfile.EQUITY : profiles.get(0);
         ObjectNode engine = byProfile.path(first.label()).path("engine").deepCopy();
@@ -78,7 +103,7 @@ public record EngineBenchmark(
         for (long size : instruments) {
             listener.onProgress("adding instruments", "sizes", byInstruments.size(), instruments.size());
             String name = size == 1 ? "%d instrument" : "%,d instruments";
-            byInstruments.set("" + size, series(name, size, size, RESTING_IN_EACH, Contender.MARKETS, notes));
+            byInstruments.set("" + size, series(name, size, size, RESTING_IN_EACH, Contender.ALL, notes));
         }
         ObjectNode cleared = details.putObject("cleared");
         if (clearedAccounts > 0) {
@@ -106,7 +131,7 @@ public record EngineBenchmark(
                             String.format(Locale.ROOT, "%s, %,d accounts", profile.label(), clearedAccounts),
                             flow,
                             StreamMaker.resting(profile),
-                            rounds,
+                            Purpose.CLEARING,
                             Contender.CLEARING,
                             notes));
         }
@@ -117,17 +142,26 @@ public record EngineBenchmark(
         FlowGenerator flow = FlowGenerator.ofMarkets((int) markets, (int) restingInEach, seed);
         // Books keep about their size; not all have reached it at the same moment.
         long wanted = markets * restingInEach * 19 / 20;
-        int fewRounds = Math.min(rounds, ROUNDS_OF_SERIES);
-        return compare(String.format(Locale.ROOT, name, size), flow, wanted, fewRounds, contenders, notes);
+        Purpose purpose = markets == JUDGED_INSTRUMENTS ? Purpose.JUDGED_STEP : Purpose.STEP;
+        return compare(String.format(Locale.ROOT, name, size), flow, wanted, purpose, contenders, notes);
     }
 
     private ObjectNode compare(
-            String name, FlowGenerator flow, long wanted, int times, List<Contender> contenders, BenchNotes notes) {
+            String name,
+            FlowGenerator flow,
+            long wanted,
+            Purpose purpose,
+            List<Contender> contenders,
+            BenchNotes notes) {
         notes.sample();
         BookOperations stream = StreamMaker.make(flow, wanted, operations);
-        int accounts = contenders.equals(Contender.CLEARING) ? clearedAccounts : 1;
-        return new BookComparison(name, flow.instruments(), stream, times, contenders, isProtected, accounts)
-                .run(notes);
+        int owners = purpose == Purpose.CLEARING ? clearedAccounts : accounts;
+        if (owners > 1) {
+            stream.spreadOver(owners);
+        }
+        int times = purpose == Purpose.STEP ? Math.min(rounds, ROUNDS_OF_SERIES) : rounds;
+        BookComparison.Terms terms = new BookComparison.Terms(purpose, owners, isProtected, bundleSize);
+        return new BookComparison(name, flow.instruments(), stream, times, contenders, terms).run(notes);
     }
 
     static BigDecimal decimal(double value) {

@@ -19,13 +19,13 @@ import java.util.Map;
  * not pooled, as in exchange-core itself; its orders, levels and tree nodes are, in pools of the same sizes.
  */
 final class ExchangeCoreBook implements BenchedBook {
-    private static final int SYMBOL = 1;
 
     private final TradeDigest trades = new TradeDigest();
     private final OrderCommand command = new OrderCommand();
-    private final OrderBookDirectImpl book;
+    /** By the number of the instrument. They share the pools, as the books of one matching engine do. */
+    private final OrderBookDirectImpl[] books;
 
-    ExchangeCoreBook() {
+    ExchangeCoreBook(int instruments) {
         Map<Integer, Integer> pools = Map.of(
                 ObjectsPool.DIRECT_ORDER, 1024 * 1024,
                 ObjectsPool.DIRECT_BUCKET, 1024 * 64,
@@ -33,24 +33,26 @@ final class ExchangeCoreBook implements BenchedBook {
                 ObjectsPool.ART_NODE_16, 1024 * 16,
                 ObjectsPool.ART_NODE_48, 1024 * 8,
                 ObjectsPool.ART_NODE_256, 1024 * 4);
-        // A future: the only kind of symbol whose bids may move without a price reserved before.
-        CoreSymbolSpecification symbol = CoreSymbolSpecification.builder()
-                .symbolId(SYMBOL)
-                .type(SymbolType.FUTURES_CONTRACT)
-                .build();
-        book = new OrderBookDirectImpl(
-                symbol,
-                new ObjectsPool(pools),
-                OrderBookEventsHelper.NON_POOLED_EVENTS_HELPER,
-                LoggingConfiguration.DEFAULT);
-        command.uid = 1;
-        command.symbol = SYMBOL;
+        ObjectsPool pool = new ObjectsPool(pools);
+        books = new OrderBookDirectImpl[instruments + 1];
+        for (int i = 1; i <= instruments; i++) {
+            // A future: the only kind of symbol whose bids may move without a price reserved before.
+            CoreSymbolSpecification symbol = CoreSymbolSpecification.builder()
+                    .symbolId(i)
+                    .type(SymbolType.FUTURES_CONTRACT)
+                    .build();
+            books[i] = new OrderBookDirectImpl(
+                    symbol, pool, OrderBookEventsHelper.NON_POOLED_EVENTS_HELPER, LoggingConfiguration.DEFAULT);
+        }
     }
 
     @Override
     public void apply(BookOperations operations, int from, int to) {
         for (int i = from; i < to; i++) {
             OrderCommand command = this.command;
+            command.symbol = operations.instrument(i);
+            command.uid = operations.account(i);
+            OrderBookDirectImpl book = books[command.symbol];
             command.orderId = operations.id(i);
             command.price = operations.price(i);
             command.size = operations.quantity(i);

@@ -37,7 +37,6 @@ final class MarketBook implements BenchedBook, AccountOwners {
     private final NewOrder[] bySide = NewOrder.bySide();
     private final OrderChange change = new OrderChange();
     private final BenchFunding funding;
-    private final boolean hasAccounts;
 
     MarketBook(long tickSize, long lotSize) {
         this(1, tickSize, lotSize);
@@ -50,7 +49,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
     /** Lists equal instruments with the numbers from 1. */
     MarketBook(int instruments, long tickSize, long lotSize, BenchFunding funding) {
         this.funding = funding;
-        hasAccounts = funding.accounts() > 1;
+
         exchange.begin(
                 0,
                 ClockMode.FLOW,
@@ -126,9 +125,7 @@ final class MarketBook implements BenchedBook, AccountOwners {
         for (int i = from; i < to; i++) {
             long id = operations.id(i);
             change.origClOrdId = id;
-            if (hasAccounts) {
-                account(funding.accountOf(id));
-            }
+            account(operations.account(i));
             byte kind = operations.kind(i);
             instrument(operations.instrument(i));
             exchange.advance(i);
@@ -175,10 +172,9 @@ final class MarketBook implements BenchedBook, AccountOwners {
         return 1;
     }
 
-    /** The peer lets the one account trade with itself. */
     @Override
     public boolean isAnonymous(int accountId) {
-        return true;
+        return funding.isAnonymous();
     }
 
     @Override

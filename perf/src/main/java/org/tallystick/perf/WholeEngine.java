@@ -41,12 +41,12 @@ import org.tallystick.flow.run.RowSender;
 final class WholeEngine implements BenchedBook {
     /** Log time goes on by so much with every command. */
     private static final long COMMAND_NS = 1_000;
-    /** Behind the messages that open the session. */
-    private static final long FIRST_POSITION = 16;
+    /** The log position goes on by so much with every command; the first lies behind the messages that open the session. */
+    private static final long COMMAND_BYTES = 64;
 
     private final CommandTape tape;
     private final ExchangeEngine engine;
-    private int applied;
+    private int appliedEntries;
     private long frameBytes;
     private long eventsBefore;
 
@@ -65,7 +65,7 @@ final class WholeEngine implements BenchedBook {
         });
         session.open(GenesisParameters.of(1, ClockMode.LOG, "BENCH").maxOpenOrders(MessageLimits.MAX_OPEN_ORDERS));
         engine = session.engine();
-        apply(0, tape.definitions);
+        applyUpTo(tape.definitions);
         if (Stream.of(RejectReason.values()).anyMatch(reason -> engine.counts().rejects(reason) > 0)) {
             throw new IllegalStateException("the engine refused a definition");
         }
@@ -77,21 +77,33 @@ final class WholeEngine implements BenchedBook {
             eventsBefore = engine.eventSeq();
             frameBytes = 0;
         }
-        apply(tape.definitions + from, tape.definitions + to);
+        applyUpTo(tape.definitions + to);
     }
 
-    private void apply(int from, int to) {
-        DirectBuffer bytes = tape.bytes;
-        for (int i = from; i < to; i++) {
-            engine.onCommand(
-                    EngineSession.CONNECTION,
-                    i * COMMAND_NS,
-                    FIRST_POSITION + i,
-                    bytes,
-                    tape.offsets[i],
-                    tape.offsets[i + 1] - tape.offsets[i]);
+    /** A bundle that reaches beyond these commands waits for the next call. */
+    private void applyUpTo(int commands) {
+        BundleTape log = tape.bundles;
+        int entry = appliedEntries;
+        for (; entry < log.entries() && log.commandEnd(entry) <= commands; entry++) {
+            submit(log.commandEnd(entry), log.bytes(), log.offset(entry), log.length(entry));
         }
-        applied = to;
+        appliedEntries = entry;
+    }
+
+    @Override
+    public void applyAlone(BookOperations operations, int index) {
+        int command = tape.definitions + index;
+        submit(command + 1, tape.bytes, tape.offsets[command], tape.offsets[command + 1] - tape.offsets[command]);
+    }
+
+    private void submit(int commandEnd, DirectBuffer bytes, int offset, int length) {
+        engine.onCommand(
+                EngineSession.CONNECTION,
+                commandEnd * COMMAND_NS,
+                (commandEnd + 1) * COMMAND_BYTES,
+                bytes,
+                offset,
+                length);
     }
 
     /** Reads the trades from the frames of another engine, which must give the same events for the same commands. */
@@ -110,7 +122,7 @@ final class WholeEngine implements BenchedBook {
             }
         });
         WholeEngine again = new WholeEngine(tape, reader);
-        again.apply(tape.definitions, applied);
+        again.applyUpTo(tape.bundles.commandEnd(appliedEntries - 1));
         if (again.engine.runningHash() != engine.runningHash()) {
             throw new IllegalStateException("the same commands gave different events");
         }
@@ -126,7 +138,6 @@ final class WholeEngine implements BenchedBook {
 
     /** The messages of one session, encoded before anything is measured, one behind the other. */
     static final class CommandTape extends ExchangeCommands {
-        private static final int ACCOUNT = 1;
 
         private UnsafeBuffer bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(1 << 20));
         private int[] offsets = new int[1 << 16];
@@ -135,18 +146,20 @@ final class WholeEngine implements BenchedBook {
         private final int definitions;
 
         private final BenchFunding funding;
+        private final BundleTape bundles;
 
-        CommandTape(Instruments instruments, BookOperations operations, boolean isProtected, BenchFunding funding) {
+        CommandTape(
+                Instruments instruments,
+                BookOperations operations,
+                boolean isProtected,
+                BenchFunding funding,
+                int bundleSize) {
             this.funding = funding;
             RowSender sender = new RowSender(this);
             for (int account = 1; account <= funding.accounts(); account++) {
-                sender.defineAccount(account, account == ACCOUNT ? "" : "a" + account);
+                sender.defineAccount(account, funding.isAnonymous() ? "" : "a" + account);
             }
-            if (funding.accounts() > 1) {
-                command(OperatorCommand.of("SelfTradeDefaultRequest")
-                        .set("participantId", 1)
-                        .set("selfTradePrevention", "none"));
-            }
+
             if (funding.isCleared()) {
                 clear(instruments);
             }
@@ -163,6 +176,8 @@ final class WholeEngine implements BenchedBook {
             for (int i = 0; i < operations.count(); i++) {
                 add(operations, i);
             }
+            bundles = new BundleTape(
+                    bytes, offsets, bundleSize, definitions, definitions + operations.buildCount(), count);
         }
 
         private void clear(Instruments instruments) {
@@ -189,16 +204,16 @@ final class WholeEngine implements BenchedBook {
 
         /** Every limit on participant, account and session, with collar, bands and a schedule; all too wide to be reached. */
         private void protect() {
-            for (String owner : List.of("participantId", "accountId", "targetSessionId")) {
-                for (LimitKind kind : EnumSet.range(LimitKind.MARKET, LimitKind.DAY_VALUE)) {
-                    command(widest(kind).set("participantId", 1).set(owner, 1));
-                }
+            limit("participantId", 1);
+            limit("targetSessionId", 1);
+            for (int account = 1; account <= funding.accounts(); account++) {
+                limit("accountId", account);
+                command(widest(LimitKind.SHORT_SALES)
+                        .set("participantId", 1)
+                        .set("accountId", account)
+                        .set("instrumentId", 1)
+                        .set("limitValue", MessageLimits.MAX_DECIMAL));
             }
-            command(widest(LimitKind.SHORT_SALES)
-                    .set("participantId", 1)
-                    .set("accountId", ACCOUNT)
-                    .set("instrumentId", 1)
-                    .set("limitValue", MessageLimits.MAX_DECIMAL));
             command(OperatorCommand.of("ProtectionRequest")
                     .set("instrumentId", 1)
                     .set("collar", "10")
@@ -208,6 +223,12 @@ final class WholeEngine implements BenchedBook {
                     .set("auctionSeconds", 120));
             calendar("day", ABSENT, List.of(new ScheduledStep(Long.MAX_VALUE / 2, TradingPhase.CLOSED, 30)));
             command(OperatorCommand.of("ScheduleRequest").set("instrumentId", 1).set("calendar", "day"));
+        }
+
+        private void limit(String owner, int id) {
+            for (LimitKind kind : EnumSet.range(LimitKind.MARKET, LimitKind.DAY_VALUE)) {
+                command(widest(kind).set("participantId", 1).set(owner, id));
+            }
         }
 
         private static OperatorCommand widest(LimitKind kind) {
@@ -225,7 +246,7 @@ final class WholeEngine implements BenchedBook {
             byte kind = operations.kind(i);
             long id = operations.id(i);
             int instrument = operations.instrument(i);
-            int account = funding.accountOf(id);
+            int account = operations.account(i);
             if (BookOperations.isPlace(kind)) {
                 Side side = BookOperations.isBuy(kind) ? Side.BUY : Side.SELL;
                 TimeInForce timeInForce = BookOperations.isImmediate(kind) ? TimeInForce.IOC : TimeInForce.GTC;

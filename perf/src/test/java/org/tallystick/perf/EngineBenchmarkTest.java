@@ -30,7 +30,7 @@ final class EngineBenchmarkTest {
         List<FlowProfile> profiles = List.of(FlowProfile.EQUITY, FlowProfile.CRASH);
         BenchNotes notes = BenchNotes.begin("engine", null);
 
-        new EngineBenchmark(profiles, List.of(), List.of(), OPERATIONS, 1, 3, true, 64)
+        new EngineBenchmark(profiles, List.of(), List.of(), OPERATIONS, 1, 3, true, 64, 1_000, 16)
                 .run(null, notes, (stage, unit, done, total) -> {});
 
         BenchRun run = notes.finish();
@@ -51,7 +51,7 @@ final class EngineBenchmarkTest {
         assertTrue(
                 details.at("/cleared/equity/cleared_engine/events").asLong() > 2 * OPERATIONS,
                 "each order moves money");
-        assertEquals(1 + 8 * profiles.size(), notes.table().size());
+        assertEquals(1 + 7 * profiles.size(), notes.table().size());
     }
 
     @Test
@@ -65,18 +65,21 @@ final class EngineBenchmarkTest {
         assertTrue(run.isGood(), () -> "" + run.failures());
         assertEquals(
                 List.of(
-                        "our book to exchange-core's, equity",
                         "our market to exchange-core's, equity",
-                        "commands a second, whole engine, equity"),
+                        "the whole engine to exchange-core's, equity",
+                        "heap that a command takes, whole engine, equity"),
                 run.figures().stream()
                         .filter(each -> each.target() != null)
                         .map(BenchRun.Value::name)
                         .toList());
         assertEquals(3_000, notes.details().at("/by_resting/3000/resting").asDouble(), 300);
         assertEquals(5_000, notes.details().at("/by_instruments/5/resting").asDouble(), 500);
+        assertTrue(notes.details().at("/by_instruments/5/market_ratio").isNumber());
+        assertEquals(
+                notes.details().at("/profiles/equity/market"), notes.details().at("/profiles/equity/book"));
         BenchReport.read(dir).writeTo(dir.resolve("report"));
         String page = Files.readString(dir.resolve("report").resolve(BenchReport.PAGE));
-        assertEquals(1 + 3, page.split("<polyline ").length, "no line each for book, market and peer");
+        assertEquals(1 + 2, page.split("<polyline ").length, "no line each for market and peer");
     }
 
     @Test

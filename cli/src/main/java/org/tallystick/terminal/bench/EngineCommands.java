@@ -1,6 +1,7 @@
 package org.tallystick.terminal.bench;
 
 import java.util.List;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.perf.EngineBenchmark;
 import org.tallystick.perf.LongWorkBenchmark;
@@ -23,7 +24,7 @@ final class EngineCommands {
             name = "engine",
             description = {
                 "Measures the engine beside exchange-core.",
-                "Our book, our market with all its rules, the whole engine from command bytes to event frames, and",
+                "Our market with all its rules, the whole engine from command bytes to event frames, and",
                 "exchange-core's book run the same operations in turn, in one thread, and must make the same trades.",
                 "Two series show how times grow: with the orders in a book, and with instruments of 1,000 orders each.",
                 "Times are CPU times of the thread; the JSON has wall times, too. docs/performance.md describes the",
@@ -64,7 +65,8 @@ final class EngineCommands {
         @Option(
                 names = "--rounds",
                 paramLabel = "N",
-                description = "Measured rounds of each, at most 3 in a series; default: ${DEFAULT-VALUE}.")
+                description =
+                        "Measured rounds of each, at most 3 in a series but with 1,000 instruments; default: ${DEFAULT-VALUE}.")
         private int rounds = 9;
 
         @Option(names = "--count", paramLabel = "N", description = "Operations of a round; default: ${DEFAULT-VALUE}.")
@@ -91,6 +93,20 @@ final class EngineCommands {
                         "Also compares market and whole engine with and without cleared spot. The orders are of so many accounts, a power of two; default: 1024.")
         private Integer clearedAccounts;
 
+        @Option(
+                names = "--accounts",
+                paramLabel = "N",
+                description =
+                        "Named accounts of the orders, with self-trade prevention, an even number; 1: the anonymous account; default: ${DEFAULT-VALUE}.")
+        private int accounts = EngineBenchmark.ACCOUNTS;
+
+        @Option(
+                names = "--bundle",
+                paramLabel = "N",
+                description =
+                        "Most commands that the whole engine gets in one bundle; 1: single messages; default: ${DEFAULT-VALUE}.")
+        private int bundleSize = MessageLimits.MAX_BUNDLE_COUNT;
+
         @Override
         Benchmark benchmark() {
             checkPositive("--rounds", rounds);
@@ -102,6 +118,12 @@ final class EngineCommands {
                                     && clearedAccounts > 1
                                     && clearedAccounts <= MOST_CLEARED_ACCOUNTS,
                     "--clear: expected a power of two from 2 to " + MOST_CLEARED_ACCOUNTS);
+            check(
+                    accounts == 1 || accounts > 0 && accounts % 2 == 0 && accounts <= MOST_CLEARED_ACCOUNTS,
+                    "--accounts: expected 1, or an even number up to " + MOST_CLEARED_ACCOUNTS);
+            check(
+                    bundleSize >= 1 && bundleSize <= MessageLimits.MAX_BUNDLE_COUNT,
+                    "--bundle: expected 1 to " + MessageLimits.MAX_BUNDLE_COUNT);
             return new EngineBenchmark(
                     profiles,
                     series("--resting", resting, MOST_RESTING),
@@ -110,7 +132,9 @@ final class EngineCommands {
                     rounds,
                     seed,
                     isProtected,
-                    clearedAccounts == null ? 0 : clearedAccounts);
+                    clearedAccounts == null ? 0 : clearedAccounts,
+                    accounts,
+                    bundleSize);
         }
 
         private List<Long> series(String option, List<Long> sizes, long most) {

@@ -43,7 +43,10 @@ final class BenchEngineCommandTest {
         String said = out.toString();
         assertEquals(ExitCodes.DONE, code, () -> said + err);
         // A thousand commands are too few for the code to be compiled.
-        assertTrue(said.matches("(?s).*commands a second, whole engine, equity .* missed.*verdict: ok\\s+"), said);
+        assertTrue(
+                said.matches(
+                        "(?s).*the whole engine to exchange-core's, equity .* (missed|undecided).*verdict: ok\\s+"),
+                said);
         JsonNode figures = JsonMapper.builder().build().readTree(json.toFile());
         assertTrue(figures.at("/profiles/equity/market_ratio").isNumber(), figures::toPrettyString);
         assertTrue(figures.at("/engine/commands_per_second").isNumber(), figures::toPrettyString);
@@ -68,6 +71,8 @@ final class BenchEngineCommandTest {
                 "bench runs --positions 7           | --positions must be even and at most 262144 but was 7",
                 "bench runs --heartbeat 1s          | --durability and --heartbeat need --nodes",
                 "bench engine --profile liquidation | liquidation is not for a book in continuous trading",
+                "bench engine --accounts 7          | --accounts: expected 1, or an even number",
+                "bench engine --bundle 65           | --bundle: expected 1 to 64",
                 "bench engine --resting 0,5         | --resting must rise, from 1 or more",
                 "bench engine --instruments 1,1001  | --instruments must be at most 1000",
                 "bench engine --profile auction-day | auction-day is not for a book in continuous trading",

@@ -30,9 +30,9 @@ public record Goal(
             new Goal("steps", "", "", 0, "longest step", "ms", true, 50),
             new Goal("idle", "", "", 0, "tallystick: share of a core", "share", true, 0.05),
             new Goal("replay", "", "", 0, "commands replayed a second", "1/s", false, 3_000_000),
-            new Goal("engine", "", "", 0, "our book to exchange-core's", "ratio", false, 2),
             new Goal("engine", "", "", 0, "our market to exchange-core's", "ratio", false, 2),
-            new Goal("engine", "", "", 0, "commands a second, whole engine, equity", "1/s", false, 5_000_000),
+            new Goal("engine", "", "", 0, "the whole engine to exchange-core's", "ratio", false, 0.7),
+            new Goal("engine", "", "", 0, "heap that a command takes", "bytes", true, 0),
             new Goal("", "", "", 0, "tallystick: allocated by the node, a message", "bytes", true, 0),
             new Goal("", "", "", 0, "tallystick: allocated by the client", "bytes", true, 0),
             new Goal("", "", "", 0, "tallystick-disk: allocated by the client", "bytes", true, 0));

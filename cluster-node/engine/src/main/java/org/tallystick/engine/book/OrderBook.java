@@ -4,10 +4,6 @@ import java.util.Arrays;
 
 /** The book of one instrument: continuous matching by price, then time. Whoever uses it validates before. */
 public final class OrderBook {
-    public interface Fills {
-        /** A taker met a resting order, the listener's to free where it is filled. False stops the matching. */
-        boolean onFill(int taker, int maker, long price, long quantity);
-    }
 
     private static final int LEAST_RECENT = 1 << 7;
 
@@ -158,31 +154,13 @@ public final class OrderBook {
         levels.subtract(orders.level(order), quantity);
     }
 
-    /** Whether a taker with this limit would trade at once. Most would not: it is asked before {@link #match}. */
+    /** Whether a taker with this limit would trade at once. Most would not. */
     public boolean isMarketable(boolean buy, long limit) {
         return isMarketable(buy ? 0 : 1, limit);
     }
 
     public boolean isMarketable(int side, long limit) {
         return sides[side ^ 1].isReachedBy(limit);
-    }
-
-    /** Fills a marketable taker, which does not rest, up to its limit; answers its open quantity afterwards. */
-    public long match(int taker, boolean buy, long limit, Fills fills) {
-        BookSide opposite = buy ? asks : bids;
-        long open = orders.leavesQty(taker);
-        do {
-            long price = opposite.bestPrice();
-            int maker = levels.head(opposite.best());
-            long quantity = Math.min(open, orders.leavesQty(maker));
-            open -= quantity;
-            fill(maker, quantity);
-            orders.fill(taker, quantity);
-            if (!fills.onFill(taker, maker, price, quantity)) {
-                break;
-            }
-        } while (open > 0 && opposite.isReachedBy(limit));
-        return open;
     }
 
     /** Fills a resting order: it leaves the book where nothing stays open. */
