@@ -3,6 +3,7 @@ package org.tallystick.codecs.schema;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
+import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.RequestKeyDecoder;
 import org.tallystick.codecs.types.RejectReason;
@@ -19,6 +20,7 @@ public final class CommandView {
 
     private final CommandValidator validator = new CommandValidator();
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MessageLines lines;
     private boolean isMessage;
     private RejectReason refused = RejectReason.NONE;
@@ -74,8 +76,11 @@ public final class CommandView {
     public void appendBytes(ByteText out) {
         int length = Math.min(bytes.capacity(), MAX_BYTES);
         out.hex(bytes, 0, Math.min(length, TOKEN_BEGIN));
-        out.put("**".repeat(Math.max(0, Math.min(length, TOKEN_END) - TOKEN_BEGIN)));
-        out.hex(bytes, TOKEN_END, Math.max(0, length - TOKEN_END));
+        // A bundle, also a malformed one, may hold tokens anywhere.
+        boolean isBundle = length >= TOKEN_BEGIN && header.wrap(bytes, 0).templateId() == BundleDecoder.TEMPLATE_ID;
+        int hiddenEnd = isBundle ? length : TOKEN_END;
+        out.put("**".repeat(Math.max(0, Math.min(length, hiddenEnd) - TOKEN_BEGIN)));
+        out.hex(bytes, hiddenEnd, Math.max(0, length - hiddenEnd));
     }
 
     @Override
