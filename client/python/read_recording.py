@@ -9,6 +9,7 @@ Exit codes: 0 done, 1 damaged or missing record, 2 wrong usage.
 """
 
 import argparse
+import io
 import json
 import os
 import struct
@@ -20,6 +21,8 @@ LOG_STREAM, EVENT_STREAM = 100, 7110
 CLUSTER_SCHEMA, CLIENT_MESSAGE = 111, 1
 SBE_HEADER = struct.Struct("<4H")
 AERON_HEADER = struct.Struct("<iBBH8xi12x")
+BUNDLE_HEADER = SBE_HEADER.pack(1, 52, 710, 2)
+MAX_BUNDLE_COUNT, MAX_MESSAGE_LENGTH = 64, 1024
 WIDE_NUMBERS = ("WideAmount", "WideQuantity")
 FORMATS = dict(char="B", int8="b", uint8="B", int16="h", uint16="H", int32="i", uint32="I", int64="q", uint64="Q")
 
@@ -145,17 +148,54 @@ def payloads(folder, stream):
         raise RecordError(f"no recording of stream {stream}; name a node's folder, such as CLUSTER/node-0")
 
 
+def unpack_message(packed, earlier):
+    """Reads one message of a bundle. Returns its length, and its bytes filled up to whole steps of 16."""
+    distance, length = divmod(int.from_bytes(packed.read(2), "little"), 2**11)
+    if not SBE_HEADER.size <= length <= MAX_MESSAGE_LENGTH or distance > len(earlier):
+        raise ValueError
+    base, message = earlier[-distance][1] if distance else b"", b""
+    while len(message) < length:
+        (sizes,) = packed.read(1)
+        for size in (sizes & 15, sizes >> 4):
+            if size > 8 or len(low := packed.read(size)) < size:
+                raise ValueError
+            word = int.from_bytes(low, "little")
+            word = (word >> 1 | (word & 1) << 63) ^ int.from_bytes(base[len(message) : len(message) + 8], "little")
+            message += word.to_bytes(8, "little")
+    if message.startswith(BUNDLE_HEADER):
+        raise ValueError
+    return length, message
+
+
+def unbundled(data):
+    """Returns the messages of a well-formed bundle. Anything else is one message."""
+    if not data.startswith(BUNDLE_HEADER) or len(data) > MAX_MESSAGE_LENGTH:
+        return [data]
+    packed, messages = io.BytesIO(data[SBE_HEADER.size :]), []
+    try:
+        (count,) = packed.read(1)
+        for _ in range(count):
+            messages.append(unpack_message(packed, messages))
+    except ValueError:
+        return [data]
+    if not 1 <= count <= MAX_BUNDLE_COUNT or packed.read():
+        return [data]
+    return [message[:length] for length, message in messages]
+
+
 def commands(folder, schemas):
     schema = Schema(schemas / "order-entry.xml")
-    for position, entry in payloads(folder, LOG_STREAM):
+    for end, entry in payloads(folder, LOG_STREAM):
         length, template, schema_id, _ = SBE_HEADER.unpack_from(entry)
         if (schema_id, template) == (CLUSTER_SCHEMA, CLIENT_MESSAGE):
-            try:
-                message, _ = schema.decode(entry[SBE_HEADER.size + length :])
-            except struct.error:
-                # The log also holds what the exchange refused as too short.
-                message = {"message": None}
-            yield {"logPosition": position, **message}
+            messages = unbundled(entry[SBE_HEADER.size + length :])
+            for position, data in enumerate(messages, end - len(messages) + 1):
+                try:
+                    message, _ = schema.decode(data)
+                except struct.error:
+                    # The log also holds what the exchange refused as too short.
+                    message = {"message": None}
+                yield {"logPosition": position, **message}
 
 
 def events(folder, schemas):

@@ -10,6 +10,8 @@ import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameDetail;
 import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.LogEntry;
+import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.HighWaterMark;
@@ -79,7 +81,7 @@ public final class FolderDiff {
             boolean isDifferent = hasA && hasB;
             boolean isUncommitted = isDifferent
                     && own.equals(first.log())
-                    && Math.min(a.end(), b.end()) > Math.max(first.committed(), second.committed());
+                    && Math.min(a.begin(), b.begin()) >= Math.max(first.committed(), second.committed());
             String difference = isDifferent ? describe.apply(a, b) : null;
             parts.add(new FolderDiffResult.Part(
                     name,
@@ -110,14 +112,25 @@ public final class FolderDiff {
         }
     }
 
+    /** Of bundles it names the first messages that differ. */
     private String entryDifference(RecordedMessages a, RecordedMessages b) {
         int length = Math.min(a.length(), b.length());
-        return Text.of(
-                "at position %,d: first \"%s\", second \"%s\"; byte %,d of the entry is the first that differs",
-                a.begin(),
-                EntryText.at(first, a.end(), named.names),
-                EntryText.at(second, b.end(), named.names),
-                Frames.mismatch(a.buffer(), a.offset(), b.buffer(), b.offset(), length));
+        LogEntry own = new LogEntry();
+        LogEntry other = new LogEntry();
+        try (LogReader ownLog = new LogReader(first.frames(first.log(), a.begin(), a.end()));
+                LogReader otherLog = new LogReader(second.frames(second.log(), b.begin(), b.end()))) {
+            boolean isSame = true;
+            while (isSame) {
+                boolean hasOwn = ownLog.next(own);
+                isSame = otherLog.next(other) && hasOwn && own.bytes().compareTo(other.bytes()) == 0;
+            }
+            return Text.of(
+                    "at position %,d: first \"%s\", second \"%s\"; byte %,d of the entry is the first that differs",
+                    a.begin(),
+                    EntryText.at(first, ownLog.end(), named.names),
+                    EntryText.at(second, otherLog.end(), named.names),
+                    Frames.mismatch(a.buffer(), a.offset(), b.buffer(), b.offset(), length));
+        }
     }
 
     private String eventDifference(RecordedMessages a, RecordedMessages b) {

@@ -53,10 +53,8 @@ public record CommandDump(NodeSource node, DumpFilter filter, DumpFormat format)
         }
     }
 
-    /** Every term of the log begins with an entry, since no message lies in two. */
     private long begin(long from) {
-        long term = from - 1 & -node.log().termLength();
-        return Math.max(node.log().startPosition(), from <= 0 ? 0 : term);
+        return LogReader.beginBefore(node.log(), from);
     }
 
     private long from() {

@@ -102,7 +102,7 @@ final class IndexBuilder implements FrameHandler {
                 if (replay.entries() % ENTRIES_BETWEEN == 0) {
                     progress.onProgress("indexing", "bytes", replay.logPosition() - begin, index.committed - begin);
                 }
-                if (entries() - lastEntries >= index.spacing.entries() && isDue()) {
+                if (entries() - lastEntries >= index.spacing.entries() && replay.isAtEntryEnd() && isDue()) {
                     isRecorded = save(writer);
                 }
             }

@@ -80,7 +80,7 @@ final class LogSurvey {
                 if (isCollectingTerms && entry.kind() == LogEntry.Kind.NEW_TERM) {
                     onTerm();
                 }
-                if (++count % STEP == 0) {
+                if (reader.isAtEntryEnd() && ++count % STEP == 0) {
                     progress.accept(reader.end() - seen);
                     seen = reader.end();
                 }

@@ -16,11 +16,10 @@ public final class EntryText {
 
     public static String at(NodeSource node, long position, Names names) {
         Recording log = node.log();
-        // Every term begins with an entry.
-        long term = Math.max(position - 1, 0) / log.termLength() * log.termLength();
+
         LogEntry entry = new LogEntry();
         try (LogReader reader =
-                new LogReader(node.frames(log, Math.max(term, log.startPosition()), Long.MAX_VALUE), position)) {
+                new LogReader(node.frames(log, LogReader.beginBefore(log, position), Long.MAX_VALUE), position)) {
             while (reader.next(entry)) {
                 if (entry.position() == position) {
                     return text(entry, names);

@@ -141,6 +141,11 @@ public final class LogReplay implements AutoCloseable {
         return logPosition;
     }
 
+    /** Whether a state that is saved now can be continued: nothing is held, and no bundle is applied in part. */
+    public boolean isAtEntryEnd() {
+        return !isHeld && log.isAtEntryEnd();
+    }
+
     /** Time of the log at the last applied entry, ns since the epoch. */
     public long logTimeNs() {
         return logTimeNs;
@@ -179,7 +184,8 @@ public final class LogReplay implements AutoCloseable {
                     + ": it cannot be replayed from " + position + ". Begin with a later snapshot");
         }
         logPosition = position;
-        log = new LogReader(node.frames(recording, position, limit), limit);
+        // No method reference: EngineMain may run an engine that was built before bundles, and lacks the method.
+        log = new LogReader(node.frames(recording, position, limit), limit, () -> engine.takesBundles());
         return this;
     }
 

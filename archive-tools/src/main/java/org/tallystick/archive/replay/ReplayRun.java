@@ -14,6 +14,7 @@ import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.engine.ExchangeEngine;
@@ -147,14 +148,17 @@ public final class ReplayRun {
         return comparison.result(comparison.isDifferent ? ReplayDifference.of(node, comparison, replay) : null);
     }
 
+    /** The committed position may lie inside a bundle, so the reading begins at the end of an entry before. */
     private Tail tail(long committed) {
+        HighWaterMark mark = node.mark();
+        long begin = Math.max(LogReader.beginBefore(node.log(), committed), mark == null ? 0 : mark.logPosition());
         long entries = 0;
-        try (LogReader log = new LogReader(node.frames(node.log(), committed, Long.MAX_VALUE))) {
+        try (LogReader log = new LogReader(node.frames(node.log(), begin, Long.MAX_VALUE))) {
             LogEntry entry = new LogEntry();
             while (log.next(entry)) {
-                entries++;
+                entries += log.end() > committed ? 1 : 0;
             }
-            return new Tail(entries, log.end() - committed, plan.isUncommitted());
+            return new Tail(entries, Math.max(0, log.end() - committed), plan.isUncommitted());
         }
     }
 }

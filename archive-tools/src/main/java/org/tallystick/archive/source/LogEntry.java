@@ -5,7 +5,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.types.Topic;
 
-/** One entry of the Raft log; reused for the next, so its bytes are valid until then. */
+/** One entry of the Raft log, or one message of a bundle; reused for the next, so its bytes are valid until then. */
 public final class LogEntry {
     /** What an entry is called in rows and filters. */
     public enum Kind {
@@ -73,7 +73,7 @@ public final class LogEntry {
         return kind;
     }
 
-    /** Log position behind the entry, as the exchange knows it. */
+    /** Log position behind the entry, as the exchange knows it. That of a bundled message lies within its entry. */
     public long position() {
         return position;
     }

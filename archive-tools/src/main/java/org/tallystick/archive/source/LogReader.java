@@ -8,13 +8,19 @@ import io.aeron.cluster.codecs.SessionCloseEventDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import io.aeron.cluster.codecs.TimerEventDecoder;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.source.LogEntry.Kind;
+import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.RecordedMessages;
+import org.tallystick.node.storage.Recording;
 
-/** Reads the entries of the Raft log, in order. */
+/**
+ * Reads the entries of the Raft log, in order. Each message of a well-formed bundle is handed out as an entry of its own, with
+ * the position that the exchange gives it. Reading cannot begin at a position inside a bundle.
+ */
 public final class LogReader implements AutoCloseable {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
@@ -27,6 +33,11 @@ public final class LogReader implements AutoCloseable {
     private final SessionCloseEventDecoder close = new SessionCloseEventDecoder();
     private final NewLeadershipTermEventDecoder newTerm = new NewLeadershipTermEventDecoder();
     private final ClusterActionRequestDecoder action = new ClusterActionRequestDecoder();
+    private final BundleReader bundle = new BundleReader();
+    private final BooleanSupplier takesBundles;
+    /** Messages of the bundle that were not handed out yet. */
+    private int leftOfBundle;
+
     private long limit;
     private boolean isHeld;
     private String damage;
@@ -39,22 +50,41 @@ public final class LogReader implements AutoCloseable {
 
     /** Holds back entries that end behind the limit. */
     public LogReader(Frames frames, long limit) {
+        this(frames, limit, () -> true);
+    }
+
+    /** Asks at each bundle whether to unpack it; otherwise it is one message. */
+    public LogReader(Frames frames, long limit, BooleanSupplier takesBundles) {
+        this.takesBundles = takesBundles;
         this.messages = new RecordedMessages(frames);
         this.limit = limit;
         this.end = frames.end();
     }
 
+    /** Where to begin reading to find a position: every term begins with one, since no message lies in two. */
+    public static long beginBefore(Recording log, long position) {
+        return Math.max(log.startPosition(), position <= 0 ? 0 : position - 1 & -log.termLength());
+    }
+
     public boolean next(LogEntry entry) {
+        if (leftOfBundle > 0) {
+            return nextOfBundle(entry);
+        }
         if (damage != null || !isHeld && !messages.next()) {
             return false;
+        }
+        int length = messages.length();
+        message.wrap(messages.buffer(), messages.offset(), length);
+        if (unpack(length)) {
+            isHeld = false;
+            leftOfBundle = bundle.count();
+            return nextOfBundle(entry);
         }
         isHeld = messages.end() > limit;
         if (isHeld) {
             return false;
         }
         end = messages.end();
-        int length = messages.length();
-        message.wrap(messages.buffer(), messages.offset(), length);
         if (length < BODY || header.wrap(message, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
             return damaged("an entry of " + length + " bytes that is none of the consensus module");
         }
@@ -80,6 +110,11 @@ public final class LogReader implements AutoCloseable {
         return end;
     }
 
+    /** Whether {@link #end} is the end of an entry in the recording, where another reader could begin. */
+    public boolean isAtEntryEnd() {
+        return leftOfBundle == 0 || leftOfBundle == bundle.count();
+    }
+
     /** What ended the reading; null if nothing more was written or the limit was reached. */
     public String damage() {
         return damage == null ? messages.damage() : damage;
@@ -88,6 +123,34 @@ public final class LogReader implements AutoCloseable {
     @Override
     public void close() {
         messages.close();
+    }
+
+    private boolean unpack(int length) {
+        int begin = AeronCluster.SESSION_HEADER_LENGTH;
+        boolean isBundle = BundleReader.isBundle(message, begin, length - begin)
+                && header.wrap(message, 0).schemaId() == MessageHeaderDecoder.SCHEMA_ID
+                && header.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID
+                && BODY + header.blockLength() <= length;
+        return isBundle && takesBundles.getAsBoolean() && bundle.read(message, begin, length - begin);
+    }
+
+    private boolean nextOfBundle(LogEntry entry) {
+        int index = bundle.count() - leftOfBundle;
+        long position = bundle.logPosition(index, messages.end());
+        if (position > limit) {
+            return false;
+        }
+        leftOfBundle--;
+        end = position;
+        sessionMessage.wrap(message, BODY, header.blockLength(), header.version());
+        entry.setMessage(
+                position,
+                sessionMessage.timestamp(),
+                sessionMessage.clusterSessionId(),
+                bundle.buffer(),
+                bundle.offset(index),
+                bundle.length(index));
+        return true;
     }
 
     private boolean damaged(String what) {

@@ -48,7 +48,10 @@ public interface NodeSource extends AutoCloseable {
     /** Reads a recording from the begin of a frame up to a position, {@link Long#MAX_VALUE} for its end. */
     Frames frames(Recording recording, long from, long limit);
 
-    /** Position up to which this node proves that the log is committed; a later leader may discard what follows. */
+    /**
+     * Position up to which this node proves that the log is committed; a later leader may discard what follows. It lies inside
+     * a bundle where the recorded events end there.
+     */
     default long committed() {
         HighWaterMark mark = mark();
         long known = mark == null ? 0 : mark.logPosition();

@@ -115,7 +115,7 @@ final class ReplaySegment {
             while (!events.hasParted() && replay.next()) {
                 work.read(replay.logPosition() - reached);
                 reached = replay.logPosition();
-                entries++;
+                entries += replay.isAtEntryEnd() ? 1 : 0;
                 checkBlocks(replay.engine().blocks());
                 if (isAtSnapshot() && (events.isApart() || agrees(replay))) {
                     return;
