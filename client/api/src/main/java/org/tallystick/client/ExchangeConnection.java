@@ -283,6 +283,16 @@ public final class ExchangeConnection implements AutoCloseable {
         }
 
         @Override
+        public boolean beginBundle() {
+            return sender.begin();
+        }
+
+        @Override
+        public void endBundle() {
+            sender.end();
+        }
+
+        @Override
         public void onBundlesTaken(boolean areTaken) {
             sender.areTaken(areTaken);
         }

@@ -12,6 +12,13 @@ interface Outbound {
         return offer(buffer, offset, length);
     }
 
+    /** Collects commands until {@link #endBundle}. False if another caller has begun that, and will end it. */
+    default boolean beginBundle() {
+        return false;
+    }
+
+    default void endBundle() {}
+
     /** The exchange has said whether it takes bundles. */
     default void onBundlesTaken(boolean areTaken) {}
 

@@ -129,10 +129,7 @@ public final class RequestClient {
     public int work() {
         long nowNs = clock.nanoTime();
         endOverdue(nowNs, session.isEnded() ? Long.MIN_VALUE : timeoutNs);
-        int count = 0;
-        while (session.isEstablished() && sendNext(nowNs)) {
-            count++;
-        }
+        int count = sendWaiting(nowNs);
         if (session.unacknowledged() == 0
                 && !sent.isEmpty()
                 && sent.values().stream().anyMatch(request -> request.massCancel == null)) {
@@ -158,6 +155,23 @@ public final class RequestClient {
 
     private static boolean isOverdue(Request request, long nowNs, long maxAgeNs) {
         return request != null && nowNs - request.sinceNs >= maxAgeNs;
+    }
+
+    /** Requests that wait together leave in bundles. */
+    private int sendWaiting(long nowNs) {
+        Outbound connection = session.dialog().connection();
+        boolean isOwnBundle = waiting.size() > 1 && connection.beginBundle();
+        int count = 0;
+        try {
+            while (session.isEstablished() && sendNext(nowNs)) {
+                count++;
+            }
+        } finally {
+            if (isOwnBundle) {
+                connection.endBundle();
+            }
+        }
+        return count;
     }
 
     /** Returns whether a request has left the queue. */

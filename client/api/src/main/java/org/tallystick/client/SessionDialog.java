@@ -84,6 +84,10 @@ final class SessionDialog {
         this.deadlineNs = connection.nowNs() + retryAfterNs;
     }
 
+    Outbound connection() {
+        return connection;
+    }
+
     State state() {
         return state;
     }

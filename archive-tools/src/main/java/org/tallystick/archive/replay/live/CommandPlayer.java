@@ -232,13 +232,16 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
                 interval.put(sent, BODY, interval.absent());
             }
         }
+        if (speed.isMax()) {
+            session.client.connection().beginBundle();
+        }
         session.sent(session.client.send(() -> session.session.sendAgain(sent, 0, message.capacity())), acceptedId);
         clock.sent(dueNs);
         commands++;
         if (type.templateId() == ListRequestDecoder.TEMPLATE_ID) {
             // Several pages under way would push the acceptances of orders out of the ring.
             exchange.drain();
-        } else if (speed.isMax()) {
+        } else if (speed.isMax() && commands % MessageLimits.MAX_BUNDLE_COUNT == 0) {
             exchange.poll();
         }
     }

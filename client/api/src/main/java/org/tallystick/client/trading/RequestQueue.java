@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.order.Listing;
@@ -25,6 +26,7 @@ import org.tallystick.codecs.types.RejectReason;
 final class RequestQueue {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
+    private final ExchangeConnection connection;
     private final ExchangeSession session;
     private final Dialogs dialogs;
     private final WaitingAlerts alerts;
@@ -42,8 +44,15 @@ final class RequestQueue {
     private long barrierSeq;
     private long barrierEventSeq;
 
-    RequestQueue(Trader trader, ExchangeSession session, Dialogs dialogs, WaitingAlerts alerts, int maxHeld) {
+    RequestQueue(
+            Trader trader,
+            ExchangeConnection connection,
+            ExchangeSession session,
+            Dialogs dialogs,
+            WaitingAlerts alerts,
+            int maxHeld) {
         this.trader = trader;
+        this.connection = connection;
         this.session = session;
         this.dialogs = dialogs;
         this.alerts = alerts;
@@ -98,7 +107,18 @@ final class RequestQueue {
 
     /** Sends what is held, and drops what has lost its point. What listeners add meanwhile waits for the next call. */
     int flush(boolean maySend) {
-        int count = held.size();
+        if (held.size() < 2) {
+            return flush(held.size(), maySend);
+        }
+        connection.beginBundle();
+        try {
+            return flush(held.size(), maySend);
+        } finally {
+            connection.endBundle();
+        }
+    }
+
+    private int flush(int count, boolean maySend) {
         for (int i = 0; i < count; i++) {
             PendingRequest request = held.getFirst();
             if (request.orders > 0 && System.nanoTime() - request.heldSinceNs > maxAgeNs) {

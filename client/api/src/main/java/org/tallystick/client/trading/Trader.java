@@ -155,6 +155,23 @@ public sealed class Trader implements AutoCloseable permits Router {
         return venue.writer.order(venue.instrumentId(symbol));
     }
 
+    /**
+     * Lets the requests of a piece of code travel in bundles, which cost the exchange far less than each request alone. The
+     * last of them leave when that code returns, throws, polls or waits for a future. So it should not sleep.
+     */
+    public final void together(Runnable requests) {
+        for (VenueSession venue : venues) {
+            venue.connection.beginBundle();
+        }
+        try {
+            requests.run();
+        } finally {
+            for (VenueSession venue : venues) {
+                venue.connection.endBundle();
+            }
+        }
+    }
+
     /** Sends an order, pair or bracket with a listener of its own, which is called after the trader's. */
     public final long send(OrderBuilder order, DialogListener listener) {
         orderListener = listener;
@@ -247,7 +264,10 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** Cancels the orders with these ids. */
     public final CancelGroup cancelEach(long... ids) {
-        return new CancelGroup(this, LongStream.of(ids).distinct().toArray());
+        CancelGroup[] group = new CancelGroup[1];
+        together(() ->
+                group[0] = new CancelGroup(this, LongStream.of(ids).distinct().toArray()));
+        return group[0];
     }
 
     /**

@@ -50,13 +50,14 @@ final class VenueSession implements SessionListener, ConnectionListener {
     final RequestWriter writer;
     final VenueBooks books;
     final VenueMoney money;
+    final ExchangeConnection connection;
 
     /** As of the last comparison. */
     Rules rules = new Rules(0);
 
     private IdleStrategy idle;
     private final Callbacks callbacks;
-    private final ExchangeConnection connection;
+
     private final ExchangeSession session;
     private final Listing listing;
     private final Quotes quotes;
@@ -100,7 +101,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
             throw e;
         }
         listing = session.listing();
-        queue = new RequestQueue(trader, session, dialogs, alerts, config.maxHeld);
+        queue = new RequestQueue(trader, connection, session, dialogs, alerts, config.maxHeld);
         quotes = new Quotes(dialogs, queue);
         writer = new RequestWriter(this, session, callbacks);
         money = new VenueMoney(this, session, endpoint);

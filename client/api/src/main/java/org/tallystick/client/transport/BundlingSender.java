@@ -23,8 +23,11 @@ public final class BundlingSender {
         isTaken = takesBundles;
     }
 
-    public void begin() {
+    /** Returns false if it was collecting already. */
+    public boolean begin() {
+        boolean isFirst = !isCollecting;
         isCollecting = true;
+        return isFirst;
     }
 
     /** Sends what it has collected. What the link does not take now stays, and leaves before anything else. */

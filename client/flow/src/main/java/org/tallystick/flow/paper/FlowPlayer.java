@@ -181,8 +181,17 @@ public final class FlowPlayer implements AutoCloseable {
     /** Sends the rows that are due, and keeps the connection alive. Returns 0 where the caller may idle. */
     public int poll() throws IOException {
         int rows = 0;
-        for (long nowNs = System.nanoTime(); rows < ROWS_A_POLL && hasNext && pace.isDue(next.timeNs, nowNs); rows++) {
-            sendNext();
+        long nowNs = System.nanoTime();
+        try {
+            for (; rows < ROWS_A_POLL && hasNext && pace.isDue(next.timeNs, nowNs); rows++) {
+                // At a pace, the first row may be the only one that is due.
+                if (rows > 0 || Double.isInfinite(pace.speed())) {
+                    client.connection().beginBundle();
+                }
+                sendNext();
+            }
+        } finally {
+            client.connection().endBundle();
         }
         return rows + client.pollOnly();
     }

@@ -21,7 +21,9 @@ public final class SessionRunner {
     /** Few enough messages under way for the session's ring to hold all their reports. */
     private static final int MAX_UNANSWERED = 4096;
 
-    private static final int ROWS_A_STEP = 64;
+    /** Rows between two looks at the answers. Each look ends a bundle before it is full. */
+    private static final int ROWS_A_STEP = 256;
+
     private static final long EVENTS_A_STEP = 100_000;
 
     private final FlowRun run;
@@ -95,6 +97,8 @@ public final class SessionRunner {
         MarketClient client = entry.client();
         for (int i = 0; i < batch.count; i++) {
             if (i % ROWS_A_STEP == 0) {
+                client.pollOnly();
+
                 long sent = bytesSent + (batch.bytesRead - bytesSent) * i / batch.count;
                 listener.onProgress(SENDING, sent, fileLength);
                 while (disruption.isHolding(sent, fileLength)) {
@@ -104,14 +108,20 @@ public final class SessionRunner {
             FlowRow row = batch.rows[i];
             feed.prepare(row);
             long intendedNs = pace();
+            boolean isNextDue = !hasRate() || System.nanoTime() - dueNs(feed.rows() + 1) >= 0;
+            if (isNextDue) {
+                client.connection().beginBundle();
+            }
             if (feed.count(row)) {
                 roundTrips.sent(entry.session().nextClientSeq(), intendedNs);
                 feed.send(row);
             }
-            if (!hasRate()) {
-                client.pollOnly();
+            if (!isNextDue) {
+                client.connection().endBundle();
             }
         }
+        // The next batch may not have been read yet.
+        client.connection().endBundle();
         bytesSent = batch.bytesRead;
     }
 
@@ -124,11 +134,15 @@ public final class SessionRunner {
         if (!hasRate()) {
             return System.nanoTime();
         }
-        long intendedNs = firstRowNs + feed.rows() * TimeUnit.SECONDS.toNanos(1) / ratePerSecond;
+        long intendedNs = dueNs(feed.rows());
         while (System.nanoTime() - intendedNs < 0) {
             entry.client().poll();
         }
         return intendedNs;
+    }
+
+    private long dueNs(long rowsBefore) {
+        return firstRowNs + rowsBefore * TimeUnit.SECONDS.toNanos(1) / ratePerSecond;
     }
 
     private RunSummary writeFiles(ExchangeAccess exchange, Instruments instruments, long wallNs) throws IOException {

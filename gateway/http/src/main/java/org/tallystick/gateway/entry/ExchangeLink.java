@@ -285,14 +285,20 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
             barrier.thenCompose(newest -> market.reached(Math.max(newest, proofSeq)))
                     .thenRun(() -> waiting.complete(null));
         }
+        int tasks = 0;
         for (Runnable task = inbox.poll(); task != null; task = inbox.poll()) {
             task.run();
-            work++;
+            tasks++;
+        }
+        if (tasks > 1) {
+            // Commands of several participants share a bundle.
+            connection.beginBundle();
         }
         busy.forEach(RequestClient::work);
+        connection.endBundle();
         busy.removeIf(client -> client.openRequests() == 0);
         switches.values().removeIf(DeadMansSwitch::work);
-        return work;
+        return work + tasks;
     }
 
     @Override
