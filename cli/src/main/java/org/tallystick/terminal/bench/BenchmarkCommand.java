@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterException;
@@ -17,11 +19,13 @@ import org.tallystick.perf.report.RunTables;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.Verdict;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** Runs a benchmark, prints its conditions, figures and verdict, and keeps the run where a folder is named. */
@@ -83,8 +87,30 @@ abstract class BenchmarkCommand extends TallyCommand {
         text.println();
         run.failures().forEach(text::println);
         text.println(isGood ? "verdict: ok" : "verdict: FAIL; failed rounds do not count above");
+        countVerdicts(run).forEach(text::println);
         text.flush();
         return isGood;
+    }
+
+    /** The last lines; none where the run has no target. */
+    private List<String> countVerdicts(BenchRun run) {
+        List<String> lines = new ArrayList<>();
+        OptionSpec rounds = spec().findOption("--rounds");
+        if (rounds != null && run.count(Verdict.UNDECIDED) > 0) {
+            lines.add("More rounds may decide what is undecided: repeat the command with --rounds "
+                    + moreRounds(rounds.getValue()));
+        }
+        if (run.figures().stream().anyMatch(each -> each.target() != null)) {
+            lines.add(Stream.of(Verdict.values())
+                    .map(each -> run.count(each) + " " + each)
+                    .collect(Collectors.joining(", ", "targets: ", "")));
+        }
+        return lines;
+    }
+
+    /** Enough to make an interval about half as wide. */
+    static int moreRounds(int rounds) {
+        return Math.max(5, 3 * rounds);
     }
 
     private static List<String> describe(BenchRun run) {

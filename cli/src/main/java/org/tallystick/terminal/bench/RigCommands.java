@@ -1,10 +1,12 @@
 package org.tallystick.terminal.bench;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
+import org.tallystick.perf.cluster.Baseline;
 import org.tallystick.perf.cluster.ClusterTerms;
 import org.tallystick.perf.cluster.IdleBenchmark;
 import org.tallystick.perf.cluster.KneeBenchmark;
@@ -43,9 +45,12 @@ final class RigCommands {
         @Mixin
         private RigOptions options = new RigOptions(10_000, 5, 20, 5);
 
+        @Mixin
+        private AgainstOption against = new AgainstOption();
+
         @Override
         Benchmark benchmark() {
-            return new RttBenchmark(options.terms(Topology.values()));
+            return new RttBenchmark(against.addTo(options.terms(Topology.values())));
         }
     }
 
@@ -54,16 +59,21 @@ final class RigCommands {
             description = {
                 "Measures the greatest number of messages a second.",
                 "Keeps a window of messages in flight, as large as it still helps, and counts the answers. An echo",
-                "service on the same cluster takes turns with the exchange. With --durability memory,disk a second",
-                "exchange takes part, which forces everything to the disk. --rate has no effect."
+                "service on the same cluster takes turns with the exchange, and so does an echo that takes bundles.",
+                "With --durability memory,disk a second exchange takes part, which forces everything to the disk.",
+                "--rate has no effect."
             },
             footer = {
                 "  tally bench throughput --nodes 3 --recorder --out target/throughput",
-                "  tally bench throughput --nodes 1 --durability memory,disk --no-echo"
+                "  tally bench throughput --nodes 1 --durability memory,disk --no-echo",
+                "  tally bench throughput --against ../tallystick-before"
             })
     static final class Throughput extends BenchmarkCommand {
         @Mixin
         private RigOptions options = new RigOptions(10_000, 5, 10, 3);
+
+        @Mixin
+        private AgainstOption against = new AgainstOption();
 
         @Override
         Benchmark benchmark() {
@@ -72,7 +82,7 @@ final class RigCommands {
             List<Durability> levels = all.stream().map(ClusterTerms::durability).toList();
             boolean hasBoth = levels.equals(List.of(Durability.MEMORY, Durability.DISK));
             check(levels.size() == 1 || hasBoth, "--durability must be memory, disk or 'memory,disk'");
-            return new ThroughputBenchmark(options.terms(all.get(0)), hasBoth);
+            return new ThroughputBenchmark(against.addTo(options.terms(all.get(0))), hasBoth);
         }
     }
 
@@ -188,9 +198,36 @@ final class RigCommands {
         @Mixin
         private RigOptions options = new RigOptions(10_000, 3, 10, 0).profile(Threading.QUIET);
 
+        @Mixin
+        private AgainstOption against = new AgainstOption();
+
         @Override
         Benchmark benchmark() {
-            return new IdleBenchmark(options.terms(Topology.ONE, Topology.THREE, Topology.FIVE));
+            return new IdleBenchmark(against.addTo(options.terms(Topology.ONE, Topology.THREE, Topology.FIVE)));
+        }
+    }
+
+    /** The option that lets another build take turns. */
+    static final class AgainstOption extends SharedOptions {
+        @Option(
+                names = "--against",
+                paramLabel = "CHECKOUT",
+                description = "Another built checkout, whose nodes take turns too, named 'baseline'; default: none.")
+        private Path checkout;
+
+        /** Null without the option. */
+        Baseline baseline() {
+            return checkout == null ? null : checked("--against: ", () -> Baseline.in(checkout));
+        }
+
+        /** Null without the option. */
+        Path checkout() {
+            return baseline() == null ? null : checkout.toAbsolutePath().normalize();
+        }
+
+        RigTerms addTo(RigTerms terms) {
+            check(checkout == null || terms.topology().isProcesses(), "--against needs --nodes 1, 3 or 5");
+            return terms.against(baseline());
         }
     }
 
@@ -288,7 +325,8 @@ final class RigCommands {
                     Duration.ofSeconds(seconds),
                     !isAlone,
                     hasRecorder,
-                    !isSingle);
+                    !isSingle,
+                    null);
         }
     }
 }

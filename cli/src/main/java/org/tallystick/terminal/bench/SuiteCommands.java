@@ -2,7 +2,9 @@ package org.tallystick.terminal.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -18,6 +20,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,14 +38,23 @@ final class SuiteCommands {
                     new BenchSuite(steps, new StepProcess(commands().mainClass()), err()).run(folder, isAgain);
             BenchReport report = BenchReport.read(folder);
             sayAll(TextTable.lines(report.verdicts(), List.of("target", "run", "verdict")));
-            say("%s", report.summary());
             say(
                     "%,d of %,d steps done, %,d of them before; %,d failed",
                     outcome.done(), steps.size(), outcome.skipped(), outcome.failed());
             say("page: %s", folder.resolve(BenchReport.PAGE));
             report.unread().forEach(line -> warn("not read: " + line));
+            List<Step> undecided = steps.stream()
+                    .filter(step -> report.undecided().contains(step.name()))
+                    .toList();
+            if (!undecided.isEmpty()) {
+                say("More rounds may decide what is undecided: scripts/tally bench full %s", moreRounds(undecided));
+            }
+            say("%s", report.summary());
             return outcome.failed() == 0 && report.unread().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
+
+        /** Options of {@code bench full} that measure these steps with more rounds. */
+        abstract String moreRounds(List<Step> undecided);
     }
 
     @Command(
@@ -70,6 +82,11 @@ final class SuiteCommands {
                 return run(Suites.quick(), folder.path(), true);
             }
         }
+
+        @Override
+        String moreRounds(List<Step> undecided) {
+            return "--out target/bench";
+        }
     }
 
     @Command(
@@ -81,8 +98,13 @@ final class SuiteCommands {
                 "complete. A benchmark that fails is reported as FAIL, with its output in the folder logs, and the",
                 "others go on. Progress goes to standard error."
             },
-            footer = "  tally bench full --out target/bench")
+            footer = {
+                "  tally bench full --out target/bench --against ../tallystick-before",
+                "  tally bench full --out target/bench --only rtt-3,throughput-3 --rounds 20"
+            })
     static final class Full extends SuiteCommand {
+        private static final int MOST_ROUNDS = 1000;
+
         @Option(
                 names = "--out",
                 paramLabel = "DIR",
@@ -94,9 +116,60 @@ final class SuiteCommands {
         @Option(names = "--again", description = "Repeat those, too.")
         private boolean isAgain;
 
+        @Option(
+                names = "--only",
+                paramLabel = "STEP",
+                split = ",",
+                completionCandidates = StepNames.class,
+                description = "Run only these of the steps ${COMPLETION-CANDIDATES}; default: all.")
+        private List<String> only = new ArrayList<>();
+
+        @Option(
+                names = "--rounds",
+                paramLabel = "N",
+                description = "Rounds of each step, 1 to " + MOST_ROUNDS + "; default: the step's own.")
+        private Integer rounds;
+
+        @Mixin
+        private RigCommands.AgainstOption against = new RigCommands.AgainstOption();
+
         @Override
         public Integer call() throws IOException {
-            return run(Suites.full(), out, isAgain);
+            check(
+                    rounds == null || rounds >= 1 && rounds <= MOST_ROUNDS,
+                    "--rounds must be 1 to " + MOST_ROUNDS + " but was " + rounds);
+            Path checkout = against.checkout();
+            List<Step> all = checkout == null ? Suites.full() : Suites.full(checkout);
+            List<String> names = names(all);
+            only.forEach(name -> check(
+                    names.contains(name),
+                    "--only: there is no step '" + name + "', there are " + String.join(", ", names)));
+            List<Step> steps = all.stream()
+                    .filter(step -> only.isEmpty() || only.contains(step.name()))
+                    .map(step -> rounds == null ? step : step.withRounds(rounds))
+                    .toList();
+            return run(steps, out, isAgain);
+        }
+
+        @Override
+        String moreRounds(List<Step> undecided) {
+            int most = undecided.stream().mapToInt(Step::rounds).max().orElseThrow();
+            Path checkout = against.checkout();
+            return "--out " + out + (checkout == null ? "" : " --against " + checkout) + " --only "
+                    + String.join(",", names(undecided)) + " --rounds "
+                    + Math.min(MOST_ROUNDS, BenchmarkCommand.moreRounds(most));
+        }
+    }
+
+    private static List<String> names(List<Step> steps) {
+        return steps.stream().map(Step::name).toList();
+    }
+
+    /** The steps of the full suite, for the help. */
+    static final class StepNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return names(Suites.full()).iterator();
         }
     }
 
@@ -141,11 +214,11 @@ final class SuiteCommands {
             if (markdown != null) {
                 report.writeMarkdown(markdown);
             }
-            say("%s", report.summary());
             sayAll(report.missed());
             say("page: %s", folder.resolve(BenchReport.PAGE));
             report.missing().forEach(line -> warn("missing: " + line));
             report.unread().forEach(line -> warn("not read: " + line));
+            say("%s", report.summary());
             return report.unread().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
     }

@@ -144,15 +144,7 @@ public final class DemoCommand extends TallyCommand {
         for (Measured at : measured) {
             say("  %-8s  %s", at.level(), Figures.percentiles(at.paced().log().roundTripsNs(), 50, 90, 99, 99.9));
         }
-        if (Figures.hasRate(engine.rows())) {
-            say("%nThroughput  commands a second, each answered");
-            for (Measured at : measured) {
-                say("  %-8s  %,d", at.level(), at.fast().commandsPerSecond());
-            }
-            say(
-                    "  %-8s  %,d (the engine alone, without a log; reading and files included)",
-                    "engine", engine.commandsPerSecond());
-        }
+        say("%nThroughput  'tally bench throughput' measures it; this run ends before the JVM has warmed up");
         say("%nDurability  memory: a command survives the death of the process; disk: also that of the machine");
         say("Files       %s: trades.csv, book.csv, summary.json of each run", out);
     }

@@ -45,7 +45,7 @@ final class BenchEngineCommandTest {
         // A thousand commands are too few for the code to be compiled.
         assertTrue(
                 said.matches(
-                        "(?s).*the whole engine to exchange-core's, equity .* (missed|undecided).*verdict: ok\\s+"),
+                        "(?s).*the whole engine to exchange-core's, equity .* (missed|undecided).*verdict: ok.*undecided\\s+"),
                 said);
         JsonNode figures = JsonMapper.builder().build().readTree(json.toFile());
         assertTrue(figures.at("/profiles/equity/market_ratio").isNumber(), figures::toPrettyString);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.perf.rig.BenchRun;
+import org.tallystick.perf.rig.Verdict;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
 
@@ -58,6 +59,9 @@ final class BenchRigCommandTest {
         assertTrue(said.contains("p99.9"), said);
         assertTrue(said.contains(file.isGood() ? "verdict: ok" : "verdict: FAIL"), said);
         assertEquals(2, file.series().size());
+        if (file.count(Verdict.UNDECIDED) > 0) {
+            assertTrue(said.contains("repeat the command with --rounds 5"), said);
+        }
         assertEquals(0, file.series().stream().mapToLong(BenchRun.Series::lost).sum());
         assertTrue(Files.exists(run.resolve(file.series().get(0).hlog())));
         assertFalse(Files.exists(run.resolve("clusters")));
@@ -75,6 +79,8 @@ final class BenchRigCommandTest {
                 "bench rtt --sessions 0         | --sessions must be 1 to 10000",
                 "bench rtt --nodes embedded --profile quiet | --profile is for nodes that are processes",
                 "bench throughput --durability disk,memory  | --durability must be memory, disk or 'memory,disk'",
+                "bench idle --against missing   | missing has no tally.jar",
+                "bench rtt --nodes embedded --against . | --against needs --nodes 1, 3 or 5",
                 "bench knee --rates 10,5        | --rates must rise",
                 "bench sessions --counts 0      | --counts must be 1 to 10000",
                 "bench soak --hours 0           | --hours must be more than 0",

@@ -35,10 +35,17 @@ final class Contest implements AutoCloseable {
 
     static final String ECHO = "echo";
     static final String RECORDER = "echo+record";
+    static final String BUNDLING_ECHO = "echo+bundles";
+
+    /** The exchange of another build. */
+    static final String BASELINE = "baseline";
     /** Messages under way while code is being compiled: first as many as a great load brings, then few. */
     private static final int[] RUN_IN_WINDOWS = {1024, 8};
 
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Time in which an archive writes what was published before. */
+    private static final long RECORDING_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final RigTerms terms;
     private final Path folder;
@@ -85,15 +92,42 @@ final class Contest implements AutoCloseable {
                 terms.steady().toMillis() / 1e3, terms.warmUp().toMillis() / 1e3, terms.sessions());
     }
 
-    /** Adds an exchange, and the echoes that the terms ask for. */
+    /** Adds an exchange, and the echoes and the baseline that the terms ask for. */
     void addAll() {
         addExchange(BenchRun.EXCHANGE, terms.durability(), terms.sessions());
         if (terms.hasEcho()) {
-            addEcho(ECHO, false);
+            addEcho(ECHO, false, EchoSizes.Bundles.NONE);
         }
         if (terms.hasRecorder()) {
-            addEcho(RECORDER, true);
+            addEcho(RECORDER, true, EchoSizes.Bundles.NONE);
         }
+        if (terms.baseline() != null) {
+            addBaseline(terms.baseline());
+        }
+    }
+
+    /** Adds an echo whose bundles have as many messages and bytes as those of the exchange. */
+    void addBundlingEcho() {
+        notes.remark(
+                "%s: up to %d messages in one, of %d bytes each, and answered in one with %d bytes each",
+                BUNDLING_ECHO, sizes.bundleCount(), sizes.packedMessageBytes(), sizes.packedReportBytes());
+        addEcho(
+                BUNDLING_ECHO,
+                false,
+                new EchoSizes.Bundles(sizes.bundleCount(), sizes.packedMessageBytes(), sizes.packedReportBytes()));
+    }
+
+    private void addBaseline(Baseline baseline) {
+        notes.remark("%s: the nodes of %s, commit %s", BASELINE, baseline.jar(), ThisMachine.commitOf(baseline.jar()));
+        LocalClusterConfig config = cluster(BASELINE, terms.durability())
+                .jvmFlag(baseline.jvmFlag())
+                .build();
+        add(Entrant.exchange(
+                BASELINE,
+                new ClusterDeployment(config, terms.threading()),
+                terms.mix(),
+                terms.sessions(),
+                terms.hasBundles()));
     }
 
     Entrant addExchange(String name, Durability durability, int maxSessions) {
@@ -103,7 +137,7 @@ final class Contest implements AutoCloseable {
         return add(Entrant.exchange(name, deployment, terms.mix(), maxSessions, terms.hasBundles()));
     }
 
-    private void addEcho(String name, boolean isRecording) {
+    private void addEcho(String name, boolean isRecording, EchoSizes.Bundles bundles) {
         Deployment deployment;
         if (terms.topology().isProcesses()) {
             LocalClusterConfig config = cluster(name, terms.durability())
@@ -115,7 +149,7 @@ final class Contest implements AutoCloseable {
             deployment = new EmbeddedDeployment(
                     folder.resolve(name), terms.durability(), EchoNode.service(isRecording), false);
         }
-        EchoSizes lengths = new EchoSizes(sizes.messageBytes(), sizes.reportBytes(), sizes.eventBytes());
+        EchoSizes lengths = new EchoSizes(sizes.messageBytes(), sizes.reportBytes(), sizes.eventBytes(), bundles);
         add(Entrant.echo(name, deployment, lengths));
     }
 
@@ -190,9 +224,16 @@ final class Contest implements AutoCloseable {
     /** Measures the participant whose turn it is, and notes the round under a name. */
     RoundResult measure(Entrant entrant, String name, int round, Function<Peer, RoundResult> measurement)
             throws IOException {
+        return measure(
+                entrant, name, round, measurement, new MeteredPeer(entrant.peer(), entrant.deployment.processes()));
+    }
+
+    private RoundResult measure(
+            Entrant entrant, String name, int round, Function<Peer, RoundResult> measurement, MeteredPeer peer)
+            throws IOException {
         long term = NodeReadings.term(entrant.deployment.counters());
-        RoundResult result = measurement.apply(entrant.peer());
-        notes.round(name, round, result);
+        RoundResult result = measurement.apply(peer);
+        notes.round(name, round, result, peer.processorNsEach(result.answered()));
         long elections = NodeReadings.term(entrant.deployment.counters()) - term;
         if (elections > 0) {
             notes.remark("%s, round %d: %d elections in it", name, round, elections);
@@ -200,16 +241,29 @@ final class Contest implements AutoCloseable {
         return result;
     }
 
-    /** Measures it and also notes the legs of the way, the engine's time and what the client's thread allocated. */
+    /** Measures it and also notes the legs of the way, and what a message costs of processor, disk and heap. */
     void measureLegs(Entrant entrant, int round, Function<Peer, RoundResult> measurement) throws IOException {
         String name = entrant.name;
         if (!allocatedASecond.containsKey(name)) {
             allocatedASecond.put(name, allocatedASecond(entrant));
         }
         NodeReadings.Applied before = NodeReadings.applied(entrant.deployment);
-        RoundResult result = measure(entrant, name, round, measurement);
+        long recorded = NodeReadings.recordedBytes(entrant.deployment);
+        MeteredPeer peer = new MeteredPeer(entrant.peer(), entrant.deployment.processes());
+        RoundResult result = measure(entrant, name, round, measurement, peer);
         if (!result.isGood()) {
             return;
+        }
+        Double processorNs = peer.processorNsEach(result.answered());
+        if (processorNs != null) {
+            notes.figure(name + ": processor time of all processes, a message", "ns")
+                    .add(processorNs);
+        }
+        // At a set rate, the bytes depend on how many messages happen to be due together.
+        if (result.ratePerSecond() == 0) {
+            poll(entrant, RECORDING_NS);
+            notes.figure(name + ": disk a command, on a node", "bytes")
+                    .add(bytesAMessage(NodeReadings.recordedBytes(entrant.deployment) - recorded, peer.sent()));
         }
         noteLeg(name + ": client to the leader's log", result.toLog());
         noteLeg(name + ": leader's log to client, commit included", result.fromLog());

@@ -47,6 +47,7 @@ final class Entrant implements AutoCloseable {
         if (market == null || isNew) {
             closeMix();
             market = new Market(mix.create(), maxSessions);
+            market.rulesVersion = NodeReadings.sharedRules(deployment);
         }
         return new ExchangeClient(access, market, sessions).bundles(hasBundles);
     }

@@ -48,7 +48,7 @@ final class ExchangeClient implements Peer {
         lanes = new Lane[sessions];
         try {
             if (!market.hasGenesis) {
-                client.sendGenesis(market.ringBytes);
+                client.sendGenesis(market.ringBytes, market.rulesVersion);
                 market.hasGenesis = true;
             }
             for (int i = 0; i < sessions; i++) {

@@ -2,11 +2,12 @@ package org.tallystick.perf.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.tallystick.perf.rig.BenchNotes;
+import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.Peer;
 
@@ -23,34 +24,47 @@ public record IdleBenchmark(RigTerms terms) implements Benchmark {
                     "a client is connected and sends nothing; rounds of %d s",
                     terms.steady().toSeconds());
             contest.addAll();
-            contest.turns((entrant, round) -> notes.figure(
-                            entrant.name + ": share of a core, of the node that takes most", "share")
-                    .add(measure(entrant, round == 1 ? FIRST_SETTLE_NS : SETTLE_NS)));
+            contest.turns((entrant, round) -> {
+                DoubleSummaryStatistics shares = measure(entrant, round == 1 ? FIRST_SETTLE_NS : SETTLE_NS);
+                notes.figure(entrant.name + ": share of a core, of the node that takes most", "share")
+                        .add(shares.getMax());
+                means(notes, entrant.name).add(shares.getAverage());
+            });
+            contest.entrants().stream()
+                    .map(entrant -> entrant.name)
+                    .filter(name -> !BenchRun.EXCHANGE.equals(name))
+                    .forEach(name -> noteRatio(notes, name));
         }
     }
 
-    /** Greatest share of a core that a node takes. */
-    private double measure(Entrant entrant, long settleNs) throws IOException {
+    private static BenchNotes.Readings means(BenchNotes notes, String name) {
+        return notes.figure(name + ": share of a core, mean of the nodes", "share");
+    }
+
+    private static void noteRatio(BenchNotes notes, String other) {
+        List<Double> ours = means(notes, BenchRun.EXCHANGE).readings();
+        List<Double> theirs = means(notes, other).readings();
+        for (int i = 0; i < ours.size(); i++) {
+            notes.figure(BenchRun.PROCESSOR_TIME + " of " + BenchRun.EXCHANGE + " to " + other, "ratio")
+                    .add(ours.get(i) / theirs.get(i));
+        }
+    }
+
+    /** The shares of a core that the nodes take. */
+    private DoubleSummaryStatistics measure(Entrant entrant, long settleNs) throws IOException {
         entrant.peer().begin(null, 1);
         poll(entrant.peer(), settleNs);
-        List<Long> before = processorTimes(entrant);
+        List<Long> processes = entrant.deployment.processes();
+        List<Long> before = NodeReadings.processorNs(processes);
         long beganNs = System.nanoTime();
         poll(entrant.peer(), terms.steady().toNanos());
-        List<Long> after = processorTimes(entrant);
+        List<Long> after = NodeReadings.processorNs(processes);
         long tookNs = System.nanoTime() - beganNs;
-        double greatest = 0;
+        DoubleSummaryStatistics shares = new DoubleSummaryStatistics();
         for (int i = 0; i < before.size(); i++) {
-            greatest = Math.max(greatest, (double) (after.get(i) - before.get(i)) / tookNs);
+            shares.accept((double) (after.get(i) - before.get(i)) / tookNs);
         }
-        return greatest;
-    }
-
-    private static List<Long> processorTimes(Entrant entrant) throws IOException {
-        List<Long> timesNs = new ArrayList<>();
-        for (long process : entrant.deployment.processes()) {
-            timesNs.add(NodeReadings.processorTime(process).toNanos());
-        }
-        return timesNs;
+        return shares;
     }
 
     private static void poll(Peer peer, long durationNs) {

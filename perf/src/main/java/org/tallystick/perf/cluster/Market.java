@@ -1,5 +1,6 @@
 package org.tallystick.perf.cluster;
 
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.perf.mix.Mix;
 
 /** The market of a measured exchange, which outlives its clients. */
@@ -18,6 +19,9 @@ final class Market {
     final long ringBytes;
     /** Messages of a session that may be under way: few enough for the ring to hold their reports. */
     final int maxUnanswered;
+
+    /** Rules of its genesis. */
+    int rulesVersion = MessageLimits.MAX_RULES_VERSION;
 
     boolean hasGenesis;
     /** Definitions of the mix that were sent. */

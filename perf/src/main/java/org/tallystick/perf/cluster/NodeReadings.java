@@ -3,10 +3,12 @@ package org.tallystick.perf.cluster;
 import io.aeron.AeronCounters;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
@@ -90,5 +92,27 @@ final class NodeReadings {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow(() -> new IOException("the system does not tell of process " + pid));
+    }
+
+    /** Processor time that each of some processes has taken. */
+    static List<Long> processorNs(List<Long> processes) throws IOException {
+        List<Long> timesNs = new ArrayList<>();
+        for (long process : processes) {
+            timesNs.add(processorTime(process).toNanos());
+        }
+        return timesNs;
+    }
+
+    /** Bytes that the leader's archive has written of the log and the event stream. */
+    static long recordedBytes(Deployment deployment) throws IOException {
+        return deployment.counters().get(deployment.leader()).recordings().stream()
+                .mapToLong(CounterValues.Recording::position)
+                .sum();
+    }
+
+    /** The newest rules that both the nodes and this client know. */
+    static int sharedRules(Deployment deployment) throws IOException {
+        long known = deployment.counters().get(0).get(NodeCounter.RULES_VERSION_KNOWN);
+        return (int) (known < 1 ? MessageLimits.MAX_RULES_VERSION : Math.min(known, MessageLimits.MAX_RULES_VERSION));
     }
 }

@@ -9,6 +9,7 @@ import org.tallystick.perf.rig.Round;
 /**
  * Terms of a benchmark in which exchange and echo take turns. An empty heartbeat timeout stands for the default of the nodes;
  * the echo gets messages of the same mean length as the mix, and the recorder is an echo that records as much as the exchange.
+ * The baseline is null where no other build takes part.
  */
 public record RigTerms(
         Topology topology,
@@ -23,7 +24,28 @@ public record RigTerms(
         Duration steady,
         boolean hasEcho,
         boolean hasRecorder,
-        boolean hasBundles) {
+        boolean hasBundles,
+        Baseline baseline) {
+
+    /** The same terms with another baseline. */
+    public RigTerms against(Baseline other) {
+        return new RigTerms(
+                topology,
+                durability,
+                threading,
+                heartbeatTimeout,
+                mix,
+                sessions,
+                ratePerSecond,
+                rounds,
+                warmUp,
+                steady,
+                hasEcho,
+                hasRecorder,
+                hasBundles,
+                other);
+    }
+
     Round round() {
         return new Round(ratePerSecond, warmUp, steady, Round.GRACE, sessions);
     }

@@ -28,6 +28,7 @@ public record RttBenchmark(RigTerms terms) implements Benchmark {
             for (Entrant other : contest.entrants()) {
                 if (!other.name.equals(BenchRun.EXCHANGE)) {
                     PERCENTILES.forEach(each -> notes.percentileRatio(BenchRun.EXCHANGE, other.name, each));
+                    notes.processorRatio(BenchRun.EXCHANGE, other.name);
                 }
             }
             notes.series().stream()
@@ -43,6 +44,9 @@ public record RttBenchmark(RigTerms terms) implements Benchmark {
     /** Where it cannot be found out, what was measured before still counts. */
     private void noteAllocation(Contest contest, BenchNotes notes, Listener listener) {
         for (Entrant entrant : contest.entrants()) {
+            if (Contest.BASELINE.equals(entrant.name)) {
+                continue;
+            }
             listener.onProgress("looking at allocation", "turns", 0, 0);
             try {
                 AllocationPass.run(entrant, terms, notes);

@@ -21,6 +21,7 @@ public record SessionsBenchmark(RigTerms terms, List<Integer> counts) implements
             notes.remark("sessions: " + counts + ", all in every turn, each with a new connection to the same market");
             for (int count : counts.subList(1, counts.size())) {
                 RttBenchmark.PERCENTILES.forEach(each -> notes.percentileRatio(name(count), name(counts.get(0)), each));
+                notes.processorRatio(name(count), name(counts.get(0)));
             }
         }
     }

@@ -35,6 +35,9 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
         try (Contest contest = new Contest(terms, folder, notes, listener)) {
             contest.describeLoad();
             contest.addAll();
+            if (terms.hasEcho() && terms.hasBundles()) {
+                contest.addBundlingEcho();
+            }
             if (hasDisk) {
                 contest.addExchange(Contest.EXCHANGE_ON_DISK, Durability.DISK, terms.sessions());
             }
@@ -72,7 +75,10 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
             switch (entrant.name) {
                 case BenchRun.EXCHANGE -> {}
                 case Contest.EXCHANGE_ON_DISK -> notes.throughputRatio(entrant.name, BenchRun.EXCHANGE);
-                default -> notes.throughputRatio(BenchRun.EXCHANGE, entrant.name);
+                default -> {
+                    notes.throughputRatio(BenchRun.EXCHANGE, entrant.name);
+                    notes.processorRatio(BenchRun.EXCHANGE, entrant.name);
+                }
             }
         }
     }

@@ -32,6 +32,10 @@ public final class EchoClient implements Peer, EgressListener {
     private final Aeron aeron;
     private final AeronCluster cluster;
     private Answers answers;
+
+    /** Messages that wait to leave in one. */
+    private int collected;
+
     private String closedDetail = "";
     private long keepAliveNs = System.nanoTime();
     private long housekeepingNs = keepAliveNs;
@@ -39,8 +43,8 @@ public final class EchoClient implements Peer, EgressListener {
     /** Connects; throws a {@link TimeoutException} where nobody answers in time. */
     public EchoClient(Access access, EchoSizes sizes, Duration timeout) {
         this.sizes = sizes;
-        message = new UnsafeBuffer(ByteBuffer.allocateDirect(sizes.messageBytes()));
-        message.putInt(EchoSizes.ANSWER_BYTES_OFFSET, sizes.answerBytes());
+        message = new UnsafeBuffer(
+                ByteBuffer.allocateDirect(sizes.messageBytesOf(sizes.bundles().count())));
         message.putInt(EchoSizes.RECORD_BYTES_OFFSET, sizes.recordBytes());
         aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(access.aeronFolder())
@@ -80,13 +84,32 @@ public final class EchoClient implements Peer, EgressListener {
 
     @Override
     public boolean send(long number, long dueNs) {
-        message.putLong(EchoSizes.NUMBER_OFFSET, number);
-        message.putLong(EchoSizes.DUE_OFFSET, clock.epochNs(dueNs));
-        return cluster.offer(message, 0, sizes.messageBytes()) > 0;
+        if (collected == 0) {
+            message.putLong(EchoSizes.NUMBER_OFFSET, number);
+            message.putLong(EchoSizes.DUE_OFFSET, clock.epochNs(dueNs));
+        }
+        collected++;
+        if (collected < sizes.bundles().count() || flush()) {
+            return true;
+        }
+        collected--;
+        return false;
+    }
+
+    /** Returns whether the collected messages have left. */
+    private boolean flush() {
+        message.putInt(EchoSizes.COUNT_OFFSET, collected);
+        message.putInt(EchoSizes.ANSWER_BYTES_OFFSET, sizes.answerBytesOf(collected));
+        boolean isSent = cluster.offer(message, 0, sizes.messageBytesOf(collected)) > 0;
+        collected = isSent ? 0 : collected;
+        return isSent;
     }
 
     @Override
     public int poll() {
+        if (collected > 0) {
+            flush();
+        }
         long nowNs = System.nanoTime();
         if (nowNs - housekeepingNs >= 0) {
             housekeepingNs = nowNs + TimeUnit.MILLISECONDS.toNanos(1);
@@ -113,7 +136,11 @@ public final class EchoClient implements Peer, EgressListener {
     @Override
     public void onMessage(
             long clusterSessionId, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
-        answers.onAnswer(buffer.getLong(offset + EchoSizes.NUMBER_OFFSET), timestamp);
+        long first = buffer.getLong(offset + EchoSizes.NUMBER_OFFSET);
+        int count = buffer.getInt(offset + EchoSizes.COUNT_OFFSET);
+        for (int i = 0; i < count; i++) {
+            answers.onAnswer(first + i, timestamp);
+        }
     }
 
     @Override

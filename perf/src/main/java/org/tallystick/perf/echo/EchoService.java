@@ -25,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.counters.NodeCounter;
@@ -32,10 +33,14 @@ import org.tallystick.node.counters.NodeCounters;
 
 /** Answers every message with as many bytes as it asks for; also records as many as it asks for, where that is wanted. */
 final class EchoService implements ClusteredService {
+    /** Fits a datagram. A longer answer is copied, and leaves in fragments. */
+    private static final int LONGEST_CLAIM = 1024;
+
     private final AeronArchive.Context archive;
     private final int memberId;
     private final boolean isRecording;
     private final BufferClaim claim = new BufferClaim();
+    private final ExpandableArrayBuffer longAnswer = new ExpandableArrayBuffer();
     private Cluster cluster;
     private NodeCounters counters;
     private EchoStream stream;
@@ -66,15 +71,20 @@ final class EchoService implements ClusteredService {
     }
 
     private void answer(ClientSession session, DirectBuffer buffer, int offset, int length) {
+        boolean isClaimed = length <= LONGEST_CLAIM;
+        if (!isClaimed) {
+            longAnswer.checkLimit(length);
+            longAnswer.putBytes(0, buffer, offset, EchoSizes.LEAST_ANSWER_BYTES);
+        }
         long result;
-        while ((result = session.tryClaim(length, claim)) < 0) {
+        while ((result = isClaimed ? session.tryClaim(length, claim) : session.offer(longAnswer, 0, length)) < 0) {
             if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
                 // The client has gone.
                 return;
             }
             cluster.idleStrategy().idle();
         }
-        if (result != ClientSession.MOCKED_OFFER) {
+        if (isClaimed && result != ClientSession.MOCKED_OFFER) {
             int at = claim.offset() + claim.length() - length;
             claim.buffer().putBytes(at, buffer, offset, Math.min(length, EchoSizes.LEAST_MESSAGE_BYTES));
             claim.commit();

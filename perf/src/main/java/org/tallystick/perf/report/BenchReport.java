@@ -118,7 +118,9 @@ public final class BenchReport {
     private List<Section> sections(String plots) {
         List<Section> sections = new ArrayList<>();
         sections.add(new Section("verdicts", "Verdicts")
-                .items(List.of(verdicts.summary(), "Judged is the median of the rounds that count."))
+                .items(List.of(
+                        verdicts.summary(),
+                        "A target is met or missed only if the 95 % confidence interval lies on one side of it."))
                 .table(verdicts.rows));
         sections.add(conditions());
         List<String> benches = new ArrayList<>(BENCHES);
@@ -199,7 +201,7 @@ public final class BenchReport {
         }
     }
 
-    /** How many targets were met, missed and not measured, in a line. */
+    /** How many targets were met, missed, undecided and not measured, in a line. */
     public String summary() {
         return verdicts.summary();
     }
@@ -209,11 +211,19 @@ public final class BenchReport {
         return verdicts.rows;
     }
 
-    /** Targets that were missed, a line for each. */
+    /** Targets that were missed or are undecided, a line for each. */
     public List<String> missed() {
-        return verdicts.with(Verdicts.MISSED, Verdicts.FAIL).stream()
-                .map(row -> row.get(5) + ": " + row.get(0) + ", " + row.get(1) + ": wanted " + row.get(2) + ", was "
-                        + row.get(3))
+        return verdicts.with(Verdicts.MISSED, Verdicts.UNDECIDED, Verdicts.FAIL).stream()
+                .map(row -> row.get(Verdicts.VERDICT) + ": " + row.get(0) + ", " + row.get(1) + ": wanted " + row.get(2)
+                        + ", was " + row.get(3) + (row.get(5).isEmpty() ? "" : " (" + row.get(5) + ")"))
+                .toList();
+    }
+
+    /** Names of the runs that leave a target undecided. */
+    public List<String> undecided() {
+        return verdicts.with(Verdicts.UNDECIDED).stream()
+                .map(row -> row.get(1))
+                .distinct()
                 .toList();
     }
 

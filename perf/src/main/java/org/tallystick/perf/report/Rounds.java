@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Spread;
 
@@ -40,6 +41,14 @@ record Rounds(String name, long rate, List<BenchRun.Series> all) {
     Spread achievedPerSecond() {
         return Spread.of(
                 good().stream().mapToDouble(BenchRun.Series::achievedPerSecond).toArray());
+    }
+
+    /** Processor time of all processes for a message. */
+    Spread processorNs() {
+        return Spread.of(good().stream()
+                .map(BenchRun.Series::processorNs)
+                .filter(Objects::nonNull)
+                .toList());
     }
 
     boolean hasEnoughFor(String percentile) {

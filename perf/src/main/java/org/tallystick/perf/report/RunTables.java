@@ -9,12 +9,15 @@ import org.tallystick.perf.rig.Spread;
 public final class RunTables {
     static final List<String> PERCENTILES = List.of("50", "90", "99", "99.9", "99.99", "100");
 
+    static final String INTERVAL = "95 % interval";
+
     private RunTables() {}
 
     /** A row for each participant and rate; failed rounds do not count. */
     public static List<List<String>> series(BenchRun run) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("series", "rounds", "answered", "p50", "p90", "p99", "p99.9", "p99.99", "greatest"));
+        rows.add(List.of(
+                "series", "rounds", "answered", "p50", "p90", "p99", "p99.9", "p99.99", "greatest", "processor"));
         for (Rounds rounds : Rounds.of(run)) {
             int good = rounds.good().size();
             int all = rounds.all().size();
@@ -26,6 +29,7 @@ public final class RunTables {
                 Spread timesNs = rounds.percentileNs(percentile);
                 row.add(rounds.hasEnoughFor(percentile) ? Units.value(timesNs.median(), "ns") : Units.UNKNOWN);
             }
+            row.add(Units.value(rounds.processorNs().median(), "ns"));
             rows.add(row);
         }
         return rows;
@@ -34,12 +38,13 @@ public final class RunTables {
     /** A row for each ratio and each single figure, with its target. */
     public static List<List<String>> figures(BenchRun run) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("figure", "median", "range", "wanted", "verdict"));
+        rows.add(List.of("figure", "median", "range", INTERVAL, "wanted", "verdict"));
         for (BenchRun.Value value : run.figures()) {
             rows.add(List.of(
                     value.name(),
                     Units.value(value.value(), value.unit()),
                     Units.range(value.spread(), value.unit()),
+                    Units.interval(value),
                     wanted(value),
                     verdict(value)));
         }
@@ -51,6 +56,6 @@ public final class RunTables {
     }
 
     static String verdict(BenchRun.Value value) {
-        return value.isMet() == null ? "" : value.isMet() ? "met" : "missed";
+        return value.target() == null ? "" : value.verdict().toString();
     }
 }

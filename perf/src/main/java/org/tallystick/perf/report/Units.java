@@ -2,6 +2,8 @@ package org.tallystick.perf.report;
 
 import java.util.Locale;
 import java.util.Map;
+import org.tallystick.perf.rig.BenchRun;
+import org.tallystick.perf.rig.Interval;
 import org.tallystick.perf.rig.Spread;
 
 /** Figures as text with their units, to three digits. */
@@ -41,6 +43,14 @@ public final class Units {
         String least = value(spread.min(), unit);
         String greatest = value(spread.max(), unit);
         return !spread.isRange() || least.equals(greatest) ? "" : least + " … " + greatest;
+    }
+
+    /** The confidence interval of a figure; empty where it has none. */
+    static String interval(BenchRun.Value figure) {
+        Interval interval = figure.interval();
+        return interval == null
+                ? ""
+                : value(interval.low(), figure.unit()) + " … " + value(interval.high(), figure.unit());
     }
 
     static boolean isTime(String unit) {

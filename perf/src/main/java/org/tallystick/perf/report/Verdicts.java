@@ -4,20 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Goal;
+import org.tallystick.perf.rig.Verdict;
 
 /** Targets of a suite beside its figures. A run of which all rounds failed is a FAIL for each of its targets. */
 final class Verdicts {
-    static final String MET = "met";
-    static final String MISSED = "missed";
+    static final String MET = Verdict.MET.toString();
+    static final String MISSED = Verdict.MISSED.toString();
+    static final String UNDECIDED = Verdict.UNDECIDED.toString();
     static final String FAIL = "FAIL";
     static final String NOT_MEASURED = "not measured";
-    private static final int VERDICT = 5;
+    static final int VERDICT = 6;
 
     /** Headings, then a row for each target. */
     final List<List<String>> rows = new ArrayList<>();
 
     Verdicts(Suite suite) {
-        rows.add(List.of("target", "run", "wanted", "measured", "range", "verdict"));
+        rows.add(List.of("target", "run", "wanted", "measured", "range", RunTables.INTERVAL, "verdict"));
         for (Suite.Measured measured : suite.runs()) {
             for (BenchRun.Value value : measured.run().figures()) {
                 if (value.target() != null) {
@@ -27,7 +29,8 @@ final class Verdicts {
                             RunTables.wanted(value),
                             Units.value(value.value(), value.unit()),
                             Units.range(value.spread(), value.unit()),
-                            Boolean.TRUE.equals(value.isMet()) ? MET : MISSED));
+                            Units.interval(value),
+                            RunTables.verdict(value)));
                 }
             }
         }
@@ -42,13 +45,13 @@ final class Verdicts {
                 ? List.of()
                 : runs.stream().filter(each -> !each.run().isQuotable()).toList();
         for (Suite.Measured run : failed) {
-            rows.add(List.of(goal.figure(), run.id(), wanted, Units.UNKNOWN, "", FAIL));
+            rows.add(List.of(goal.figure(), run.id(), wanted, Units.UNKNOWN, "", "", FAIL));
         }
         boolean isMeasured = runs.stream()
                 .flatMap(each -> each.run().figures().stream())
                 .anyMatch(value -> value.target() != null && goal.isAbout(value.name()));
         if (!isMeasured && failed.isEmpty()) {
-            rows.add(List.of(goal.figure(), goal.where(), wanted, Units.UNKNOWN, "", NOT_MEASURED));
+            rows.add(List.of(goal.figure(), goal.where(), wanted, Units.UNKNOWN, "", "", NOT_MEASURED));
         }
     }
 
@@ -59,13 +62,15 @@ final class Verdicts {
                 .toList();
     }
 
-    /** {@code 9 of 14 targets met, 2 missed, 1 FAIL, 2 not measured.} */
+    /** {@code 9 of 14 targets met, 1 missed, 1 undecided, 1 FAIL, 2 not measured.} */
     String summary() {
         StringBuilder summary = new StringBuilder();
         summary.append(with(MET).size()).append(" of ").append(rows.size() - 1).append(" targets met");
-        for (String verdict : List.of(MISSED, FAIL, NOT_MEASURED)) {
+        for (String verdict : List.of(MISSED, UNDECIDED, FAIL, NOT_MEASURED)) {
             int count = with(verdict).size();
-            summary.append(count == 0 ? "" : ", " + count + " " + verdict);
+            if (count > 0 || MISSED.equals(verdict) || UNDECIDED.equals(verdict)) {
+                summary.append(", ").append(count).append(' ').append(verdict);
+            }
         }
         return summary.append('.').toString();
     }

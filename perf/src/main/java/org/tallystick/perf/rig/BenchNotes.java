@@ -123,6 +123,11 @@ public final class BenchNotes {
 
     /** Adds a round of the load rig, with its files. */
     public void round(String name, int round, RoundResult result) throws IOException {
+        round(name, round, result, null);
+    }
+
+    /** The same with the processor time of all processes for a message; null where that is not known. */
+    public void round(String name, int round, RoundResult result, Double processorNs) throws IOException {
         String rate = result.ratePerSecond() == 0 ? "" : "-" + result.ratePerSecond();
         String file = name.replaceAll("[^A-Za-z0-9]+", "-") + rate + "-" + round;
         if (folder != null) {
@@ -139,6 +144,7 @@ public final class BenchNotes {
                 result.outOfOrder(),
                 result.verdict(),
                 result.percentilesNs(),
+                processorNs,
                 folder == null ? null : file + RoundFiles.LOG,
                 folder == null ? null : file + RoundFiles.PERCENTILES,
                 folder == null ? null : file + RoundFiles.TIMELINE));
@@ -167,6 +173,7 @@ public final class BenchNotes {
                 Map.of(),
                 null,
                 null,
+                null,
                 timeline));
     }
 
@@ -193,6 +200,10 @@ public final class BenchNotes {
         ratio(of, to, BenchRun.THROUGHPUT, BenchRun.Series::achievedPerSecond);
     }
 
+    public void processorRatio(String of, String to) {
+        ratio(of, to, BenchRun.PROCESSOR_TIME, each -> each.processorNs() == null ? Double.NaN : each.processorNs());
+    }
+
     private void ratio(String of, String to, String what, ToDoubleFunction<BenchRun.Series> figure) {
         List<Double> readings = new ArrayList<>();
         for (BenchRun.Series mine : series) {
@@ -201,20 +212,27 @@ public final class BenchNotes {
                         .ifPresent(other -> readings.add(figure.applyAsDouble(mine) / figure.applyAsDouble(other)));
             }
         }
-        Spread spread = Spread.of(readings);
-        if (spread.isKnown()) {
-            BenchRun.Value value = judged(what + " of " + of + " to " + to, "ratio", spread);
+        if (Spread.of(readings).isKnown()) {
+            BenchRun.Value value = judged(what + " of " + of + " to " + to, "ratio", readings);
             ratios.add(new BenchRun.Ratio(
-                    of, to, what, value.value(), value.min(), value.max(), value.target(), value.isMet()));
+                    of,
+                    to,
+                    what,
+                    value.value(),
+                    value.min(),
+                    value.max(),
+                    value.interval(),
+                    value.target(),
+                    value.isMet()));
         }
     }
 
-    private BenchRun.Value judged(String name, String unit, Spread spread) {
+    private BenchRun.Value judged(String name, String unit, List<Double> readings) {
         Goal goal = Goal.ALL.stream()
                 .filter(each -> each.isFor(bench, topology, durability, series) && each.isAbout(name))
                 .findFirst()
                 .orElse(null);
-        return BenchRun.Value.of(name, unit, spread, goal);
+        return BenchRun.Value.of(name, unit, readings, goal);
     }
 
     private Optional<BenchRun.Series> beside(BenchRun.Series mine, String name) {
@@ -233,7 +251,7 @@ public final class BenchNotes {
         List<BenchRun.Value> values = new ArrayList<>();
         figures.forEach((name, readings) -> {
             if (readings.spread().isKnown()) {
-                values.add(judged(name, readings.unit(), readings.spread()));
+                values.add(judged(name, readings.unit(), readings.readings()));
             }
         });
         BenchRun run = new BenchRun(

@@ -43,6 +43,8 @@ public record BenchRun(
     public static final String EXCHANGE = "tallystick";
 
     public static final String THROUGHPUT = "throughput";
+
+    public static final String PROCESSOR_TIME = "processor time";
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -75,6 +77,7 @@ public record BenchRun(
     /**
      * A round of one participant, with round trips by percentile, {@code 50} to {@code 100}, and the names of its files. The
      * verdict is {@code ok}, or {@code FAIL: } and the reason; a rate of 0 stands for as many messages as are answered.
+     * {@code processorNs} is the processor time of nodes and client for a message.
      */
     public record Series(
             String name,
@@ -87,6 +90,7 @@ public record BenchRun(
             long outOfOrder,
             String verdict,
             Map<String, Long> percentilesNs,
+            Double processorNs,
             String hlog,
             String hgrm,
             String timeline) {
@@ -116,6 +120,7 @@ public record BenchRun(
             double median,
             Double min,
             Double max,
+            Interval interval,
             Double target,
             @JsonProperty("met") Boolean isMet) {
         /** Name of the ratio among the figures of the run. */
@@ -124,13 +129,17 @@ public record BenchRun(
         }
     }
 
-    /** A single figure, or the median of several; {@code relation} to the target is {@code <=} or {@code >=}. */
+    /**
+     * A single figure, or the median of several; {@code relation} to the target is {@code <=} or {@code >=}. With a target, an
+     * {@code isMet} of null means undecided.
+     */
     public record Value(
             String name,
             String unit,
             double value,
             Double min,
             Double max,
+            Interval interval,
             Double target,
             String relation,
             @JsonProperty("met") Boolean isMet) {
@@ -138,17 +147,26 @@ public record BenchRun(
             return min == null || max == null ? Spread.of(value) : new Spread(min, value, max, 2);
         }
 
+        /** Of a figure that has a target. */
+        public Verdict verdict() {
+            return Verdict.of(isMet);
+        }
+
         /** The median of readings beside its goal, which may be null. */
-        static Value of(String name, String unit, Spread spread, Goal goal) {
+        static Value of(String name, String unit, List<Double> readings, Goal goal) {
+            Spread spread = Spread.of(readings);
+            Interval interval = Interval.of(readings).orElse(null);
+            Verdict verdict = goal == null ? Verdict.UNDECIDED : goal.judge(spread.median(), interval);
             return new Value(
                     name,
                     unit,
                     spread.median(),
                     spread.isRange() ? spread.min() : null,
                     spread.isRange() ? spread.max() : null,
+                    interval,
                     goal == null ? null : goal.target(),
                     goal == null ? null : goal.isMost() ? "<=" : ">=",
-                    goal == null ? null : goal.isMet(spread.median()));
+                    verdict == Verdict.UNDECIDED ? null : verdict == Verdict.MET);
         }
     }
 
@@ -190,12 +208,20 @@ public record BenchRun(
                     ratio.median,
                     ratio.min,
                     ratio.max,
+                    ratio.interval,
                     ratio.target,
                     ratio.what.equals(THROUGHPUT) ? ">=" : "<=",
                     ratio.isMet));
         }
         figures.addAll(isQuotable() ? values : List.of());
         return figures;
+    }
+
+    /** How many figures with a target have this verdict. */
+    public long count(Verdict verdict) {
+        return figures().stream()
+                .filter(each -> each.target != null && each.verdict() == verdict)
+                .count();
     }
 
     /** Failed rounds with their reasons. */

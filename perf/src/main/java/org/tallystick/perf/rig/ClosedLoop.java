@@ -35,9 +35,11 @@ public final class ClosedLoop {
         try {
             peer.begin(loop.recorder, 0);
             loop.send(steadyNs);
+            peer.onSteadyBegin();
             loop.recorder.beginSteady();
             loop.send(endNs);
             loop.recorder.endSteady();
+            peer.onSteadyEnd();
             OpenLoop.awaitAnswers(peer, idle, loop.recorder, round);
         } catch (PeerLostException e) {
             loop.recorder.onLoss(e.getMessage());

@@ -19,17 +19,18 @@ public record Goal(
             new Goal("rtt", "3", "memory", 10_000, "p50 of tallystick to echo", "ratio", true, 1.15),
             new Goal("rtt", "3", "memory", 10_000, "p99 of tallystick to echo", "ratio", true, 1.25),
             new Goal("rtt", "embedded", "memory", 10_000, "p50 of tallystick to echo", "ratio", true, 1.5),
-            new Goal("rtt", "3", "memory", 100_000, "tallystick: answered a second", "1/s", false, 99_500),
-            new Goal("throughput", "3", "memory", 0, "throughput of tallystick to echo+record", "ratio", false, 0.85),
-            new Goal("throughput", "3", "memory", 0, "throughput of tallystick to echo", "ratio", false, 0.8),
+            new Goal("rtt", "3", "memory", 10_000, "p50 of tallystick to baseline", "ratio", true, 1),
+            new Goal("rtt", "3", "memory", 100_000, "p99 of tallystick to echo", "ratio", true, 2),
+            new Goal("throughput", "3", "memory", 0, "throughput of tallystick to baseline", "ratio", false, 2),
+            new Goal("throughput", "3", "memory", 0, "throughput of tallystick to echo", "ratio", false, 1),
             new Goal("throughput", "3", "memory", 0, "throughput of tallystick-disk", "ratio", false, 0.2),
+            new Goal("throughput", "", "", 0, "tallystick: disk a command", "bytes", true, 250),
             new Goal("failover", "", "", 0, "first answer after the kill", "ms", true, 1_000),
             new Goal("snapshot", "", "", 0, "pause, 1,000,000 orders", "ms", true, 250),
             new Goal("snapshot", "", "", 0, "restore, 1,000,000 orders", "ms", true, 1_000),
             new Goal("flood", "", "", 0, "p99 of", "ratio", true, 2),
             new Goal("steps", "", "", 0, "longest step", "ms", true, 50),
-            new Goal("idle", "", "", 0, "tallystick: share of a core", "share", true, 0.05),
-            new Goal("replay", "", "", 0, "commands replayed a second", "1/s", false, 3_000_000),
+            new Goal("idle", "", "", 0, "processor time of tallystick to baseline", "ratio", true, 0.5),
             new Goal("engine", "", "", 0, "our market to exchange-core's", "ratio", false, 2),
             new Goal("engine", "", "", 0, "the whole engine to exchange-core's", "ratio", false, 0.7),
             new Goal("engine", "", "", 0, "heap that a command takes", "bytes", true, 0),
@@ -54,11 +55,24 @@ public record Goal(
     }
 
     public boolean isAbout(String name) {
-        return name.startsWith(figure);
+        // A plus makes it another participant, as in echo+record.
+        return name.startsWith(figure) && !name.startsWith("+", figure.length());
     }
 
-    boolean isMet(double median) {
-        return isMost ? median <= target : median >= target;
+    /** A single reading decides only a target of 0: that is a count, which the speed of the machine does not change. */
+    Verdict judge(double median, Interval interval) {
+        if (interval == null && target != 0) {
+            return Verdict.UNDECIDED;
+        }
+        Interval known = interval == null ? new Interval(median, median) : interval;
+        if (isReached(known.low()) != isReached(known.high())) {
+            return Verdict.UNDECIDED;
+        }
+        return isReached(known.low()) ? Verdict.MET : Verdict.MISSED;
+    }
+
+    private boolean isReached(double value) {
+        return isMost ? value <= target : value >= target;
     }
 
     /** The benchmark that measures it: {@code rtt, nodes 3, memory, 10,000/s}. */

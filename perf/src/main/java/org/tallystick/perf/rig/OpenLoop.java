@@ -24,9 +24,11 @@ public final class OpenLoop {
             peer.begin(recorder, count);
             long giveUpNs = endNs + round.grace().toNanos();
             send(peer, idle, schedule, recorder, 0, warmUpCount, giveUpNs);
+            peer.onSteadyBegin();
             recorder.beginSteady();
             send(peer, idle, schedule, recorder, warmUpCount, count, giveUpNs);
             recorder.endSteady();
+            peer.onSteadyEnd();
             awaitAnswers(peer, idle, recorder, round);
         } catch (PeerLostException e) {
             recorder.onLoss(e.getMessage());

@@ -17,6 +17,12 @@ public interface Peer extends AutoCloseable {
     /** Reads answers and returns a work count; throws {@link PeerLostException} where none will come any more. */
     int poll();
 
+    /** The measured part of a round begins. */
+    default void onSteadyBegin() {}
+
+    /** The measured part of a round has ended. */
+    default void onSteadyEnd() {}
+
     @Override
     void close();
 

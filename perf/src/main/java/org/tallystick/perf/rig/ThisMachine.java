@@ -79,23 +79,37 @@ public final class ThisMachine {
         }
     }
 
+    /** The commit of the checkout that holds a file, for the conditions of a run. */
+    public static String commitOf(Path file) {
+        Source source = source(file);
+        return source.commit + (source.isDirty ? " with changes" : "");
+    }
+
     /** Asks git about the folder from which this class was loaded. */
     static Source source() {
         try {
-            Path folder = Path.of(ThisMachine.class
+            return source(Path.of(ThisMachine.class
                     .getProtectionDomain()
                     .getCodeSource()
                     .getLocation()
-                    .toURI());
-            while (folder != null && !Files.exists(folder.resolve(".git"))) {
-                folder = folder.getParent();
-            }
+                    .toURI()));
+        } catch (URISyntaxException e) {
+            return new Source(UNKNOWN, false);
+        }
+    }
+
+    private static Source source(Path file) {
+        Path folder = file;
+        while (folder != null && !Files.exists(folder.resolve(".git"))) {
+            folder = folder.getParent();
+        }
+        try {
             if (folder != null) {
                 boolean isDirty = !git(folder, "status", "--porcelain", "--untracked-files=no")
                         .isEmpty();
                 return new Source(git(folder, "rev-parse", "HEAD"), isDirty);
             }
-        } catch (IOException | URISyntaxException e) {
+        } catch (IOException e) {
             return new Source(UNKNOWN, false);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

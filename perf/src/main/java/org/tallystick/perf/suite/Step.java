@@ -11,6 +11,8 @@ import java.util.List;
  */
 public record Step(String name, int plannedSeconds, String command) {
     private static final String FLAG = "-J";
+    private static final String ROUNDS = "--rounds";
+    private static final String RUNS = "--runs";
     private static final int LIMIT_FACTOR = 3;
     private static final int LIMIT_MORE_SECONDS = 60;
 
@@ -45,6 +47,21 @@ public record Step(String name, int plannedSeconds, String command) {
     /** The command as a reader would type it. */
     String typed() {
         return "scripts/tally " + command + " --out target/bench/" + name;
+    }
+
+    /** Its rounds; 0 where the command names none. */
+    public int rounds() {
+        return Integer.parseInt(option(ROUNDS, option(RUNS, "0")));
+    }
+
+    /** The same with so many rounds, where it has rounds. */
+    public Step withRounds(int count) {
+        if (rounds() == 0) {
+            return this;
+        }
+        // What a step needs to start does not shrink with its rounds.
+        long seconds = (long) plannedSeconds * Math.max(count, rounds()) / rounds();
+        return new Step(name, (int) seconds, command.replaceFirst("(" + ROUNDS + "|" + RUNS + ") \\d+", "$1 " + count));
     }
 
     /** The value of an option, or its default. */

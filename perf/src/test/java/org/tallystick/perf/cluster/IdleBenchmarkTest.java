@@ -30,7 +30,8 @@ final class IdleBenchmarkTest extends TinyRuns {
                         Duration.ofSeconds(1),
                         false,
                         false,
-                        true)));
+                        true,
+                        null)));
 
         double share = value(run, "tallystick: share of a core").value();
         assertTrue(share > 0 && share < 1, () -> "" + share);

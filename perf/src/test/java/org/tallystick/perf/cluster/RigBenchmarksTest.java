@@ -39,9 +39,16 @@ final class RigBenchmarksTest extends TinyRuns {
         BenchRun run =
                 run("throughput", new ThroughputBenchmark(terms(Topology.EMBEDDED, "orders", 1, true, true), true));
 
-        assertEquals(List.of("echo", "echo+record", "tallystick", "tallystick-disk"), names(run));
+        assertEquals(List.of("echo", "echo+bundles", "echo+record", "tallystick", "tallystick-disk"), names(run));
         assertTrue(run.isGood(), () -> "" + run.series());
-        assertEquals(3, run.ratios().size());
+        assertEquals(
+                4,
+                run.ratios().stream()
+                        .filter(ratio -> ratio.what().equals(BenchRun.THROUGHPUT))
+                        .count());
+        assertTrue(value(run, "tallystick: processor time of all processes").value() > 0);
+        assertTrue(value(run, "tallystick: disk a command").value()
+                > value(run, "echo+bundles: disk a command").value());
         assertTrue(run.ratios().stream().anyMatch(ratio -> ratio.of().equals("tallystick-disk")));
     }
 

@@ -36,7 +36,8 @@ abstract class TinyRuns {
                 Duration.ofMillis(200),
                 hasEcho,
                 hasRecorder,
-                true);
+                true,
+                null);
     }
 
     BenchRun run(String bench, Benchmark benchmark) throws Exception {

@@ -35,15 +35,16 @@ final class BenchReportTest {
                 .filter(row -> row.get(0).equals(target) && row.get(1).startsWith(run))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(report.verdicts().toString()))
-                .get(5);
+                .get(Verdicts.VERDICT);
     }
 
     @Test
     void shouldJudgeEachTargetAndNameThoseThatWereNotMeasured() {
         assertEquals("met", verdict("p50 of tallystick to echo", "rtt-3-memory"));
         assertEquals("missed", verdict("restore, 1,000,000 orders", "snapshot-1-memory"));
-        assertEquals("not measured", verdict("commands replayed a second", "replay"));
-        assertTrue(report.summary().matches("\\d+ of \\d+ targets met, \\d+ missed, \\d+ not measured\\."));
+        assertEquals("not measured", verdict("throughput of tallystick to baseline", "throughput"));
+        assertTrue(
+                report.summary().matches("\\d+ of \\d+ targets met, \\d+ missed, 0 undecided, \\d+ not measured\\."));
         assertTrue(report.missed().get(0).startsWith("missed: "), () -> "" + report.missed());
     }
 

@@ -45,7 +45,7 @@ final class BenchNotesTest {
     }
 
     @Test
-    void shouldJudgeTheMedianOfTheRatiosOfEachRound() throws Exception {
+    void shouldJudgeTheRatiosOfEachRound() throws Exception {
         BenchNotes notes = begin();
         for (int i = 1; i <= 3; i++) {
             notes.round("tallystick", i, round(10_000, 100 + 10 * i, 0));
@@ -58,7 +58,26 @@ final class BenchNotesTest {
         assertEquals(1.1, ratio.min(), 0.01);
         assertEquals(1.3, ratio.max(), 0.01);
         assertEquals(1.15, ratio.target());
-        assertEquals(false, ratio.isMet());
+        assertEquals(0.97, ratio.interval().low(), 0.01);
+        assertEquals(1.47, ratio.interval().high(), 0.01);
+        assertNull(ratio.isMet(), "the interval holds the target");
+    }
+
+    @Test
+    void shouldHoldThroughputOnlyAgainstTheEchoOfSingleMessages() throws Exception {
+        BenchNotes notes = BenchNotes.begin("throughput", null).nodes("3", Durability.MEMORY, Threading.LOCAL);
+        notes.round("tallystick", 1, round(100, 7, 0), 3000.0);
+        for (String echo : List.of("echo", "echo+bundles")) {
+            notes.round(echo, 1, round(100, 7, 0), 6000.0);
+            notes.throughputRatio("tallystick", echo);
+        }
+        notes.processorRatio("tallystick", "echo");
+
+        List<BenchRun.Ratio> ratios = notes.finish().ratios();
+
+        assertEquals(1.0, ratios.get(0).target());
+        assertNull(ratios.get(1).target());
+        assertEquals(0.5, ratios.get(2).median());
     }
 
     @Test
@@ -90,15 +109,16 @@ final class BenchNotesTest {
 
     @Test
     void shouldReadARunAsItWasWritten() throws Exception {
-        BenchNotes notes = BenchNotes.begin("idle", dir).remark("a \"quoted\" µs");
+        BenchNotes notes = BenchNotes.begin("steps", dir).remark("a \"quoted\" µs");
         notes.round("echo+record", 1, round(100, 7, 0));
-        notes.figure("tallystick: share of a core", "share").add(0.04);
-        notes.figure("tallystick: share of a core", "share").add(0.05);
+        notes.figure("longest step", "ms").add(4);
+        notes.figure("longest step", "ms").add(5);
 
         BenchRun run = notes.finish();
 
         assertEquals(run, BenchRun.read(dir));
-        assertEquals(true, run.values().get(0).isMet());
+        assertEquals(1, run.count(Verdict.MET));
+        assertEquals(0, run.count(Verdict.UNDECIDED));
         String json = Files.readString(dir.resolve("run.json"));
         assertTrue(json.contains("\"dirty\" : ") && json.contains("\"met\" : true"), json);
     }

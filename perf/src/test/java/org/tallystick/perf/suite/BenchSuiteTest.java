@@ -36,11 +36,12 @@ final class BenchSuiteTest {
     private final StringWriter heard = new StringWriter();
     private final Map<String, Step.Runner> pretenders = new HashMap<>();
 
-    /** Writes a run with one value. */
+    /** Writes a run with one figure, of two rounds that differ by a thousandth. */
     private static Step.Runner writes(String bench, String topology, String value, double ms, int code) {
         return (step, out, log, limit) -> {
             BenchNotes notes = BenchNotes.begin(bench, out).nodes(topology, Durability.MEMORY, Threading.LOCAL);
             notes.figure(value, "ms").add(ms);
+            notes.figure(value, "ms").add(ms * 1.001);
             notes.finish();
             Files.writeString(log, "verdict: as it is\n");
             return code;
@@ -68,7 +69,7 @@ final class BenchSuiteTest {
                 .filter(row -> row.get(0).startsWith(target))
                 .findFirst()
                 .orElseThrow()
-                .get(5);
+                .get(6);
     }
 
     @Test
@@ -85,6 +86,18 @@ final class BenchSuiteTest {
         assertTrue(Files.exists(dir.resolve("report.md")));
         assertTrue(Files.readString(dir.resolve("report.md"))
                 .contains("scripts/tally bench failover --nodes 3 --runs 1 --out target/bench/kill"));
+    }
+
+    @Test
+    void shouldShowTheIntervalOfAnUndecidedTargetAndNameItsStep() throws Exception {
+        pretenders.put("kill", writes("failover", "3", "first answer after the kill", 999, 0));
+        run(false, FAILOVER);
+        BenchReport report = BenchReport.read(dir);
+
+        assertEquals(List.of("kill"), report.undecided());
+        assertTrue(report.summary().contains(" met, 0 missed, 1 undecided, "), report::summary);
+        assertTrue(Files.readString(dir.resolve("index.html")).contains("993 ms … 1.01 s"), "no interval");
+        assertEquals(new Step("kill", 50, "bench failover --nodes 3 --runs 5"), FAILOVER.withRounds(5));
     }
 
     @Test
@@ -186,7 +199,7 @@ final class BenchSuiteTest {
     @Test
     void shouldPlanLessThanTheTimeThatIsPromised() {
         assertTrue(Suites.quick().stream().mapToInt(Step::plannedSeconds).sum() <= 3 * 60);
-        assertTrue(Suites.full().stream().mapToInt(Step::plannedSeconds).sum() <= 60 * 60);
+        assertTrue(Suites.full(dir).stream().mapToInt(Step::plannedSeconds).sum() <= 60 * 60);
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -116,11 +117,16 @@ public final class MarketClient extends BlockingClient<IOException> {
 
     /** Gives the genesis of a benchmark, whose exchange keeps so many bytes of reports for each session. */
     public void sendGenesis(long ringBytes) throws IOException {
+        sendGenesis(ringBytes, MessageLimits.MAX_RULES_VERSION);
+    }
+
+    /** The same for nodes that may know only older rules. */
+    public void sendGenesis(long ringBytes, int rulesVersion) throws IOException {
         GenesisParameters usual = GenesisParameters.of(1, ClockMode.LOG, PARTICIPANT);
         begin(new GenesisParameters(
                 usual.clusterId(),
                 usual.shard(),
-                usual.rulesVersion(),
+                rulesVersion,
                 usual.clockMode(),
                 usual.transactTimeNs(),
                 usual.operator(),

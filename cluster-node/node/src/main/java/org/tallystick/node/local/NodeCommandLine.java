@@ -32,6 +32,8 @@ final class NodeCommandLine {
 
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
+    private static final String CLASS_PATH_FLAG = "-Djava.class.path=";
+
     private NodeCommandLine() {}
 
     /** Of flags for the JVM that contradict one another the later counts; last come those of the host. */
@@ -60,7 +62,7 @@ final class NodeCommandLine {
         command.add("-Xmx" + heap);
         command.addAll(flags);
         command.add("-cp");
-        command.add(classPath());
+        command.add(classPath(flags));
         command.add(program);
         command.addAll(arguments);
         return command;
@@ -94,8 +96,13 @@ final class NodeCommandLine {
         return shift < 0 ? Long.parseLong(text) : Long.parseLong(text.substring(0, text.length() - 1)) << shift;
     }
 
-    /** The caller's, with every entry such that it holds in another folder, too. */
-    private static String classPath() {
+    /** The last that the flags name. Otherwise the caller's, with every entry such that it holds in another folder, too. */
+    private static String classPath(List<String> flags) {
+        for (int i = flags.size() - 1; i >= 0; i--) {
+            if (flags.get(i).startsWith(CLASS_PATH_FLAG)) {
+                return flags.get(i).substring(CLASS_PATH_FLAG.length());
+            }
+        }
         List<String> entries = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             if (!entry.isEmpty()) {

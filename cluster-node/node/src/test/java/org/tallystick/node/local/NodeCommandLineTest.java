@@ -39,6 +39,13 @@ final class NodeCommandLineTest {
     }
 
     @Test
+    void shouldRunTheClassesThatAFlagNames() {
+        List<String> command = command("1g", List.of("-Djava.class.path=/other/tally.jar"));
+
+        assertEquals("/other/tally.jar", command.get(command.indexOf("-cp") + 1));
+    }
+
+    @Test
     void shouldBeginWhereTheNodeRuns() {
         NodeHost host = new NodeHost("lab-0", List.of("ip", "netns", "exec", "lab-0"), List.of("-Dhost=0"));
 

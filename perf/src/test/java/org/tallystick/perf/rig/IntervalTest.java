@@ -1,0 +1,77 @@
+package org.tallystick.perf.rig;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Confidence intervals, and the verdicts that follow from them. */
+final class IntervalTest {
+    private static final int TRIALS = 10_000;
+
+    @Test
+    void shouldBeStudentsIntervalOfTheLogarithms() {
+        // The logarithms to base 2 have the mean 1 and the standard deviation 1.
+        Interval interval = Interval.of(List.of(1.0, 2.0, 4.0)).orElseThrow();
+
+        assertEquals(Math.pow(2, 1 - 4.303 / Math.sqrt(3)), interval.low(), 1e-9);
+        assertEquals(Math.pow(2, 1 + 4.303 / Math.sqrt(3)), interval.high(), 1e-9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 5, 9, 11, 12, 30})
+    void shouldHoldTheTrueRatioInNineteenOfTwentyRuns(int rounds) {
+        Random random = new Random(rounds);
+        int held = 0;
+        for (int i = 0; i < TRIALS; i++) {
+            Interval interval = Interval.of(Stream.generate(() -> 1.5 * Math.exp(0.3 * random.nextGaussian()))
+                            .limit(rounds)
+                            .toList())
+                    .orElseThrow();
+            held += interval.low() <= 1.5 && 1.5 <= interval.high() ? 1 : 0;
+        }
+
+        assertEquals(0.95, (double) held / TRIALS, 0.007);
+    }
+
+    @Test
+    void shouldNeedTwoReadingsThatCount() {
+        assertTrue(
+                Interval.of(List.of(1.0, Double.NaN, Double.POSITIVE_INFINITY)).isEmpty());
+    }
+
+    @ParameterizedTest(name = "{0} {1}: {2} is {3}")
+    @CsvSource({
+        "<=, 1.15, 0.05 0.47 3.79, UNDECIDED",
+        "<=, 1.15, 1.0 1.02 1.04, MET",
+        "<=, 1.15, 1.3 1.32 1.34, MISSED",
+        "<=, 1.15, 1.1 1.2 1.3, UNDECIDED",
+        "<=, 1.15, 0.1, UNDECIDED",
+        ">=, 2, 2.9 3.0 3.1, MET",
+        ">=, 2, 0.9 1.0 1.1, MISSED",
+        ">=, 2, 2.1 4.0, UNDECIDED",
+        "<=, 250, 250 250 250, MET",
+        "<=, 0, 0 0 0, MET",
+        "<=, 0, 0, MET",
+        "<=, 0, 24, MISSED",
+        "<=, 0, 23 24 25, MISSED",
+        "<=, 0, 0 0 0.1, UNDECIDED",
+        "<=, 50, -3 0 4, MET"
+    })
+    void shouldDecideOnlyWhereTheIntervalLiesOnOneSide(
+            String relation, double target, String readings, Verdict expected) {
+        Goal goal = new Goal("", "", "", 0, "figure", "ratio", "<=".equals(relation), target);
+        List<Double> values =
+                Arrays.stream(readings.split(" ")).map(Double::valueOf).toList();
+
+        assertEquals(
+                expected, BenchRun.Value.of("figure", "ratio", values, goal).verdict());
+    }
+}
