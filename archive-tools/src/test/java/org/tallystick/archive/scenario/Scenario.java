@@ -1,5 +1,7 @@
 package org.tallystick.archive.scenario;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.aeron.archive.codecs.CatalogHeaderEncoder;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.CloseReason;
@@ -20,12 +22,14 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.snapshot.EventStreamStateEncoder;
@@ -68,6 +72,10 @@ public final class Scenario implements NodeSource {
     private long timeNs = START_NS;
     private long nextConnection = 1;
     private long terms;
+    /** Null while messages are entries of their own. */
+    private BundleWriter bundle;
+
+    private long lastRecordedEvent = Long.MAX_VALUE;
 
     /** An empty log. */
     public Scenario(ClockMode clockMode) {
@@ -219,6 +227,10 @@ public final class Scenario implements NodeSource {
 
     /** A message of a client. */
     public Scenario message(long connection, DirectBuffer buffer, int offset, int length) {
+        if (bundle != null) {
+            assertTrue(bundle.add(buffer, offset, length), "the bundle is full");
+            return this;
+        }
         SessionMessageHeaderEncoder session = new SessionMessageHeaderEncoder();
         long at = append(() -> {
             session.wrapAndApplyHeader(entry, 0, header)
@@ -232,6 +244,22 @@ public final class Scenario implements NodeSource {
         byte[] copy = new byte[length];
         buffer.getBytes(offset, copy);
         engine.onCommand(connection, timeNs, at, new UnsafeBuffer(copy), 0, length);
+        return this;
+    }
+
+    /** What clients send meanwhile is packed into a bundle, which is returned and not yet in the log. */
+    public byte[] packed(Runnable messages) {
+        bundle = new BundleWriter();
+        messages.run();
+        byte[] bytes = new byte[bundle.message().capacity()];
+        bundle.message().getBytes(0, bytes);
+        bundle = null;
+        return bytes;
+    }
+
+    /** The node is killed before it records the events behind this one. */
+    public Scenario recordingUpTo(long seq) {
+        lastRecordedEvent = seq;
         return this;
     }
 
@@ -304,7 +332,10 @@ public final class Scenario implements NodeSource {
         UnsafeBuffer frame = new UnsafeBuffer(new byte[length]);
         frame.putBytes(0, buffer, offset, length);
         forgery.accept(frame);
-        events.add(frame, 0, length);
+        if (lastRecordedEvent == Long.MAX_VALUE
+                || new EventFrame().wrap(frame, 0, length).header().firstSeq() <= lastRecordedEvent) {
+            events.add(frame, 0, length);
+        }
     }
 
     @Override
