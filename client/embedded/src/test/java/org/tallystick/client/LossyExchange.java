@@ -3,12 +3,18 @@ package org.tallystick.client;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.transport.ClusterLink;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.bundle.BundleReader;
+import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.MessageRejectEncoder;
@@ -24,6 +30,12 @@ import org.tallystick.engine.FrameSink;
 final class LossyExchange implements ClusterLink, EgressSink {
     private static final byte[] PRINCIPAL = "operator".getBytes(StandardCharsets.US_ASCII);
 
+    /** Bundles that the engine has applied, and bundles of reports that were lost. */
+    int appliedBundles;
+
+    int lostBundles;
+    boolean isBackPressured;
+
     private final Random random;
     private final ExchangeEngine engine;
     private final ArrayDeque<Message> ingress = new ArrayDeque<>();
@@ -31,6 +43,9 @@ final class LossyExchange implements ClusterLink, EgressSink {
     private final Map<Integer, long[]> cursors = new HashMap<>();
     private final ArrayDeque<Long> unclosed = new ArrayDeque<>();
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final Set<Long> readersOfBundles = new HashSet<>();
+    private final BundleWriter reports = new BundleWriter();
+    private long reportsConnectionId;
     private Listener listener;
     private double loss;
     private boolean isConnected;
@@ -134,6 +149,15 @@ final class LossyExchange implements ClusterLink, EgressSink {
         deliver(ingress.size());
     }
 
+    /** How many commands each message holds that is on its way to the exchange; 0 for one that is no bundle. */
+    List<Integer> bundlesUnderWay() {
+        BundleReader reader = new BundleReader();
+        return ingress.stream()
+                .map(message ->
+                        reader.read(new UnsafeBuffer(message.bytes), 0, message.bytes.length) ? reader.count() : 0)
+                .toList();
+    }
+
     boolean isWithoutLeader() {
         return isConnected && !hasLeader;
     }
@@ -143,24 +167,33 @@ final class LossyExchange implements ClusterLink, EgressSink {
         nowNs = timeNs;
         if (isConnected && hasLeader) {
             deliver(random.nextInt(1 + ingress.size()));
-            isListening = true;
             for (int i = random.nextInt(1 + egress.size()); i > 0; i--) {
                 Message message = egress.pollFirst();
                 if (message.connectionId == connectionId) {
-                    listener.onMessage(new UnsafeBuffer(message.bytes), 0, message.bytes.length);
+                    tell(message);
                 }
             }
-            isListening = false;
         }
         return 1;
+    }
+
+    private void tell(Message message) {
+        isListening = true;
+        try {
+            listener.onMessage(new UnsafeBuffer(message.bytes), 0, message.bytes.length);
+        } finally {
+            isListening = false;
+        }
     }
 
     private void deliver(int count) {
         for (int i = 0; i < count; i++) {
             Message message = ingress.pollFirst();
+            position += MessageLimits.MAX_BUNDLE_COUNT;
             engine.onCommand(
-                    message.connectionId, nowNs, ++position, new UnsafeBuffer(message.bytes), 0, message.bytes.length);
+                    message.connectionId, nowNs, position, new UnsafeBuffer(message.bytes), 0, message.bytes.length);
         }
+        flushReports();
     }
 
     @Override
@@ -168,7 +201,7 @@ final class LossyExchange implements ClusterLink, EgressSink {
         if (!isConnected || !hasLeader) {
             return ExchangeSession.NOT_CONNECTED;
         }
-        if (random.nextDouble() < loss) {
+        if (isBackPressured || random.nextDouble() < loss) {
             return ExchangeSession.BACK_PRESSURED;
         }
         if (!isDropping && random.nextDouble() >= loss) {
@@ -213,6 +246,7 @@ final class LossyExchange implements ClusterLink, EgressSink {
                     .sessionId(MessageRejectEncoder.sessionIdNullValue())
                     .reason(RejectReason.UNKNOWN_TEMPLATE);
         }
+        flushReports();
         send(toConnection, reply, 0, length);
     }
 
@@ -222,7 +256,7 @@ final class LossyExchange implements ClusterLink, EgressSink {
         if (cursor != null) {
             cursor[1] = Math.max(cursor[1], engine.oldestReportSeq(sessionId));
             while (engine.pollReport(sessionId, cursor[1], view)) {
-                send(cursor[0], view, 0, view.capacity());
+                sendReport(cursor[0]);
                 cursor[1]++;
             }
         }
@@ -237,6 +271,34 @@ final class LossyExchange implements ClusterLink, EgressSink {
     @Override
     public void onDetached(int sessionId) {
         cursors.remove(sessionId);
+    }
+
+    @Override
+    public void onBundle(long fromConnection) {
+        readersOfBundles.add(fromConnection);
+        appliedBundles++;
+    }
+
+    private void sendReport(long toConnection) {
+        boolean readsBundles = readersOfBundles.contains(toConnection);
+        if (readsBundles && toConnection == reportsConnectionId && reports.add(view, 0, view.capacity())) {
+            return;
+        }
+        flushReports();
+        reportsConnectionId = toConnection;
+        if (!readsBundles || !reports.add(view, 0, view.capacity())) {
+            send(toConnection, view, 0, view.capacity());
+        }
+    }
+
+    private void flushReports() {
+        if (reports.count() > 0) {
+            int before = egress.size();
+            DirectBuffer message = reports.message();
+            send(reportsConnectionId, message, 0, message.capacity());
+            lostBundles += reports.count() > 1 && egress.size() == before ? 1 : 0;
+            reports.clear();
+        }
     }
 
     private void send(long toConnection, DirectBuffer buffer, int offset, int length) {

@@ -45,6 +45,8 @@ class LossyExchangeTest {
         int reattached = 0;
         int resent = 0;
         int unsupported = 0;
+        int bundles = 0;
+        int lostBundles = 0;
         for (long seed = first; seed < first + SEEDS; seed++) {
             Run run = new Run(seed);
             try {
@@ -52,6 +54,8 @@ class LossyExchangeTest {
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("-Dtallystick.lossy.seed=" + seed + ": " + e.getMessage(), e);
             }
+            bundles += run.exchange.appliedBundles;
+            lostBundles += run.exchange.lostBundles;
             for (Client client : run.clients) {
                 applied += client.applied.size();
                 givenUp += client.givenUp.size();
@@ -65,6 +69,7 @@ class LossyExchangeTest {
                 + reattached + " times, sent again " + resent + " times");
         assertTrue(applied > 100 * SEEDS && givenUp > SEEDS && reattached > SEEDS && resent > SEEDS);
         assertTrue(unsupported > SEEDS);
+        assertTrue(bundles > 20 * SEEDS && lostBundles > SEEDS, bundles + " bundles, " + lostBundles + " lost");
     }
 
     private static final class Run implements ConnectionListener {
@@ -80,9 +85,9 @@ class LossyExchangeTest {
 
         private Run(long seed) {
             random = new Random(seed);
-            // Of three exchanges, one has the new rules, one takes them half-way, and one never does.
-            rulesVersion = seed % 3 == 0 ? 2 : 1;
-            isUpgraded = seed % 3 == 1;
+            // Of five exchanges, one has version 2, one takes it half-way, one never does, and two take bundles.
+            rulesVersion = List.of(2, 1, 1, 3, 3).get((int) (seed % 5));
+            isUpgraded = seed % 5 == 1;
             exchange = new LossyExchange(frames::onFrame, random);
             if (seed % 2 == 0) {
                 exchange.answerAsOlderRelease();
@@ -111,6 +116,9 @@ class LossyExchangeTest {
                     exchange.closeOldConnections();
                 } else if (random.nextInt(100) == 0) {
                     exchange.loss(random.nextInt(3) * 0.03);
+                }
+                if (random.nextBoolean()) {
+                    connection.beginBundle();
                 }
                 clients.forEach(client -> client.maybeSend(random));
                 if (isUpgraded && step > STEPS / 2 && step % 20 == 0) {

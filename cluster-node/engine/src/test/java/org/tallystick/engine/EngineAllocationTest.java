@@ -12,7 +12,8 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
@@ -57,6 +58,8 @@ class EngineAllocationTest {
 
     private final Silence sink = new Silence();
     private final ExchangeEngine engine = new ExchangeEngine(sink, sink, 3);
+    private final BundleWriter bundle = new BundleWriter();
+    private boolean isBundling;
     private long clientSeq;
     private long timeNs;
     private long position = 1 << 20;
@@ -105,10 +108,9 @@ class EngineAllocationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = ClockMode.class,
-            names = {"LOG", "FLOW"})
-    void shouldAllocateNothingInTheSteadyState(ClockMode clockMode) {
+    @CsvSource({"LOG, false", "FLOW, false", "LOG, true"})
+    void shouldAllocateNothingInTheSteadyState(ClockMode clockMode, boolean inBundles) {
+        isBundling = inBundles;
         EngineFixture log = new EngineFixture(clockMode);
         log.rulesVersion = 3;
         log.open();
@@ -165,11 +167,28 @@ class EngineAllocationTest {
                 send(message);
             }
             send(cycle[0]);
+            flush();
             engine.onTimer(timeNs, position);
         }
     }
 
     private void send(UnsafeBuffer message) {
+        if (!isBundling) {
+            apply(message);
+        } else if (!bundle.add(message, 0, message.capacity())) {
+            flush();
+            send(message);
+        }
+    }
+
+    private void flush() {
+        if (bundle.count() > 0) {
+            apply(bundle.message());
+            bundle.clear();
+        }
+    }
+
+    private void apply(DirectBuffer message) {
         engine.onCommand(EngineFixture.CONNECTION, timeNs, position += 64, message, 0, message.capacity());
     }
 }

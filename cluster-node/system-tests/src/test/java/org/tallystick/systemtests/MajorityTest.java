@@ -55,6 +55,7 @@ class MajorityTest {
 
     @Test
     void shouldAcknowledgeNothingWhileTwoOfThreeAreDown() {
+        client.mixInBundles();
         followers.forEach(cluster::stopNode);
         int sent = client.tryBids(session, FIRST + 1, MORE);
 
@@ -93,6 +94,7 @@ class MajorityTest {
 
     @Test
     void shouldTradeOnWhenTheLeaderWasCutOffAndCameBack() {
+        client.mixInBundles();
         cluster.isolate(leader);
         assertNotEquals(leader, cluster.awaitLeader());
         client.bids(session, FIRST + 1, MORE);

@@ -33,6 +33,7 @@ class ProcessesTest {
         cluster = clusters.ofProcesses(3, how -> how).start();
         client = cluster.client();
         session = client.openMarket();
+        client.mixInBundles();
         client.bids(session, 1, FIRST);
     }
 

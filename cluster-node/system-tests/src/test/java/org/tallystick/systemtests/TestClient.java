@@ -44,6 +44,7 @@ final class TestClient implements ConnectionListener, AutoCloseable {
     private final List<TestSession> sessions = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
     private boolean hasGenesis;
+    private boolean mixesInBundles;
 
     TestClient(String aeronFolder, String ingressEndpoints, String principal) {
         this.principal = principal;
@@ -102,21 +103,36 @@ final class TestClient implements ConnectionListener, AutoCloseable {
         awaitAnswers(session);
     }
 
+    /** From now on, every second run of 16 bids travels in a bundle. They then take less room in the log. */
+    void mixInBundles() {
+        mixesInBundles = true;
+    }
+
+    private long bid(TestSession session, long clOrdId) {
+        if (mixesInBundles && clOrdId / 16 % 2 == 1) {
+            connection.beginBundle();
+        } else {
+            connection.endBundle();
+        }
+        return order(session.session(), clOrdId, Side.BUY, PRICE - clOrdId % 100);
+    }
+
     /** Sends them only. */
     void sendBids(TestSession session, long firstClOrdId, int count) {
         for (long id = firstClOrdId; id < firstClOrdId + count; id++) {
             long clOrdId = id;
-            send("order " + id, () -> order(session.session(), clOrdId, Side.BUY, PRICE - clOrdId % 100));
+            send("order " + id, () -> bid(session, clOrdId));
         }
+        connection.endBundle();
     }
 
     /** Sends as many as the connection takes at once; answers how many. */
     int tryBids(TestSession session, long firstClOrdId, int count) {
         int sent = 0;
-        while (sent < count
-                && order(session.session(), firstClOrdId + sent, Side.BUY, PRICE - (firstClOrdId + sent) % 100) > 0) {
+        while (sent < count && bid(session, firstClOrdId + sent) > 0) {
             sent++;
         }
+        connection.endBundle();
         return sent;
     }
 

@@ -223,7 +223,9 @@ public final class ClusterSoak {
         long lengthNs = terms.length.toNanos();
         for (long passedNs = 0; passedNs < lengthNs && !isStopped; passedNs = System.nanoTime() - fromNs) {
             kills.isHolding(passedNs, lengthNs);
-            trader.sendUpTo(passedNs / 1_000 * terms.ratePerSecond / 1_000_000, client.session());
+            long due = passedNs / 1_000 * terms.ratePerSecond / 1_000_000;
+            // Of eight messages, four travel alone and four in a bundle.
+            trader.sendUpTo(due % 8 < 4 ? due : due - due % 4, client);
             client.poll();
             if (trader.silenceNs() > PATIENCE.toNanos()) {
                 throw new IOException("no answer for " + PATIENCE.toSeconds() + " s");
@@ -270,7 +272,7 @@ public final class ClusterSoak {
     private void send(MarketClient client, int messages, String what) throws IOException {
         long due = trader.messages() + messages;
         client.await(what, () -> {
-            trader.sendUpTo(due, client.session());
+            trader.sendUpTo(due, client);
             return trader.messages() >= due && client.session().unacknowledged() == 0;
         });
     }

@@ -201,4 +201,10 @@ final class FaultSeries implements SessionRunner.Disruption {
                 .reduce((first, second) -> second)
                 .orElse(lines.isEmpty() ? "its log is empty" : lines.get(lines.size() - 1));
     }
+
+    /** Of eight rows, four travel alone and four in a bundle, so that faults meet both. */
+    @Override
+    public long firstOfBurst(long row) {
+        return row % 8 < 4 ? row : row - row % 4;
+    }
 }

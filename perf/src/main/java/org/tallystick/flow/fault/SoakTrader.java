@@ -30,11 +30,13 @@ final class SoakTrader extends RoundTrips {
     private long cancelled;
     private long heardNs = System.nanoTime();
 
-    /** Sends messages until so many were sent, as far as the exchange takes them now. */
-    void sendUpTo(long due, ExchangeSession session) {
-        for (int i = 0; i < BURST && messages() < due && send(session); i++) {
+    /** Sends messages until so many were sent, as far as the exchange takes them now. Several share a bundle. */
+    void sendUpTo(long due, MarketClient client) {
+        client.connection().beginBundle();
+        for (int i = 0; i < BURST && messages() < due && send(client.session()); i++) {
             // Sending is all there is.
         }
+        client.connection().endBundle();
     }
 
     private boolean send(ExchangeSession session) {

@@ -142,7 +142,7 @@ public final class SessionRunner {
     }
 
     private long dueNs(long rowsBefore) {
-        return firstRowNs + rowsBefore * TimeUnit.SECONDS.toNanos(1) / ratePerSecond;
+        return firstRowNs + disruption.firstOfBurst(rowsBefore) * TimeUnit.SECONDS.toNanos(1) / ratePerSecond;
     }
 
     private RunSummary writeFiles(ExchangeAccess exchange, Instruments instruments, long wallNs) throws IOException {
@@ -179,6 +179,11 @@ public final class SessionRunner {
 
         /** Begins what is due at this byte of the flow, and returns whether the flow has to wait there for now. */
         boolean isHolding(long sent, long total);
+
+        /** The row whose time this one shares, counted from 0. Rows that are due together travel in a bundle. */
+        default long firstOfBurst(long row) {
+            return row;
+        }
 
         /** Whether the rest of the flow need not keep to its rate, since nothing more is going to be done. */
         default boolean isOver() {

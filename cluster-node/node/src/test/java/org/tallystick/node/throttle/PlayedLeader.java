@@ -1,14 +1,18 @@
 package org.tallystick.node.throttle;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.client.AeronCluster;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.bundle.BundleReader;
+import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
@@ -21,6 +25,7 @@ final class PlayedLeader {
     static final int OTHER = 3;
     static final long MILLISECOND_NS = 1_000_000;
 
+    private static final long OF_A_BUNDLE = -7;
     private static final int HEADER = AeronCluster.SESSION_HEADER_LENGTH;
     private static final int BODY = HEADER + MessageHeaderDecoder.ENCODED_LENGTH;
 
@@ -30,8 +35,14 @@ final class PlayedLeader {
     final Throttle throttle;
     boolean isApplying = true;
     boolean isLogFull;
+    /** Entries of the log; a bundle is one. */
+    int entries;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
+    private final BundleReader appended = new BundleReader();
+    /** By connection, the bundle that got back pressure. */
+    private final Map<Long, UnsafeBuffer> refused = new HashMap<>();
+
     private long lastNumber;
 
     /** A message in the log; {@code number} rises with each that was offered. */
@@ -47,9 +58,49 @@ final class PlayedLeader {
         if (isLogFull) {
             return -1;
         }
-        int templateId = length < BODY ? 0 : bytes.getShort(offset + HEADER + 2, LITTLE_ENDIAN);
-        log.add(new Entry(connectionId, templateId, bytes.getLong(offset)));
+        entries++;
+        if (appended.read(bytes, offset + HEADER, length - HEADER)) {
+            for (int i = 0; i < appended.count(); i++) {
+                logBundled(connectionId, appended.buffer(), appended.offset(i));
+            }
+        } else if (bytes.getLong(offset) == OF_A_BUNDLE) {
+            logBundled(connectionId, bytes, offset + HEADER);
+        } else {
+            int templateId = length < BODY ? 0 : bytes.getShort(offset + HEADER + 2, LITTLE_ENDIAN);
+            log.add(new Entry(connectionId, templateId, bytes.getLong(offset)));
+        }
         return log.size();
+    }
+
+    /** The messages of a bundle share a session header, so each has its number as its {@code clientSeq}. */
+    private void logBundled(long connectionId, DirectBuffer bytes, int offset) {
+        long number =
+                new CommandHeaderDecoder().wrap(bytes, offset + BODY - HEADER).clientSeq();
+        log.add(new Entry(connectionId, bytes.getShort(offset + 2, LITTLE_ENDIAN), number));
+    }
+
+    /** Offers a bundle with an order of each of these sessions. After back pressure it offers the same again, as Aeron does. */
+    boolean bundle(long connectionId, int... sessionIds) {
+        UnsafeBuffer entry = refused.computeIfAbsent(connectionId, id -> pack(sessionIds));
+        boolean isTaken = throttle.offer(connectionId, entry, entry.capacity());
+        if (isTaken) {
+            refused.remove(connectionId);
+        }
+        return isTaken;
+    }
+
+    private UnsafeBuffer pack(int... sessionIds) {
+        BundleWriter writer = new BundleWriter();
+        for (int sessionId : sessionIds) {
+            UnsafeBuffer order = orderOf(sessionId);
+            order.putLong(BODY + CommandHeaderDecoder.clientSeqEncodingOffset(), ++lastNumber, LITTLE_ENDIAN);
+            assertTrue(writer.add(order, HEADER, order.capacity() - HEADER));
+        }
+        DirectBuffer packed = writer.message();
+        UnsafeBuffer entry = new UnsafeBuffer(new byte[HEADER + packed.capacity()]);
+        entry.putLong(0, OF_A_BUNDLE);
+        entry.putBytes(HEADER, packed, 0, packed.capacity());
+        return entry;
     }
 
     /** Opens a connection of a participant, with a session of the same number. */
