@@ -71,6 +71,7 @@ public final class ExchangeEngine {
     private KeyCommands keys;
     private CommandDispatcher dispatcher;
     private KeyedCommands keyed;
+    private boolean takesBundles;
 
     private long engineTimeNs;
     private long dueEventSeq;
@@ -140,7 +141,7 @@ public final class ExchangeEngine {
 
     /** Whether the rules in force know bundles. Otherwise a bundle is one message of an unknown template. */
     public boolean takesBundles() {
-        return hasGenesis() && venue.genesis().rules().has(Rules.Feature.BUNDLES);
+        return takesBundles;
     }
 
     private void applyBundle(long connectionId, long logTimeNs, long bundlePosition) {
@@ -355,7 +356,8 @@ public final class ExchangeEngine {
         }
         venue = venue.upgrade(version);
         egress.onRules(venue.genesis());
-        replies.takeBundles(takesBundles());
+        takesBundles = venue.genesis().rules().has(Rules.Feature.BUNDLES);
+        replies.takeBundles(takesBundles);
         validator = CommandValidator.ofRules(version);
         events.rulesUpgraded(version);
         replies.rulesUpgraded(connectionId, version);
@@ -410,7 +412,8 @@ public final class ExchangeEngine {
         validator = CommandValidator.ofRules(genesis.rules().version());
         venue = TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs);
         egress.onRules(genesis);
-        replies.takeBundles(takesBundles());
+        takesBundles = venue.genesis().rules().has(Rules.Feature.BUNDLES);
+        replies.takeBundles(takesBundles);
         keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
         sessionCommands = new SessionCommands(venue.sessions());
         dispatcher = new CommandDispatcher(
