@@ -108,7 +108,7 @@ abstract class BenchmarkCommand extends TallyCommand {
         return lines;
     }
 
-    /** Enough to make an interval about half as wide. */
+    /** Enough to make the interval of a few rounds about half as wide. */
     static int moreRounds(int rounds) {
         return Math.max(5, 3 * rounds);
     }
