@@ -33,6 +33,7 @@ import org.tallystick.node.consensus.LogGuard;
 import org.tallystick.node.consensus.OwnConnection;
 import org.tallystick.node.consensus.RulesStatement;
 import org.tallystick.node.consensus.TermGuard;
+import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.log.NodeLog;
@@ -59,6 +60,9 @@ public final class ExchangeNode implements Agent {
     private static final String DRIVER = "the media driver";
     private static final String ARCHIVE = "the archive";
     private static final String SERVICE = "the service container";
+    /** Of the log, for an order that travels alone. */
+    private static final int BYTES_A_COMMAND = 128;
+
     private static final int RESEED_EVERY = 1024;
     private static final int RULES_EVERY = 8;
     private static final String CONSENSUS = "the consensus module";
@@ -92,6 +96,10 @@ public final class ExchangeNode implements Agent {
     private Archive archive;
     private ClusteredServiceContainer container;
     private ConsensusModule consensusModule;
+
+    /** Null for another service. */
+    private ExchangeService exchangeService;
+
     private OwnConnection ownConnection;
     private BlockReporter blocks;
     private RulesStatement rules;
@@ -303,6 +311,15 @@ public final class ExchangeNode implements Agent {
         return isStarted ? consensusModule.context().commitPositionCounter().get() : 0;
     }
 
+    /** Commands since the start; of another service, an estimate from its log. Where one thread drives all, for that thread. */
+    long commands() {
+        return exchangeService == null ? commitPosition() / BYTES_A_COMMAND : exchangeService.commands();
+    }
+
+    DatagramWait datagrams() {
+        return new DatagramWait(driver.context());
+    }
+
     /** Snapshots since the start; the last may still be on its way to the archive. */
     public long snapshots() {
         return isStarted ? consensusModule.context().snapshotCounter().get() : 0;
@@ -470,6 +487,7 @@ public final class ExchangeNode implements Agent {
                 config.memberId(),
                 !config.threading().isOneThread(),
                 memory);
+        exchangeService = exchange;
         StallWatch stalls = new StallWatch(
                 this::isReady,
                 exchange::firings,

@@ -16,6 +16,7 @@ import org.tallystick.node.consensus.NodeDivergedException;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.driver.FollowerNaps;
+import org.tallystick.node.driver.QuietRest;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.storage.DiskRoom;
 import org.tallystick.node.storage.StorageException;
@@ -152,12 +153,18 @@ public final class NodeMain {
         boolean isSharingCores = config.threading() == Threading.LOCAL;
         boolean isCrowded =
                 isSharingCores && membersOnThisHost() > Runtime.getRuntime().availableProcessors();
-        FollowerNaps naps = new FollowerNaps(System.nanoTime(), node.commitPosition());
+        FollowerNaps naps = new FollowerNaps(System.nanoTime(), 0);
+        // Nothing would wake a node whose clients come over shared memory.
+        QuietRest rest = config.threading() == Threading.QUIET && !config.isSharedMemoryAlone()
+                ? new QuietRest(idle, node.datagrams()::await, config.heartbeatTimeout(), System.nanoTime())
+                : null;
         Consumer<String> warn = log::warn;
         while (!isStopping) {
             int work = node.doWork();
             long nowNs = System.nanoTime();
-            if (isCrowded && work == 0 && naps.isDue(nowNs, node.commitPosition()) && !node.isLeader()) {
+            if (rest != null) {
+                rest.idle(work, node.commands(), node.isReady(), nowNs);
+            } else if (isCrowded && work == 0 && naps.isDue(nowNs, node.commands()) && !node.isLeader()) {
                 LockSupport.parkNanos(FollowerNaps.NAP_NS);
             } else {
                 idle.idle(isSharingCores && !node.isToBeContinued() ? 0 : work);

@@ -16,7 +16,15 @@ public final class AeronFields {
     /** A field of a class below {@code io.aeron}. */
     public static Field of(String className, String name) {
         try {
-            Field field = Class.forName("io.aeron." + className).getDeclaredField(name);
+            return of(Class.forName("io.aeron." + className), name);
+        } catch (ClassNotFoundException e) {
+            throw unusable(e);
+        }
+    }
+
+    static Field of(Class<?> owner, String name) {
+        try {
+            Field field = owner.getDeclaredField(name);
             field.setAccessible(true);
             return field;
         } catch (ReflectiveOperationException e) {

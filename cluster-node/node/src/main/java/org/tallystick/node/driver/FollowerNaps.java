@@ -9,23 +9,23 @@ public final class FollowerNaps {
 
     private static final long SPAN_NS = 20_000_000;
 
-    /** Of the log, about 50,000 orders a second. Below that, a nap would show in round trips. */
-    private static final long GREAT_LOAD_NS_A_BYTE = 150;
+    /** That is 50,000 orders a second. Below that, a nap would show in round trips. */
+    private static final long GREAT_LOAD_NS_A_COMMAND = 20_000;
 
     private long lookedNs;
-    private long lookedPosition;
+    private long lookedCommands;
     private boolean isLoadGreat;
 
-    public FollowerNaps(long nowNs, long logPosition) {
+    public FollowerNaps(long nowNs, long commands) {
         lookedNs = nowNs;
-        lookedPosition = logPosition;
+        lookedCommands = commands;
     }
 
-    public boolean isDue(long nowNs, long logPosition) {
+    public boolean isDue(long nowNs, long commands) {
         if (nowNs - lookedNs >= SPAN_NS) {
-            isLoadGreat = logPosition - lookedPosition >= (nowNs - lookedNs) / GREAT_LOAD_NS_A_BYTE;
+            isLoadGreat = commands - lookedCommands >= (nowNs - lookedNs) / GREAT_LOAD_NS_A_COMMAND;
             lookedNs = nowNs;
-            lookedPosition = logPosition;
+            lookedCommands = commands;
         }
         return isLoadGreat;
     }

@@ -279,6 +279,11 @@ public final class ExchangeService implements ClusteredService {
         return firings;
     }
 
+    /** Messages of clients since the start, each of a bundle counted. For the service's thread. */
+    public long commands() {
+        return engine == null ? 0 : engine.counts().commands();
+    }
+
     /** Whether it is in the middle of a message, and drives the other parts from there. For those parts. */
     public boolean isInFrame() {
         return isInFrame;

@@ -9,11 +9,11 @@ final class FollowerNapsTest {
     private static final long MS = 1_000_000;
 
     @Test
-    void shouldNapOnlyWhileTheLogGrowsFast() {
+    void shouldNapOnlyWhileCommandsComeFast() {
         FollowerNaps naps = new FollowerNaps(0, 0);
-        assertFalse(naps.isDue(20 * MS, 30_000));
-        assertTrue(naps.isDue(40 * MS, 330_000));
-        assertTrue(naps.isDue(41 * MS, 330_000));
-        assertFalse(naps.isDue(240 * MS, 630_000));
+        assertFalse(naps.isDue(20 * MS, 900));
+        assertTrue(naps.isDue(40 * MS, 2_000));
+        assertTrue(naps.isDue(41 * MS, 2_000));
+        assertFalse(naps.isDue(240 * MS, 4_000));
     }
 }
