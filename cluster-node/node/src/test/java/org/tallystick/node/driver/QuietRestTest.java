@@ -76,7 +76,11 @@ final class QuietRestTest {
     }
 
     private void start(Duration heartbeatTimeout) {
-        rest = new QuietRest(new ShortSleeps(), ms -> done = "rest of " + ms + " ms", heartbeatTimeout, nowNs);
+        rest = new QuietRest(new ShortSleeps(), this::awaitDatagram, heartbeatTimeout, nowNs);
+    }
+
+    private void awaitDatagram(long ms) {
+        done = "rest of " + ms + " ms";
     }
 
     private void warmUp() {
