@@ -322,7 +322,8 @@ public final class ExchangeService implements ClusteredService {
                 events.archiveId(),
                 storage.logEntries(),
                 Math.min(storage.snapshotCopyLength, memory.limits().direct() / 2),
-                this::onSnapshotWhole);
+                this::onSnapshotWhole,
+                this::giveWay);
         if (snapshotImage != null) {
             cluster.forEachClientSession(session -> gate.throttle().onConnection(engine, session.id()));
             engine.resumeEgress();

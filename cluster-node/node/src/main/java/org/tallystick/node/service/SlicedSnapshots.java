@@ -59,6 +59,7 @@ final class SlicedSnapshots implements AutoCloseable {
     private final long maxCopyLength;
     private final LongLongConsumer onWhole;
     private final ExchangeEngine engine;
+    private final Runnable giveWay;
     private final StateCopy copy = new StateCopy(this::keepHeartbeats);
 
     /** Messages that the publication has not taken yet: those of one chunk of orders at most. */
@@ -87,14 +88,16 @@ final class SlicedSnapshots implements AutoCloseable {
     private long begin;
     private long end;
 
-    /** {@code onWhole} gets the log position and the length of each snapshot that is recorded to its end. */
+    /** {@code onWhole} gets the log position and the length of each snapshot that is recorded to its end. {@code giveWay} lets the other parts of the node work during the pause. */
     SlicedSnapshots(
             ExchangeEngine engine,
             AeronArchive.Context archiveContext,
             long archiveId,
             LogEntries entries,
             long maxCopyLength,
-            LongLongConsumer onWhole) {
+            LongLongConsumer onWhole,
+            Runnable giveWay) {
+        this.giveWay = giveWay;
         this.archiveContext = archiveContext;
         this.counters = archiveContext.aeron().countersReader();
         this.archiveId = archiveId;
@@ -114,6 +117,7 @@ final class SlicedSnapshots implements AutoCloseable {
     /** Takes the state as it is now; {@code head} is the publication that Aeron records, and closes afterwards. */
     void take(ExclusivePublication head, long logPosition, long eventPosition, IdleStrategy idle) {
         finish();
+        progressNs = System.nanoTime();
         this.logPosition = logPosition;
         begin = head.position();
         SnapshotRecorder atOnce = new SnapshotRecorder(head, idle);
@@ -121,7 +125,10 @@ final class SlicedSnapshots implements AutoCloseable {
         prepare();
         if (wantedCopyLength == 0) {
             copy.close();
-            engine.writeSnapshot(atOnce);
+            engine.writeSnapshot((buffer, offset, length) -> {
+                atOnce.onMessage(buffer, offset, length);
+                keepHeartbeats();
+            });
             onWhole.accept(logPosition, head.position() - begin);
             return;
         }
@@ -138,10 +145,12 @@ final class SlicedSnapshots implements AutoCloseable {
         progressNs = System.nanoTime();
     }
 
-    /** Where one thread runs the node, idling drives the consensus module. */
+    /** One thread may run the whole node, and a silent leader causes an election. */
     private void keepHeartbeats() {
         if (System.nanoTime() - progressNs >= LONGEST_SILENCE_NS) {
-            archiveContext.idleStrategy().idle();
+            // The media driver sends in the second round what the consensus module has written in the first.
+            giveWay.run();
+            giveWay.run();
             progressNs = System.nanoTime();
         }
     }
