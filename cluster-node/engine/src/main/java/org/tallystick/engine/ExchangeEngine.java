@@ -146,6 +146,7 @@ public final class ExchangeEngine {
 
     private void applyBundle(long connectionId, long logTimeNs, long bundlePosition) {
         egress.onBundle(connectionId);
+        BundlePrefetch.run(bundle, venue.exchange().prefetch());
         for (int i = 0; i < bundle.count(); i++) {
             long position = bundle.logPosition(i, bundlePosition);
             apply(connectionId, logTimeNs, position, bundle.buffer(), bundle.offset(i), bundle.length(i));

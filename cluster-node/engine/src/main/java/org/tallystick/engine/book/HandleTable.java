@@ -128,4 +128,14 @@ public final class HandleTable {
     public long memoryBytes() {
         return (long) heads.length * Integer.BYTES + (long) links.length * Long.BYTES;
     }
+
+    /** The first handle of a hash's chain, whatever its key, or 0. For a prefetch. */
+    public int likelyHandle(int hash) {
+        return Math.max(0, heads[hash & mask] - 1);
+    }
+
+    /** Reads the link of any handle. */
+    public long prefetch(int handle) {
+        return links[Math.min(handle, links.length - 1)];
+    }
 }

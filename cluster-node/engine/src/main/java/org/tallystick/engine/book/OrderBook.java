@@ -76,6 +76,16 @@ public final class OrderBook {
         }
     }
 
+    /** The level at which an order would most likely rest, or level 0. For a prefetch. */
+    public int likelyLevel(int side, long price) {
+        return Math.max(0, recent[slot(tick.quotient(price) ^ BookSide.flip(side), side)]);
+    }
+
+    /** Reads what both sides know of their best levels. */
+    public int prefetch() {
+        return sides[0].best() + sides[1].best();
+    }
+
     private int level(long rank, int side) {
         int level = recent[slot(rank, side)];
         return level != Levels.NONE && levels.rank(level) == rank ? level : findOrOpen(rank, side);

@@ -250,6 +250,16 @@ public final class Orders {
         return links[previousAt(order)];
     }
 
+    /** Reads the record and the links of a handle that was ever given, or 0. A record may lie across two cache lines. */
+    public long prefetch(int order) {
+        return orderId(order) + sessionId(order) + previous(order);
+    }
+
+    /** Reads the links of a handle, which may be {@link #NONE}. */
+    public int prefetchLinks(int order) {
+        return previous(Math.max(0, order));
+    }
+
     public int accountId(int order) {
         return (int) (get(order, LEVEL_ACCOUNT) >>> 32);
     }

@@ -212,4 +212,9 @@ public final class OrderIds {
                 + old.memoryBytes()
                 + owned.memoryBytes();
     }
+
+    /** Reads what removing an order will need. */
+    public long prefetch(int order) {
+        return orders.orderId(order) < listedBelow ? old.prefetch(order) + owned.prefetch(order) : 0;
+    }
 }

@@ -127,4 +127,18 @@ public final class OrderNames {
     public long memoryBytes() {
         return byClOrdId.memoryBytes() + oldNames.memoryBytes();
     }
+
+    public int hash(int accountId, long clOrdId) {
+        return byClOrdId.hash(clOrdId, accountId);
+    }
+
+    /** The order that most likely has the name with this hash, or handle 0. For a prefetch. */
+    public int likelyOrder(int hash) {
+        return byClOrdId.likelyHandle(hash);
+    }
+
+    /** Reads what removing an order will need. */
+    public long prefetch(int order) {
+        return byClOrdId.prefetch(order);
+    }
 }

@@ -29,6 +29,11 @@ public final class OwnedOrders {
         }
     }
 
+    /** Reads the links of any handle. */
+    int prefetch(int order) {
+        return links[Math.min(LINKS_OF_AN_ORDER * order, links.length - 1)];
+    }
+
     public long memoryBytes() {
         return (long) links.length * Integer.BYTES + accounts.memoryBytes() + sessions.memoryBytes();
     }

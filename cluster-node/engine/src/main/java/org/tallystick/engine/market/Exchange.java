@@ -58,6 +58,7 @@ public final class Exchange {
     private final Controls controls;
     private final Runs runs;
     private final Clearing clearing;
+    private final Prefetch prefetch;
     private long stepBudget;
     private boolean isTimerClock;
 
@@ -65,6 +66,7 @@ public final class Exchange {
     public Exchange(Orders orders, long indexSeed, MarketEvents events) {
         live = new LiveOrders(orders, indexSeed, events);
         this.events = events;
+        prefetch = new Prefetch(live);
         clock = live.clock();
         instruments = live.instruments();
         expiries = live.expiries();
@@ -177,6 +179,10 @@ public final class Exchange {
     /** Where a further effect of a trade is added. */
     public PostTradeEffects effects() {
         return effects;
+    }
+
+    public Prefetch prefetch() {
+        return prefetch;
     }
 
     public SelfTrades selfTrades() {

@@ -356,6 +356,11 @@ public final class Instrument {
         return phase == TradingPhase.CONTINUOUS && ticks > 0 && ticks <= mostTicks && !hasDueOrders();
     }
 
+    /** Reads what an ordinary request needs of it. */
+    long prefetch() {
+        return tick.exactQuotient(mostTicks) + lot.exactQuotient(mostLots) + (special == null ? 0 : 1);
+    }
+
     boolean isOrderQuantity(long quantity) {
         long lots = lot.exactQuotient(quantity);
         return lots >= leastLots && lots <= mostLots;

@@ -141,6 +141,10 @@ public final class ListedInstruments implements Limits.Instruments {
         return instrument.special();
     }
 
+    Levels levels() {
+        return levels;
+    }
+
     BitSet unsettled() {
         return unsettled;
     }
