@@ -81,7 +81,7 @@ final class BookComparison {
         CLEARING
     }
 
-    /** How the operations reach the contenders. Only the whole engine has limits and bundles. */
+    /** How the operations reach the contenders. Only the whole engine has limits; exchange-core has no bundles. */
     record Terms(Purpose purpose, int accounts, boolean isProtected, int bundleSize) {}
 
     /** A contender and its measurements. */
@@ -141,7 +141,8 @@ final class BookComparison {
 
     private MarketBook market(Contender contender) {
         InstrumentSpec each = instruments.get(0);
-        return new MarketBook(instruments.count(), each.tickSize(), each.lotSize(), funding(contender));
+        return new MarketBook(instruments.count(), each.tickSize(), each.lotSize(), funding(contender))
+                .inBundlesOf(terms.bundleSize());
     }
 
     /** Measures, notes the figures, and returns them with whether all made the same trades in the same order. */
