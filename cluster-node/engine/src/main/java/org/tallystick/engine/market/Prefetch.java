@@ -15,7 +15,7 @@ import org.tallystick.engine.index.OrderNames;
  */
 public final class Prefetch {
     /** Fewer live orders stay in the cache, and reading ahead would only cost time. */
-    private static final int LEAST_ORDERS = Integer.getInteger("least", 8_192);
+    private static final int LEAST_ORDERS = 8_192;
 
     private static final int MOST = MessageLimits.MAX_BUNDLE_COUNT;
 
