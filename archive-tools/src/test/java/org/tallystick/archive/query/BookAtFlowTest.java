@@ -126,7 +126,8 @@ class BookAtFlowTest {
                     node, CheckpointIndex.beside(node), node.committed(), false, new CheckpointIndex.Spacing(1_000, 0));
             assertTrue(index.build(JobProgress.NONE));
             assertEquals(temp.resolve("node.index"), index.folder);
-            assertTrue(index.checkpoints().size() >= 12, () -> index.checkpoints() + "");
+            // A state that is due inside a bundle waits for its end.
+            assertTrue(index.checkpoints().size() >= 11, () -> index.checkpoints() + "");
             Past past = new Past(node, index, index.committed);
 
             for (int i = 0; i < 12; i++) {

@@ -1,5 +1,6 @@
 package org.tallystick.archive.verify;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,12 +16,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowWriter;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.flow.run.ClusterAccess;
+import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
@@ -46,6 +52,7 @@ final class RecordedCluster {
 
     private static final int ROWS = 30_000;
     private static final long SEED = 5;
+    private static final int RULES_WITHOUT_BUNDLES = 2;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -96,6 +103,7 @@ final class RecordedCluster {
         local.nodes().forEach(node -> runs.add(start(node)));
         try {
             await("all nodes take part", () -> runs.stream().allMatch(NodeThread::isReady));
+            beginWithoutBundles();
             Thread sender = send(writeFlow());
             sendUpTo(0.2);
             snapshot();
@@ -139,6 +147,37 @@ final class RecordedCluster {
 
     private int agreedBlocks() {
         return Planting.wholeReports(new StoredNode(node(0)), Long.MAX_VALUE).size();
+    }
+
+    /** The damages are planted in single commands, and need a log of more than one segment. */
+    private void beginWithoutBundles() throws IOException {
+        GenesisParameters usual = FlowGenesis.parameters(1);
+        try (ClusterAccess access = new ClusterAccess(local.members(), Durability.MEMORY);
+                BlockingClient<IOException> client = new BlockingClient<>(
+                        access.connect(FlowGenesis.OPERATOR, new ConnectionListener() {}),
+                        access.idleStrategy()::idle,
+                        TIMEOUT,
+                        IOException::new)) {
+            RejectReason answer = client.sendGenesis(new GenesisParameters(
+                    usual.clusterId(),
+                    usual.shard(),
+                    RULES_WITHOUT_BUNDLES,
+                    usual.clockMode(),
+                    usual.transactTimeNs(),
+                    usual.operator(),
+                    usual.maxOpenOrders(),
+                    usual.maxFillsPerCommand(),
+                    usual.maxAuctionOrders(),
+                    usual.maxWorkPerStep(),
+                    usual.ringBytesPerSession(),
+                    usual.ringBytesTotal(),
+                    usual.maxInstruments(),
+                    usual.maxParticipants(),
+                    usual.maxAccounts(),
+                    usual.maxSessions(),
+                    usual.maxConnections()));
+            assertEquals(RejectReason.NONE, answer);
+        }
     }
 
     private Path writeFlow() throws IOException {
