@@ -119,7 +119,7 @@ public final class NodeSettings {
                 "logTermLength to 1g, a power of two",
                 "length of a recording's files; fixed at the first start"),
         SNAPSHOT_INTERVAL("snapshotInterval", "duration", "0", "0 for never, to 30d", "time between two snapshots"),
-        SNAPSHOT_LOG_LENGTH("snapshotLogLength", "bytes", "512m", "0 for never", "bytes of log between two snapshots"),
+        SNAPSHOT_LOG_LENGTH("snapshotLogLength", "bytes", "128m", "0 for never", "bytes of log between two snapshots"),
         SNAPSHOT_ON_STOP("snapshotOnStop", "true or false", "false", "", "whether stopping takes a snapshot first"),
         SNAPSHOTS_KEPT("snapshotsKept", "number", "2", "2 or more, 0 for all", "newest snapshots that are kept"),
         SNAPSHOT_COPY_LENGTH(

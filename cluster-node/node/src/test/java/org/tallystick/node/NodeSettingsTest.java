@@ -34,7 +34,7 @@ class NodeSettingsTest {
         assertEquals(
                 Duration.ofMillis(300), read("folder=/data\ndurability=memory").heartbeatTimeout());
         assertEquals(NodeConfig.Buffers.DEFAULT, config.buffers());
-        assertEquals(new NodeConfig.Snapshots(Duration.ZERO, 512L << 20, false, 2), config.snapshots());
+        assertEquals(new NodeConfig.Snapshots(Duration.ZERO, 128L << 20, false, 2), config.snapshots());
         assertEquals(
                 NodeConfig.Snapshots.DEFAULT,
                 read("folder=/data\nsnapshotLogLength=0").snapshots());
