@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.bundle.BundleWriter;
@@ -82,6 +83,41 @@ final class BundledCommandsTest {
         assertArrayEquals(alone.replies.toArray(), together.replies.toArray());
         // A snapshot holds the reports and the numbers of the sessions.
         assertArrayEquals(alone.snapshot(), together.snapshot());
+    }
+
+    @Test
+    void shouldChangeNoResultByReadingAheadInALargeMarket() {
+        open(3);
+        for (int id = 1; id <= 9_000; id++) {
+            log.order(id, Side.BUY, 1 + id % 90, 1, TimeInForce.GTC);
+        }
+        EngineOutput alone = EngineOutput.after(log.log);
+        EngineOutput together = EngineOutput.after(log.log);
+        long seed = 28;
+        Random random = new Random(seed);
+        for (int round = 1; round <= 200; round++) {
+            int first = log.messages.size();
+            for (int i = 0; i < 8; i++) {
+                log.order(
+                        10_000 + 8 * round + i,
+                        random.nextBoolean() ? Side.BUY : Side.SELL,
+                        80 + random.nextInt(20),
+                        1,
+                        TimeInForce.GTC);
+                log.cancel(1, 1, 1 + random.nextInt(100));
+            }
+            List<byte[]> messages = log.messages.subList(first, log.messages.size());
+            // Any byte behind the command header: ids, prices and sides that nobody has validated.
+            byte[] damaged = messages.get(random.nextInt(messages.size()));
+            damaged[36 + random.nextInt(damaged.length - 36)] = (byte) random.nextInt();
+            writer.clear();
+            apply(together, round * POSITION, bundleOf(messages));
+            for (int i = 0; i < messages.size(); i++) {
+                apply(alone, round * POSITION - (messages.size() - 1 - i), messages.get(i));
+            }
+        }
+        assertTrue(together.engine.venue().exchange().prefetch().isWorthwhile());
+        assertEquals(alone.engine.stateHash(), together.engine.stateHash(), "seed " + seed);
     }
 
     @Test
