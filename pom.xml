@@ -57,6 +57,9 @@
     <exchange.core.version>0.5.3</exchange.core.version>
     <exchange.core.collections.version>0.5.1</exchange.core.collections.version>
     <chronicle.bytes.version>2.19.1</chronicle.bytes.version>
+    <chronicle.core.version>2.19.0</chronicle.core.version>
+    <disruptor.version>3.4.2</disruptor.version>
+    <eclipse.collections.version>10.2.0</eclipse.collections.version>
 
     <!-- Test libraries. -->
     <junit.version>5.14.4</junit.version>
@@ -238,6 +241,26 @@
         <groupId>net.openhft</groupId>
         <artifactId>chronicle-bytes</artifactId>
         <version>${chronicle.bytes.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.openhft</groupId>
+        <artifactId>chronicle-core</artifactId>
+        <version>${chronicle.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.lmax</groupId>
+        <artifactId>disruptor</artifactId>
+        <version>${disruptor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.collections</groupId>
+        <artifactId>eclipse-collections-api</artifactId>
+        <version>${eclipse.collections.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.collections</groupId>
+        <artifactId>eclipse-collections</artifactId>
+        <version>${eclipse.collections.version}</version>
       </dependency>
 
       <dependency>

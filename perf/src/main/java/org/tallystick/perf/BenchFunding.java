@@ -11,8 +11,8 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 record BenchFunding(int accounts, boolean isCleared) {
     static final BenchFunding ONE_ACCOUNT = new BenchFunding(1, false);
 
-    static final int MAKER_FEE_PPM = 100;
-    static final int TAKER_FEE_PPM = 250;
+    private static final int MAKER_FEE_PPM = 100;
+    private static final int TAKER_FEE_PPM = 250;
 
     /** A single account is the anonymous one, which has no self-trade prevention. */
     boolean isAnonymous() {

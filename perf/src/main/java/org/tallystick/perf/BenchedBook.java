@@ -12,6 +12,11 @@ interface BenchedBook {
         apply(operations, index, index + 1);
     }
 
+    /** Processor time of the threads that it has beside the caller. */
+    default long otherThreadsCpuNs() {
+        return 0;
+    }
+
     /** What was traded so far. */
     TradeDigest trades();
 

@@ -203,8 +203,9 @@ final class BookComparison {
             if (subject.contender == Contender.ENGINE) {
                 cost.cpuNs.forEach(ns -> notes.figure("commands a second, whole engine, " + name, "1/s")
                         .add(1e9 / ns));
+                // To a tenth, as for a cluster: a table that still grows with the book takes less.
                 notes.figure("heap that a command takes, whole engine, " + name, "bytes")
-                        .add(cost.bytes());
+                        .add(Math.round(10 * cost.bytes()) / 10.0);
             }
         }
         if (subject.contender.base() != Contender.PEER) {

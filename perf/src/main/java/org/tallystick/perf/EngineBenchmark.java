@@ -18,7 +18,8 @@ import org.tallystick.perf.rig.Benchmark;
 /**
  * Our market and the whole engine beside exchange-core's book, with so many operations in each round: on each
  * profile, then with ever more orders in one book, then with ever more instruments of a thousand orders each. With
- * cleared accounts, a power of two, market and engine are also compared with and without cleared spot.
+ * cleared accounts, a power of two, market and engine are also compared with and without cleared spot, and the cleared engine
+ * with exchange-core's whole pipeline.
  */
 public record EngineBenchmark(
         List<FlowProfile> profiles,
@@ -121,7 +122,7 @@ public record EngineBenchmark(
 
     /** It comes last, so that the code of the other rows is compiled without having seen money. */
     private void compareClearing(ObjectNode byProfile, BenchNotes notes, Listener listener) {
-        notes.remark("a cleared row's ratio is to the row above it");
+        notes.remark("a cleared row's ratio is to the row above it; the pipeline's time is that of all its threads");
         for (FlowProfile profile : profiles) {
             listener.onProgress("clearing", "profiles", byProfile.size(), profiles.size());
             FlowGenerator flow = new FlowGenerator(profile, Long.MAX_VALUE, seed);
@@ -161,7 +162,11 @@ public record EngineBenchmark(
         }
         int times = purpose == Purpose.STEP ? Math.min(rounds, ROUNDS_OF_SERIES) : rounds;
         BookComparison.Terms terms = new BookComparison.Terms(purpose, owners, isProtected, bundleSize);
-        return new BookComparison(name, flow.instruments(), stream, times, contenders, terms).run(notes);
+        ObjectNode details = new BookComparison(name, flow.instruments(), stream, times, contenders, terms).run(notes);
+        if (purpose == Purpose.CLEARING) {
+            new PipelineComparison(flow.instruments(), stream, terms).run(name, rounds, notes, details);
+        }
+        return details;
     }
 
     static BigDecimal decimal(double value) {

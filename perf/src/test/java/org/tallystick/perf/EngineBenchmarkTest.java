@@ -51,7 +51,9 @@ final class EngineBenchmarkTest {
         assertTrue(
                 details.at("/cleared/equity/cleared_engine/events").asLong() > 2 * OPERATIONS,
                 "each order moves money");
-        assertEquals(1 + 7 * profiles.size(), notes.table().size());
+        assertTrue(details.at("/cleared/crash/pipeline_ratio").asDouble() > 0, details::toPrettyString);
+        assertTrue(details.at("/cleared/crash/pipeline/ns_per_operation").asDouble() > 0, details::toPrettyString);
+        assertEquals(1 + 8 * profiles.size(), notes.table().size());
     }
 
     @Test
