@@ -21,11 +21,6 @@ public final class BundleReader extends BundledMessages {
         }
     }
 
-    /** A reader that holds no message. */
-    public BundleReader() {
-        super();
-    }
-
     /**
      * Unpacks a bundle in place of the one before.
      *

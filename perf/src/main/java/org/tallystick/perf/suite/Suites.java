@@ -36,6 +36,7 @@ public final class Suites {
             idle-3 85 bench idle --nodes 3 --no-echo --rounds 6 --seconds 6
             replay 60 bench replay --commands 10000000 --rounds 3
             engine 190 bench engine --rounds 5 --count 500000
+            engine-clear 60 bench engine --clear --profile equity --resting 0 --instruments 0 --rounds 5 --count 500000
             steps 50 bench steps --rounds 5
             memory 60 -J-Xmx4g bench memory --orders 10000000
             recovery-1 90 bench recovery --commands 100000,1000000 --orders 100000,1000000 --rounds 2

@@ -36,7 +36,7 @@ public final class Prefetch {
     private int namedCount;
     private int restingCount;
     /** Takes what was read, so that the compiler keeps the loads. */
-    private long sum;
+    private final long[] sum = new long[1];
 
     Prefetch(LiveOrders live) {
         orders = live.orders();
@@ -65,7 +65,7 @@ public final class Prefetch {
 
     /** Reads ahead for the requests that it was told, and forgets them. */
     public void run() {
-        sum += findOrders() + readOrders() + findLevels() + readNeighbours() + readLevels();
+        sum[0] += findOrders() + readOrders() + findLevels() + readNeighbours() + readLevels();
         namedCount = 0;
         restingCount = 0;
     }
