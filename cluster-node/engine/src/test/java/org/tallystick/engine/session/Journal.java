@@ -38,7 +38,9 @@ final class Journal implements EgressSink, SessionEvents, SessionOrders {
         String text = decode(buffer, offset);
         String message = text.substring(1, text.indexOf(']'));
         String fields = text.substring(text.indexOf("):") + 2);
-        lines.add("reply " + connectionId + " " + message + " " + fields.replace('|', ' '));
+        // The decoder prints a field that the message lacks as its null value.
+        String present = fields.replace("|maxBundleCount=" + EstablishmentAckDecoder.maxBundleCountNullValue(), "");
+        lines.add("reply " + connectionId + " " + message + " " + present.replace('|', ' '));
     }
 
     private String decode(DirectBuffer buffer, int offset) {
