@@ -56,6 +56,7 @@ class ModuleArrowsTest {
                     "perf",
                     "codecs engine node client-api embedded flow store archive-tools gateway",
                     "io.aeron org.HdrHistogram com.sun.management com.sun.tools.attach org.openjdk.jmh exchange.core2"
+                            + " org.eclipse.collections net.openhft"
                             + JACKSON),
             new Arrows(
                     "cli",

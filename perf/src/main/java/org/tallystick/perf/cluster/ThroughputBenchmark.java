@@ -23,6 +23,8 @@ import org.tallystick.perf.rig.RoundResult;
 public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Benchmark {
     private static final int LEAST_WINDOW = 256;
     private static final int GREATEST_WINDOW = Market.MAX_UNANSWERED;
+    /** All answers must fit the egress buffer: an embedded echo waits for room on the thread that would make it. */
+    private static final int GREATEST_EMBEDDED_WINDOW = 8_192;
     /** Share of the greatest rate with which a smaller window is good enough. */
     private static final double GOOD_ENOUGH = 0.97;
     /** A trial of a window lasts this part of a round. */
@@ -56,8 +58,9 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
     private static int findWindow(Entrant entrant, Round round) {
         Round trial = round.lasting(Duration.ZERO, round.steady().dividedBy(TRIALS_A_ROUND));
         NavigableMap<Integer, Double> rates = new TreeMap<>();
+        int greatest = entrant.deployment.processes().isEmpty() ? GREATEST_EMBEDDED_WINDOW : GREATEST_WINDOW;
         for (int i = 0; i < TRIALS; i++) {
-            for (int window = LEAST_WINDOW; window <= GREATEST_WINDOW; window *= 2) {
+            for (int window = LEAST_WINDOW; window <= greatest; window *= 2) {
                 RoundResult result = ClosedLoop.run(entrant.peer(), entrant.idle(), trial, window);
                 rates.merge(window, result.achievedPerSecond(), Double::sum);
             }
