@@ -21,8 +21,9 @@ public final class SessionRunner {
     /** Few enough messages under way for the session's ring to hold all their reports. */
     private static final int MAX_UNANSWERED = 4096;
 
+    private static final int ROWS_A_STEP = 64;
     /** Rows between two looks at the answers. Each look ends a bundle before it is full. */
-    private static final int ROWS_A_STEP = 256;
+    private static final int ROWS_A_POLL = 256;
 
     private static final long EVENTS_A_STEP = 100_000;
 
@@ -96,9 +97,10 @@ public final class SessionRunner {
     private void send(RowBatches.Batch batch, long fileLength) throws IOException {
         MarketClient client = entry.client();
         for (int i = 0; i < batch.count; i++) {
-            if (i % ROWS_A_STEP == 0) {
+            if (i % ROWS_A_POLL == 0) {
                 client.pollOnly();
-
+            }
+            if (i % ROWS_A_STEP == 0) {
                 long sent = bytesSent + (batch.bytesRead - bytesSent) * i / batch.count;
                 listener.onProgress(SENDING, sent, fileLength);
                 while (disruption.isHolding(sent, fileLength)) {
