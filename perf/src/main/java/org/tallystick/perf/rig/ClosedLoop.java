@@ -1,5 +1,6 @@
 package org.tallystick.perf.rig;
 
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -8,12 +9,18 @@ public final class ClosedLoop {
     /** Far more messages than any window holds. */
     private static final long REMEMBERED = 1 << 24;
 
+    /** A client that only yields while its window is full takes its share of a core from the nodes. */
+    private static final long NAP_NS = 200_000;
+
+    private static final int ROUNDS_BEFORE_A_NAP = 4;
+
     private final Peer peer;
     private final IdleStrategy idle;
     private final int window;
     private final long[] sentNs;
     private final RoundRecorder recorder;
     private long number;
+    private int roundsWithoutWork;
 
     private ClosedLoop(Peer peer, IdleStrategy idle, Round round, int window, long steadyNs, long endNs) {
         this.peer = peer;
@@ -63,7 +70,13 @@ public final class ClosedLoop {
                 recorder.onSent(nowNs);
                 number++;
             }
-            idle.idle((int) (number - first) + peer.poll());
+            int work = (int) (number - first) + peer.poll();
+            idle.idle(work);
+            roundsWithoutWork = work > 0 ? 0 : roundsWithoutWork + 1;
+            if (roundsWithoutWork >= ROUNDS_BEFORE_A_NAP) {
+                roundsWithoutWork = 0;
+                LockSupport.parkNanos(NAP_NS);
+            }
             nowNs = System.nanoTime();
         }
     }
