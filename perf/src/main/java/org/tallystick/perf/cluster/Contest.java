@@ -7,10 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
@@ -53,7 +51,6 @@ final class Contest implements AutoCloseable {
     private final Benchmark.Listener listener;
     private final MixSizes sizes;
     private final List<Entrant> entrants = new ArrayList<>();
-    private final Map<String, Set<Integer>> hasLed = new HashMap<>();
     private final Map<String, Double> allocatedASecond = new HashMap<>();
 
     /** What is done in a turn. */
@@ -194,9 +191,7 @@ final class Contest implements AutoCloseable {
     private void take(Entrant entrant, int round, Turn turn) throws IOException {
         entrant.enter(terms.sessions());
         try {
-            if (hasLed.computeIfAbsent(entrant.name, name -> new HashSet<>()).add(entrant.deployment.leader())) {
-                runIn(entrant);
-            }
+            runIn(entrant);
             turn.take(entrant, round);
             notes.sample();
         } finally {
@@ -205,9 +200,9 @@ final class Contest implements AutoCloseable {
     }
 
     /**
-     * Lets the compiler catch up whenever a node leads for the first time, since only a leader reads what clients send. After a
-     * great load a few messages are always under way, each for as long as a warm-up, and leave it the processor's time that the
-     * load took. Otherwise it is busy for minutes, and longer with the exchange, which has more code than the echo.
+     * Lets the compiler catch up. A turn begins with an election, for which the JVM discards compiled code of the leader's path.
+     * After a great load a few messages are always under way, each for as long as a warm-up. They leave the compiler the
+     * processor's time that the load took. Otherwise it takes up to a third of the cores during the round.
      */
     private void runIn(Entrant entrant) {
         if (!terms.warmUp().isZero()) {
