@@ -30,7 +30,6 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.Admission;
 import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.KeyCommands;
-import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.ReportRing;
 import org.tallystick.engine.session.Session;
 import org.tallystick.engine.session.SessionReplies;
@@ -55,9 +54,7 @@ public final class ExchangeEngine {
     private final Orders orders;
     private final Connections connections = new Connections();
     private final CommandValidator newest = new CommandValidator();
-    private final RulesUpgradeDecoder upgrade = new RulesUpgradeDecoder();
-    private final GenesisDecoder genesisMessage = new GenesisDecoder();
-    private final BlockHashDecoder blockHash = new BlockHashDecoder();
+    private final ClusterMessages cluster = new ClusterMessages(connections);
     private final BundleReader bundle = new BundleReader();
     private final SessionReplies replies;
     private final FrameEncoder events;
@@ -289,7 +286,7 @@ public final class ExchangeEngine {
         } else if (reason == RejectReason.NONE && !hasGenesis()) {
             reason = RejectReason.NO_GENESIS;
         } else if (reason == RejectReason.NONE && validator.templateId() == BlockHashDecoder.TEMPLATE_ID) {
-            reason = applyBlockHash(connectionId, buffer, offset);
+            reason = cluster.reportBlockHash(connectionId, validator, buffer, offset, blocks);
         } else if (reason == RejectReason.NONE && validator.templateId() == RulesUpgradeDecoder.TEMPLATE_ID) {
             reason = applyUpgrade(connectionId, buffer, offset);
         } else if (reason == RejectReason.NONE) {
@@ -335,61 +332,32 @@ public final class ExchangeEngine {
     }
 
     private RejectReason applyUpgrade(long connectionId, DirectBuffer buffer, int offset) {
-        int version = upgrade.wrap(
-                        buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, RulesUpgradeDecoder.BLOCK_LENGTH, 0)
-                .rulesVersion();
-        if (!connections.isKnown(connectionId)) {
-            return RejectReason.UNKNOWN_CONNECTION;
-        }
-        Participant sender = venue.participants().byName(connections.principal(connectionId));
-        if (sender == null || !venue.participants().hasRole(sender.id(), Participant.OPERATOR)) {
-            return RejectReason.NOT_AUTHORIZED;
-        }
-        if ((connections.roles(connectionId) & RequiredRoles.of(RulesUpgradeDecoder.TEMPLATE_ID)) == 0) {
-            return RejectReason.MISSING_ROLE;
-        }
-        if (version <= venue.genesis().rulesVersion()) {
-            return RejectReason.RULES_IN_FORCE;
-        }
-        // A version that this release does not know gets the answer that a later release would give.
-        if (!Genesis.isKnownRulesVersion(version) || !connections.doAllMembersKnow(version)) {
-            return RejectReason.MEMBERS_NOT_READY;
+        int version = cluster.upgradeVersion(buffer, offset);
+        RejectReason reason = cluster.checkUpgrade(connectionId, version, venue);
+        if (reason != RejectReason.NONE) {
+            return reason;
         }
         venue = venue.upgrade(version);
-        egress.onRules(venue.genesis());
-        takesBundles = venue.genesis().rules().has(Rules.Feature.BUNDLES);
-        replies.takeBundles(takesBundles);
-        validator = CommandValidator.ofRules(version);
+        followRules();
         events.rulesUpgraded(version);
         replies.rulesUpgraded(connectionId, version);
         return RejectReason.NONE;
     }
 
-    /** Only a node itself can say which hash it found at the end of a block. */
-    private RejectReason applyBlockHash(long connectionId, DirectBuffer buffer, int offset) {
-        if (!connections.isKnown(connectionId)) {
-            return RejectReason.UNKNOWN_CONNECTION;
-        }
-        BlockHashDecoder message = blockHash.wrap(
-                buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, validator.blockLength(), validator.version());
-        int memberId = message.memberId();
-        return memberId == connections.memberId(connectionId)
-                ? blocks.report(memberId, message.memberCount(), message.block(), message.hash())
-                : RejectReason.NOT_AUTHORIZED;
+    private void followRules() {
+        Genesis genesis = venue.genesis();
+        egress.onRules(genesis);
+        takesBundles = genesis.rules().has(Rules.Feature.BUNDLES);
+        replies.takeBundles(takesBundles);
+        validator = CommandValidator.ofRules(genesis.rules().version());
     }
 
     private RejectReason applyGenesis(long connectionId, DirectBuffer buffer, int offset) {
         if (hasGenesis()) {
             return RejectReason.GENESIS_EXISTS;
         }
-        if (!connections.isKnown(connectionId)) {
-            return RejectReason.UNKNOWN_CONNECTION;
-        }
-        GenesisDecoder message = genesisMessage.wrap(
-                buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, validator.blockLength(), validator.version());
-        Rules rules = new Rules(message.rulesVersion());
-        boolean isTooNew = rules.isKnown() && validator.version() > rules.schemaVersion();
-        RejectReason reason = isTooNew ? RejectReason.UNSUPPORTED_VERSION : Genesis.check(message);
+        GenesisDecoder message = cluster.genesis(validator, buffer, offset);
+        RejectReason reason = cluster.checkGenesis(connectionId, message, validator.version());
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -402,7 +370,7 @@ public final class ExchangeEngine {
         venue.participants().defineOperator(genesis.operator());
         events.participantDefined(venue.participants().get(1));
         replies.genesisAck(connectionId, genesis.clusterId(), logPosition);
-        if (!rules.has(Rules.Feature.KEYS)) {
+        if (!genesis.rules().has(Rules.Feature.KEYS)) {
             keys.forgetProofs();
         }
         return RejectReason.NONE;
@@ -410,11 +378,8 @@ public final class ExchangeEngine {
 
     private void open(Genesis genesis) {
         connections.bound(genesis.maxConnections());
-        validator = CommandValidator.ofRules(genesis.rules().version());
         venue = TradingVenue.of(genesis, connections, orders, indexSeed, events, replies, egress, () -> engineTimeNs);
-        egress.onRules(genesis);
-        takesBundles = venue.genesis().rules().has(Rules.Feature.BUNDLES);
-        replies.takeBundles(takesBundles);
+        followRules();
         keys = new KeyCommands(venue.participants(), connections, venue.sessions(), events, replies, egress);
         sessionCommands = new SessionCommands(venue.sessions());
         dispatcher = new CommandDispatcher(
