@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
@@ -51,7 +53,9 @@ final class Contest implements AutoCloseable {
     private final Benchmark.Listener listener;
     private final MixSizes sizes;
     private final List<Entrant> entrants = new ArrayList<>();
+    private final Map<String, Set<Integer>> hasLed = new HashMap<>();
     private final Map<String, Double> allocatedASecond = new HashMap<>();
+    private boolean isLoadGreat;
 
     /** What is done in a turn. */
     @FunctionalInterface
@@ -170,6 +174,14 @@ final class Contest implements AutoCloseable {
         return entrant;
     }
 
+    /**
+     * The rounds will take all of the cores, so the compiler must catch up in every turn. A turn begins with an election, for which
+     * the JVM discards compiled code. Compiling that again would take up to a third of the cores during the round.
+     */
+    void expectGreatLoad() {
+        isLoadGreat = true;
+    }
+
     List<Entrant> entrants() {
         return List.copyOf(entrants);
     }
@@ -191,7 +203,10 @@ final class Contest implements AutoCloseable {
     private void take(Entrant entrant, int round, Turn turn) throws IOException {
         entrant.enter(terms.sessions());
         try {
-            runIn(entrant);
+            Set<Integer> leaders = hasLed.computeIfAbsent(entrant.name, name -> new HashSet<>());
+            if (leaders.add(entrant.deployment.leader()) || isLoadGreat) {
+                runIn(entrant);
+            }
             turn.take(entrant, round);
             notes.sample();
         } finally {
@@ -200,9 +215,8 @@ final class Contest implements AutoCloseable {
     }
 
     /**
-     * Lets the compiler catch up. A turn begins with an election, for which the JVM discards compiled code of the leader's path.
-     * After a great load a few messages are always under way, each for as long as a warm-up. They leave the compiler the
-     * processor's time that the load took. Otherwise it takes up to a third of the cores during the round.
+     * Lets the compiler catch up when a node leads for the first time, since only a leader reads what clients send. After a great
+     * load a few messages are always under way, each for as long as a warm-up. That leaves the compiler the processor's time.
      */
     private void runIn(Entrant entrant) {
         if (!terms.warmUp().isZero()) {

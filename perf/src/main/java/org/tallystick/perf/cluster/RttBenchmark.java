@@ -17,11 +17,15 @@ import org.tallystick.perf.rig.Round;
 /** Round trips at a steady rate, from when each message was due, beside those of the echo. */
 public record RttBenchmark(RigTerms terms) implements Benchmark {
     static final List<String> PERCENTILES = List.of("50", "99", "99.9");
+    private static final long GREAT_RATE = 50_000;
 
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         try (Contest contest = new Contest(terms, folder, notes, listener)) {
             contest.describeLoad();
+            if (terms.round().ratePerSecond() >= GREAT_RATE) {
+                contest.expectGreatLoad();
+            }
             contest.addAll();
             contest.turns((entrant, round) ->
                     contest.measureLegs(entrant, round, peer -> OpenLoop.run(peer, entrant.idle(), terms.round())));

@@ -36,6 +36,7 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         try (Contest contest = new Contest(terms, folder, notes, listener)) {
             contest.describeLoad();
+            contest.expectGreatLoad();
             contest.addAll();
             if (terms.hasEcho() && terms.hasBundles()) {
                 contest.addBundlingEcho();

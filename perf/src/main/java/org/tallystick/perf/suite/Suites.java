@@ -22,8 +22,8 @@ public final class Suites {
             rtt-3 340 bench rtt --nodes 3 --rate 10000 --rounds 9 --seconds 8 --warm-up 3 --heartbeat 1s
             rtt-embedded 90 bench rtt --nodes embedded --rate 10000 --rounds 5 --seconds 4 --warm-up 2
             rtt-3-disk 130 bench rtt --nodes 3 --durability disk --rate 2000 --rounds 3 --seconds 4 --warm-up 2
-            rtt-3-100000 280 bench rtt --nodes 3 --rate 100000 --rounds 8 --seconds 5 --warm-up 3 --heartbeat 1s
-            throughput-3 280 bench throughput --nodes 3 --rounds 8 --seconds 2 --warm-up 2 --heartbeat 1s
+            rtt-3-100000 350 bench rtt --nodes 3 --rate 100000 --rounds 8 --seconds 5 --warm-up 3 --heartbeat 1s
+            throughput-3 460 bench throughput --nodes 3 --rounds 10 --seconds 2 --warm-up 2 --heartbeat 1s
             throughput-3-forced 130 bench throughput --nodes 3 --durability memory,disk --no-echo --rounds 4 \
             --seconds 2 --warm-up 2 --heartbeat 3s
             throughput-3-disk 160 bench throughput --nodes 3 --durability disk --rounds 3 --seconds 2 --warm-up 2 \
@@ -32,7 +32,7 @@ public final class Suites {
             failover-3 150 bench failover --nodes 3 --runs 10
             knee-3 200 bench knee --nodes 3 --rates 10000,50000,100000,200000,500000,1000000 --rounds 2 --seconds 3 \
             --warm-up 3 --heartbeat 1s
-            snapshot-1 130 bench snapshot --nodes 1 --durability memory --orders 1000000 --rounds 5
+            snapshot-1 80 bench snapshot --nodes 1 --durability memory --orders 1000000 --rounds 3
             idle-3 85 bench idle --nodes 3 --no-echo --rounds 6 --seconds 6
             replay 60 bench replay --commands 10000000 --rounds 3
             engine 190 bench engine --rounds 5 --count 500000
@@ -40,7 +40,7 @@ public final class Suites {
             steps 50 bench steps --rounds 5
             memory 60 -J-Xmx4g bench memory --orders 10000000
             recovery-1 90 bench recovery --commands 100000,1000000 --orders 100000,1000000 --rounds 2
-            snapshot-3 140 bench snapshot --nodes 3 --durability memory --orders 1000000 --rounds 5 --heartbeat 1s
+            snapshot-3 90 bench snapshot --nodes 3 --durability memory --orders 1000000 --rounds 3 --heartbeat 1s
             sessions-3 80 bench sessions --nodes 3 --rate 10000 --counts 1,1000 --rounds 3 --seconds 4 --warm-up 2 \
             --heartbeat 1s
             slow-client-3 50 bench slow-client --nodes 3 --rounds 3 --seconds 4 --heartbeat 1s
@@ -48,7 +48,8 @@ public final class Suites {
             """;
 
     /** The steps in which a baseline has a target, with the seconds that its turns add. */
-    private static final Map<String, Integer> BASELINE_SECONDS = Map.of("rtt-3", 145, "throughput-3", 95, "idle-3", 85);
+    private static final Map<String, Integer> BASELINE_SECONDS =
+            Map.of("rtt-3", 145, "throughput-3", 150, "idle-3", 85);
 
     private Suites() {}
 
