@@ -187,6 +187,8 @@ public final class ExchangeConnection implements AutoCloseable {
      * Call it before commands that are ready at the same time: a bundle costs the exchange far less than its commands alone.
      * Each command keeps its number, its transaction and its answer. A full bundle leaves at once, and a command that stays
      * alone is sent as it is. It has no effect where the exchange takes no bundles, or where a bundle has begun already.
+     *
+     * <p>While the exchange is behind, a poll leaves the bundle to a later poll, for a millisecond at most.
      */
     public void beginBundle() {
         sender.begin();
@@ -206,8 +208,8 @@ public final class ExchangeConnection implements AutoCloseable {
         if (hasEnded) {
             return 0;
         }
-        sender.end();
         nowNs = clock.nanoTime();
+        sender.endInPoll(nowNs);
         if (events.undelivered > 0) {
             events.deliverBundle();
         }
@@ -221,7 +223,7 @@ public final class ExchangeConnection implements AutoCloseable {
         try {
             return work + sessions.poll(nowNs);
         } finally {
-            sender.end();
+            sender.endInPoll(nowNs);
         }
     }
 
@@ -382,6 +384,7 @@ public final class ExchangeConnection implements AutoCloseable {
 
         @Override
         public void onMessage(DirectBuffer buffer, int offset, int length) {
+            sender.onHeard();
             if (bundle.read(buffer, offset, length)) {
                 undelivered = bundle.count();
                 deliverBundle();

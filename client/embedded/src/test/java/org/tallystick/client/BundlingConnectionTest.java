@@ -94,6 +94,35 @@ final class BundlingConnectionTest implements SessionListener {
     }
 
     @Test
+    void shouldLetBundlesGrowWhileTheExchangeIsBehind() {
+        connect(3);
+        orders(1);
+        assertAllAnswered();
+        venue.exchange.isBehind = true;
+        ordersBetweenPolls(8 + 5);
+        assertUnderWay(0, 0, 0, 0, 0, 0, 0, 0);
+
+        venue.idle();
+        connection.poll();
+        assertUnderWay(0, 0, 0, 0, 0, 0, 0, 0, 5);
+        ordersBetweenPolls(2);
+        connection.endBundle();
+        assertUnderWay(0, 0, 0, 0, 0, 0, 0, 0, 5, 2);
+
+        ordersBetweenPolls(3);
+        venue.exchange.isBehind = false;
+        assertAllAnswered();
+    }
+
+    private void ordersBetweenPolls(int count) {
+        for (int i = 0; i < count; i++) {
+            connection.beginBundle();
+            orders(1);
+            connection.poll();
+        }
+    }
+
+    @Test
     void shouldSendNoBundleUnderOlderRules() {
         connect(2);
         connection.beginBundle();

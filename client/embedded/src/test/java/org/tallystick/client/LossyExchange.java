@@ -34,6 +34,7 @@ final class LossyExchange implements ClusterLink, EgressSink {
     int appliedBundles;
 
     int lostBundles;
+    boolean isBehind;
     boolean isBackPressured;
 
     private final Random random;
@@ -165,7 +166,7 @@ final class LossyExchange implements ClusterLink, EgressSink {
     @Override
     public int poll(long timeNs) {
         nowNs = timeNs;
-        if (isConnected && hasLeader) {
+        if (isConnected && hasLeader && !isBehind) {
             deliver(random.nextInt(1 + ingress.size()));
             for (int i = random.nextInt(1 + egress.size()); i > 0; i--) {
                 Message message = egress.pollFirst();

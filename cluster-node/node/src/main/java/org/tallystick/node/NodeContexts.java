@@ -307,7 +307,8 @@ public final class NodeContexts {
         } else {
             // What a client says of its own frames does not count: the consensus module fails where its answer is
             // longer.
-            context.ingressChannel(UDP_CHANNEL)
+            context.ingressChannel(UDP_CHANNEL + "?rcv-wnd="
+                            + Sockets.windowForSmallDatagrams(config.buffers().mtuLength()))
                     .egressChannel(UDP_CHANNEL + "?mtu=" + config.buffers().mtuLength());
         }
         if (config.members().size() <= 1) {

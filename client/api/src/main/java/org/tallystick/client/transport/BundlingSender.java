@@ -6,9 +6,17 @@ import org.tallystick.codecs.bundle.BundleWriter;
 
 /** Sends the messages of a connection in order, and packs the commands into bundles while it is told to collect them. */
 public final class BundlingSender {
+    /** So many messages in a row without a word from the exchange mean that it is behind, and that more would only queue. */
+    private static final int MOST_UNHEARD = 8;
+
+    private static final long LONGEST_HOLD_NS = 1_000_000;
+
     private final ClusterLink link;
     private final BundleWriter bundle = new BundleWriter();
 
+    private int unheard;
+    private boolean isHolding;
+    private long holdsSinceNs;
     private boolean isTaken;
     private boolean isCollecting;
     /** While there is no leader, each command is offered at once, so that its sender hears of that. */
@@ -36,6 +44,26 @@ public final class BundlingSender {
         flush();
     }
 
+    /**
+     * The same within a poll, which comes again. While the exchange is behind, what was collected waits for its next word, for a
+     * millisecond at most. So the bundles grow with the load, and the exchange catches up.
+     */
+    public void endInPoll(long nowNs) {
+        isCollecting = false;
+        if (unheard >= MOST_UNHEARD && bundle.count() > 0 && !isHolding) {
+            isHolding = true;
+            holdsSinceNs = nowNs;
+        }
+        if (unheard < MOST_UNHEARD || nowNs - holdsSinceNs >= LONGEST_HOLD_NS) {
+            flush();
+        }
+    }
+
+    /** The exchange has sent something. */
+    public void onHeard() {
+        unheard = 0;
+    }
+
     /** Sends or collects a sequenced message; returns a positive number, or a negative result of {@link ExchangeSession}. */
     public long offerCommand(DirectBuffer buffer, int offset, int length) {
         if (!isCollecting || !isTaken || isLeaderMissing) {
@@ -56,6 +84,7 @@ public final class BundlingSender {
 
     /** Forgets what it has collected, as if that were lost on its way: sessions resend it, unless it has become too old. */
     public void discard() {
+        isHolding = false;
         bundle.clear();
     }
 
@@ -66,13 +95,14 @@ public final class BundlingSender {
         DirectBuffer message = bundle.message();
         long result = send(message, 0, message.capacity());
         if (result != ExchangeSession.BACK_PRESSURED) {
-            bundle.clear();
+            discard();
         }
         return result;
     }
 
     private long send(DirectBuffer buffer, int offset, int length) {
         long result = link.offer(buffer, offset, length);
+        unheard = result < 0 ? unheard : Math.min(unheard + 1, MOST_UNHEARD);
         isLeaderMissing = result < 0 && result != ExchangeSession.BACK_PRESSURED;
         return result;
     }

@@ -22,6 +22,14 @@ public final class Sockets {
         return (int) Math.min(WANTED_BUFFER, allowed) & -ALIGNMENT;
     }
 
+    /**
+     * The window of a stream whose datagrams may each hold one order. The kernel counts 832 bytes for such a datagram, and drops
+     * what its buffer cannot hold. With this window the sender waits instead, and then fills its datagrams.
+     */
+    public static int windowForSmallDatagrams(int mtuLength) {
+        return Math.max(2 * mtuLength, bufferLength() / 4);
+    }
+
     /** Lets the kernel name the sockets that have something, unless the operator's property says otherwise. */
     public static void pollTogether() {
         if (System.getProperty(TransportPoller.ITERATION_THRESHOLD_PROP_NAME) == null) {
