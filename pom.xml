@@ -96,6 +96,9 @@
     <!-- Most tests end before the second compiler would pay. Long campaigns run with -Dtest.jvm= -->
     <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
 
+    <!-- Soaks and whole benchmarks run with -Pcampaigns. -->
+    <excludedGroups>campaign</excludedGroups>
+
     <!-- Two test processes at once, each with ports of its own: 11000 to 19999 and 21000 to 29999. -->
     <test.forks>2</test.forks>
     <test.ports>${surefire.forkNumber}1000-${surefire.forkNumber}9999</test.ports>
@@ -558,12 +561,23 @@
       <!-- Leaves out the tests that start a process or take several seconds, the archive and the format check. Campaigns run fewer seeds. -->
       <id>quick</id>
       <properties>
-        <excludedGroups>process,slow</excludedGroups>
+        <excludedGroups>campaign,process,slow</excludedGroups>
         <assembly.skipAssembly>true</assembly.skipAssembly>
         <spotless.check.skip>true</spotless.check.skip>
         <!-- The JDK knows no such launch mechanism, so a test that starts a process fails with this name in its error. -->
         <quick.jvm>-Djdk.lang.Process.launchMechanism=this_test_needs_the_tag_process -Djdk.attach.allowAttachSelf=true
           -Dtallystick.random.flows=40 -Dtallystick.elections.seeds=40 -Dtallystick.lossy.seeds=10 -Dtallystick.seeds=2</quick.jvm>
+      </properties>
+    </profile>
+    <profile>
+      <id>campaigns</id>
+      <activation>
+        <property>
+          <name>tallystick.system.long</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
       </properties>
     </profile>
     <profile>

@@ -45,6 +45,7 @@ final class BenchClusterCommandTest {
     /** The run that closes out writes more than a term of the event stream. */
     @Test
     @Tag("process")
+    @Tag("campaign")
     void shouldTimeRunsWhoseEventsAReaderGetsWhole() {
         assertDone("bench", "runs", "--nodes=1", "--positions=20000", "--rounds=1");
 
@@ -54,6 +55,7 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
+    @Tag("campaign")
     void shouldTellHowLongAFailoverTakesAndThatNothingWasLost() throws Exception {
         Path json = dir.resolve("failover.json");
         String folder = dir.resolve("clusters").toString();
@@ -87,6 +89,7 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
+    @Tag("campaign")
     void shouldTellHowLongASnapshotHoldsAMarketUpAndAStartFromItTakes() throws Exception {
         Path json = dir.resolve("snapshot.json");
 
@@ -114,6 +117,7 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
+    @Tag("campaign")
     void shouldTellWhatAClientThatStopsReadingDoesToAnother() throws Exception {
         Path json = dir.resolve("slow.json");
 
@@ -139,6 +143,7 @@ final class BenchClusterCommandTest {
 
     @Test
     @Tag("process")
+    @Tag("campaign")
     void shouldMeasureATraderAloneAndBesideAFlood() throws Exception {
         assertDone(
                 "bench",

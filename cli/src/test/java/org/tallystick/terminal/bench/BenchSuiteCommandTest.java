@@ -97,6 +97,7 @@ final class BenchSuiteCommandTest {
 
     @Test
     @Tag("process")
+    @Tag("campaign")
     void shouldTellHowLongANodeTakesUntilItTakesPartAgain() throws Exception {
         assertEquals(
                 ExitCodes.DONE,

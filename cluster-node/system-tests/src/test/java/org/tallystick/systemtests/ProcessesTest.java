@@ -87,6 +87,7 @@ class ProcessesTest {
 
     /** A machine that has no processor for a node does this; votes that come late, too. */
     @Test
+    @Tag("campaign")
     void shouldLoseNothingWhenNodesAreHeldAgainAndAgain() {
         long seed = Long.getLong("tallystick.seed", System.nanoTime());
         System.out.println("nodes held " + HOLDS + " times, -Dtallystick.seed=" + seed);

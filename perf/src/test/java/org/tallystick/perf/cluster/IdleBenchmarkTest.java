@@ -10,6 +10,7 @@ import org.tallystick.node.Threading;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchRun;
 
+@Tag("campaign")
 @Tag("process")
 final class IdleBenchmarkTest extends TinyRuns {
     @Test
