@@ -204,7 +204,7 @@ final class Contest implements AutoCloseable {
         entrant.enter(terms.sessions());
         try {
             Set<Integer> leaders = hasLed.computeIfAbsent(entrant.name, name -> new HashSet<>());
-            if (leaders.add(entrant.deployment.leader()) || isLoadGreat) {
+            if (leaders.add(entrant.deployment.leader()) || isLoadGreat || entrant.deployment.isNew()) {
                 runIn(entrant);
             }
             turn.take(entrant, round);
@@ -217,6 +217,7 @@ final class Contest implements AutoCloseable {
     /**
      * Lets the compiler catch up when a node leads for the first time, since only a leader reads what clients send. After a great
      * load a few messages are always under way, each for as long as a warm-up. That leaves the compiler the processor's time.
+     * The load also brings a new node's ring of reports to its size.
      */
     private void runIn(Entrant entrant) {
         if (!terms.warmUp().isZero()) {

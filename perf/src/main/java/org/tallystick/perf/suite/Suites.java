@@ -20,7 +20,7 @@ public final class Suites {
     /** All targets. On two cores a follower may wait for its turn for longer than the default heartbeat timeout. */
     private static final String FULL = """
             rtt-3 340 bench rtt --nodes 3 --rate 10000 --rounds 9 --seconds 8 --warm-up 3 --heartbeat 1s
-            rtt-embedded 90 bench rtt --nodes embedded --rate 10000 --rounds 5 --seconds 4 --warm-up 2
+            rtt-embedded 90 bench rtt --nodes embedded --rate 10000 --rounds 5 --seconds 4 --warm-up 1
             rtt-3-disk 130 bench rtt --nodes 3 --durability disk --rate 2000 --rounds 3 --seconds 4 --warm-up 2
             rtt-3-100000 350 bench rtt --nodes 3 --rate 100000 --rounds 8 --seconds 5 --warm-up 3 --heartbeat 1s
             throughput-3 460 bench throughput --nodes 3 --rounds 10 --seconds 2 --warm-up 2 --heartbeat 1s
