@@ -92,7 +92,7 @@ final class SuiteCommands {
     @Command(
             name = "full",
             description = {
-                "Runs all benchmarks, in less than an hour on two cores.",
+                "Runs all benchmarks, in about an hour on two cores.",
                 "Each runs in a JVM of its own. A report (index.html, report.md) is written beside the results, with",
                 "a verdict on each target. A suite that was interrupted goes on with the first benchmark that is not",
                 "complete. A benchmark that fails is reported as FAIL, with its output in the folder logs, and the",
