@@ -50,7 +50,7 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <!-- Generated: their text comes from the schemas' descriptions, which are not Javadoc. -->
-                <arg>-Xdoclint/package:-org.tallystick.codecs.entry,-org.tallystick.codecs.events,-org.tallystick.codecs.snapshot,-org.tallystick.codecs.types</arg>
+                <arg>-Xdoclint/package:-org.tallystick.codecs.entry,-org.tallystick.codecs.events,-org.tallystick.codecs.feed,-org.tallystick.codecs.snapshot,-org.tallystick.codecs.types</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -93,6 +93,7 @@
                     <sysproperty key="sbe.validation.stop.on.error" value="true"/>
                     <sysproperty key="sbe.java.generate.interfaces" value="true"/>
                     <sysproperty key="sbe.generate.ir" value="false"/>
+                    <arg file="${sbe.schemas}/feed.xml"/>
                     <arg file="${sbe.schemas}/order-entry.xml"/>
                     <arg file="${sbe.schemas}/events.xml"/>
                     <arg file="${sbe.schemas}/snapshot.xml"/>

@@ -15,6 +15,7 @@
   <description>The servers that face outwards, a module each.</description>
 
   <modules>
+    <module>feed</module>
     <module>http</module>
   </modules>
 </project>

@@ -50,18 +50,19 @@ class ModuleArrowsTest {
                     "archive-tools",
                     "codecs engine node client-api embedded store",
                     "io.aeron" + JACKSON),
+            new Arrows("gateway/feed", "feed", "codecs client-api", ""),
             new Arrows("gateway/http", "gateway", "codecs client-api store", "org.eclipse.jetty" + JACKSON),
             new Arrows(
                     "perf",
                     "perf",
-                    "codecs engine node client-api embedded flow store archive-tools gateway",
+                    "codecs engine node client-api embedded flow store archive-tools feed gateway",
                     "io.aeron org.HdrHistogram com.sun.management com.sun.tools.attach org.openjdk.jmh exchange.core2"
                             + " org.eclipse.collections net.openhft"
                             + JACKSON),
             new Arrows(
                     "cli",
                     "terminal",
-                    "codecs engine node client-api embedded flow connector store archive-tools gateway perf",
+                    "codecs engine node client-api embedded flow connector store archive-tools feed gateway perf",
                     "org.HdrHistogram picocli org.jline" + JACKSON));
 
     private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";
@@ -72,6 +73,7 @@ class ModuleArrowsTest {
     private static final Set<String> GENERATED = Set.of(
             "org.tallystick.codecs.entry",
             "org.tallystick.codecs.events",
+            "org.tallystick.codecs.feed",
             "org.tallystick.codecs.snapshot",
             "org.tallystick.codecs.types");
 

@@ -27,6 +27,8 @@ import picocli.CommandLine.Command;
             ClusterBenchCommands.SlowClient.class,
             ClusterBenchCommands.Flood.class,
             ClusterBenchCommands.GatewayLoad.class,
+            ReaderBenchCommands.Feed.class,
+            ReaderBenchCommands.Age.class,
             SuiteCommands.Report.class,
             SuiteCommands.Compare.class
         },

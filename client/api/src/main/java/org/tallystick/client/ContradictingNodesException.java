@@ -8,7 +8,12 @@ package org.tallystick.client;
 public final class ContradictingNodesException extends EventStreamException {
     private static final long serialVersionUID = 1L;
 
-    ContradictingNodesException(String evidence) {
+    /**
+     * Describes the finding.
+     *
+     * @param evidence what shows the other history
+     */
+    public ContradictingNodesException(String evidence) {
         super("the exchange has another history than the one that was read, as after a restore from a backup: "
                 + evidence);
     }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.transport.FeedAddress;
 
 /**
  * Where an event stream is read, and from which event on.
@@ -25,6 +26,7 @@ import org.tallystick.client.access.ClientKey;
  * @param idle             called while the reader waits; drives the node where one thread does all
  * @param stallTimeout     time without any event after which another node is tried, where there are several
  * @param key              proves who the reader is; null for none
+ * @param feeds            {@code host:port} of the exchange's feed processes, at which a {@code MarketFeed} gets a state or its participant's view
  */
 public record EventStreamConfig(
         String aeronFolder,
@@ -40,13 +42,65 @@ public record EventStreamConfig(
         Duration timeout,
         IdleStrategy idle,
         Duration stallTimeout,
-        ClientKey key) {
+        ClientKey key,
+        List<String> feeds) {
     /** A running exchange ends a block every second, which is an event. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(3);
 
     private static final String ANY_PORT = "aeron:udp?endpoint=localhost:0";
     private static final int RESPONSE_STREAM_ID = 7131;
     private static final int REPLAY_STREAM_ID = 7132;
+
+    /**
+     * A reader that knows no feed process.
+     *
+     * @param aeronFolder      folder of the media driver that the reader uses
+     * @param archives         Aeron control channels of the nodes' archives, in the order in which they are tried
+     * @param requestStreamId  Aeron stream to the archives
+     * @param responseChannel  Aeron channel of the archives' answers
+     * @param responseStreamId Aeron stream of the archives' answers
+     * @param replayChannel    Aeron channel of the events
+     * @param replayStreamId   Aeron stream of the events
+     * @param checkpoint       where an earlier reader stopped
+     * @param fromSeq          first event to be handed over
+     * @param topics           bits {@code 1 << topic} of the wanted topics
+     * @param timeout          of an answer of an archive
+     * @param idle             called while the reader waits
+     * @param stallTimeout     time without any event after which another node is tried, where there are several
+     * @param key              proves who the reader is; null for none
+     */
+    public EventStreamConfig(
+            String aeronFolder,
+            List<String> archives,
+            int requestStreamId,
+            String responseChannel,
+            int responseStreamId,
+            String replayChannel,
+            int replayStreamId,
+            Checkpoint checkpoint,
+            long fromSeq,
+            long topics,
+            Duration timeout,
+            IdleStrategy idle,
+            Duration stallTimeout,
+            ClientKey key) {
+        this(
+                aeronFolder,
+                archives,
+                requestStreamId,
+                responseChannel,
+                responseStreamId,
+                replayChannel,
+                replayStreamId,
+                checkpoint,
+                fromSeq,
+                topics,
+                timeout,
+                idle,
+                stallTimeout,
+                key,
+                List.of());
+    }
 
     /**
      * A reader without a key.
@@ -278,7 +332,35 @@ public record EventStreamConfig(
                 timeout,
                 idle,
                 stallTimeout,
-                newKey);
+                newKey,
+                feeds);
+    }
+
+    /**
+     * Changes the feed processes.
+     *
+     * @param addresses {@code host:port} of each, in the order in which they are tried; none to read only the event stream
+     * @return the changed configuration
+     * @throws IllegalArgumentException for a text that is no such address
+     */
+    public EventStreamConfig feeds(List<String> addresses) {
+        addresses.forEach(FeedAddress::check);
+        return new EventStreamConfig(
+                aeronFolder,
+                archives,
+                requestStreamId,
+                responseChannel,
+                responseStreamId,
+                replayChannel,
+                replayStreamId,
+                checkpoint,
+                fromSeq,
+                topics,
+                timeout,
+                idle,
+                stallTimeout,
+                key,
+                List.copyOf(addresses));
     }
 
     /** The same for the same driver, with what can be refined. */
@@ -305,7 +387,8 @@ public record EventStreamConfig(
                 newTimeout,
                 idle,
                 newStallTimeout,
-                key);
+                key,
+                feeds);
     }
 
     void validate() {

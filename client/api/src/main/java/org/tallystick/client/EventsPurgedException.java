@@ -4,11 +4,42 @@ package org.tallystick.client;
 public final class EventsPurgedException extends EventStreamException {
     private static final long serialVersionUID = 1L;
 
+    /** The first event that is held. */
     private final long oldestSeq;
 
-    EventsPurgedException(long wantedSeq, long oldestSeq) {
-        super("event " + wantedSeq + " was purged; the oldest event held is " + oldestSeq);
+    /** A saved feed, or null. */
+    private final byte[] nearestState;
+
+    /**
+     * Describes the loss.
+     *
+     * @param wantedSeq number of the event that the reader needs
+     * @param oldestSeq number of the oldest that is held
+     */
+    public EventsPurgedException(long wantedSeq, long oldestSeq) {
+        this("event " + wantedSeq + " was purged; the oldest event held is " + oldestSeq, oldestSeq, null);
+    }
+
+    private EventsPurgedException(String message, long oldestSeq, byte[] nearestState) {
+        super(message);
         this.oldestSeq = oldestSeq;
+        this.nearestState = nearestState;
+    }
+
+    /**
+     * {@return the same failure, with a state from which the reader can go on}
+     *
+     * @param saved a saved feed
+     * @param seq   number of its last event
+     */
+    public EventsPurgedException withNearestState(byte[] saved, long seq) {
+        return new EventsPurgedException(
+                getMessage() + "; a reader can go on from the state at event " + seq, oldestSeq, saved.clone());
+    }
+
+    /** {@return bytes for {@code MarketFeed.restore}, from after the loss; null where no feed process gave any} */
+    public byte[] nearestState() {
+        return nearestState == null ? null : nearestState.clone();
     }
 
     /** {@return the number of the oldest event that can be read} */

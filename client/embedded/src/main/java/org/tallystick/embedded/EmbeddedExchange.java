@@ -7,10 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.EventHandler;
@@ -20,6 +22,7 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.market.PublicFeedConfig;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.embedded.EmbeddedConfig.Threading;
@@ -49,6 +52,7 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
     private final AtomicInteger nextStreamId = new AtomicInteger(FIRST_STREAM_ID);
     private final Thread exitHook = new Thread(this::onExit, "exchange-exit");
     private volatile boolean isClosed;
+    private FeedThread feed;
 
     private EmbeddedExchange(EmbeddedConfig config) {
         this.config = config;
@@ -139,6 +143,29 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
      */
     @Override
     public EventStreamConfig eventStreamConfig() {
+        return eventStreamConfig(idleStrategy());
+    }
+
+    /**
+     * Where the public feed is read. The first call starts its publisher, on a thread of its own.
+     *
+     * @return the configuration of a reader
+     */
+    @Override
+    public synchronized PublicFeedConfig publicFeedConfig() {
+        if (feed == null && !isClosed) {
+            feed = new FeedThread(eventStreamConfig(new BackoffIdleStrategy(100, 100, 1_000, 1_000_000)));
+        }
+        return new PublicFeedConfig(node.aeronFolder(), List.of(FeedThread.READER_CHANNEL), idleStrategy());
+    }
+
+    private synchronized void stopFeed() {
+        if (feed != null) {
+            feed.stop(node.failure() == null ? idleStrategy() : new SleepingMillisIdleStrategy());
+        }
+    }
+
+    private EventStreamConfig eventStreamConfig(IdleStrategy idle) {
         return new EventStreamConfig(
                 node.aeronFolder(),
                 AeronArchive.Configuration.localControlChannel(),
@@ -151,7 +178,7 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
                 1,
                 FrameReader.ALL_TOPICS,
                 TIMEOUT,
-                idleStrategy());
+                idle);
     }
 
     /**
@@ -228,6 +255,7 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
         isClosed = true;
         forgetExitHook();
         try {
+            stopFeed();
             if (thread == null) {
                 node.onClose();
             } else {

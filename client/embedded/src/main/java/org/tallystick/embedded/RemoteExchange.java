@@ -18,6 +18,7 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Member;
 import org.tallystick.node.Threading;
@@ -36,6 +37,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private static final long LINGER_NS = 20_000_000;
 
     private final List<Member> members;
+    private final List<String> feeds;
     private final ClientKey key;
     private final Duration timeout;
     private final Threading threading;
@@ -45,6 +47,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
     private RemoteExchange(Builder from) {
         members = from.members;
+        feeds = from.feeds;
         key = from.keyFile == null ? from.key : ClientKey.read(from.keyFile);
         timeout = from.timeout;
         threading = from.threading;
@@ -148,6 +151,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
                 .toList();
         return EventStreamConfig.of(aeronFolder, archives)
                 .responsesTo(responses)
+                .feeds(feeds)
                 .key(key);
     }
 
@@ -184,6 +188,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     /** How a cluster is reached. */
     public static final class Builder {
         private final List<Member> members;
+        private List<String> feeds;
         private Path keyFile;
         private ClientKey key;
         private Duration timeout = Duration.ofSeconds(10);
@@ -193,6 +198,22 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
         private Builder(List<Member> members) {
             this.members = List.copyOf(members);
+            feeds = members.stream()
+                    .filter(Member::hasFeedPort)
+                    .map(Member::feed)
+                    .toList();
+        }
+
+        /**
+         * {@return this, with other feed processes}
+         *
+         * @param addresses {@code host:port} of each; by default, nine above each member's first port
+         * @throws IllegalArgumentException for a text that is no such address
+         */
+        public Builder feeds(List<String> addresses) {
+            addresses.forEach(FeedAddress::check);
+            feeds = List.copyOf(addresses);
+            return this;
         }
 
         /**

@@ -12,6 +12,7 @@ public record Member(String host, int basePort) {
     private static final int LOG = 2;
     private static final int CATCH_UP = 3;
     private static final int ARCHIVE = 4;
+    private static final int FEED = 9;
 
     public Member {
         Objects.requireNonNull(host, "host");
@@ -50,6 +51,16 @@ public record Member(String host, int basePort) {
     /** Where consumers of the event stream, and other members, reach the archive. */
     public String archive() {
         return endpoint(ARCHIVE);
+    }
+
+    /** Where clients look for a feed process unless they are told another place: behind the ports that operators use. */
+    public String feed() {
+        return endpoint(FEED);
+    }
+
+    /** Whether there are enough ports above its first one for {@link #feed}. */
+    public boolean hasFeedPort() {
+        return basePort + FEED <= Character.MAX_VALUE;
     }
 
     String anyPort() {

@@ -21,10 +21,12 @@ public enum KeyRole {
     /** Define accounts. */
     MONEY,
     /** Define participants, register and revoke keys. */
-    ADMIN;
+    ADMIN,
+    /** Read the orders, fills, positions and money of the own participant. */
+    READ;
 
-    /** The bits of all roles. */
-    public static final int ALL = (1 << values().length) - 1;
+    /** The bits of the roles of a bootstrap key. They allow all that {@link #READ} does. */
+    public static final int ALL = (1 << READ.ordinal()) - 1;
 
     /** {@return the bit of this role} */
     public int bit() {

@@ -6,13 +6,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tallystick.codecs.JvmFlags;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.node.local.ProcessUse;
 
@@ -30,26 +28,15 @@ public final class GatewayProcess implements AutoCloseable {
 
     /** Starts it for the cluster in a folder; the main class is that of {@code tally}. */
     public GatewayProcess(String mainClass, Path cluster, Path data) throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(JvmFlags.REQUIRED);
-        command.addAll(FLAGS);
-        command.addAll(List.of(
-                "-cp",
-                System.getProperty("java.class.path"),
-                mainClass,
+        log = data.resolve("gateway.log");
+        List<String> arguments = List.of(
                 "gateway",
                 "--cluster=" + cluster,
                 "--data=" + data,
                 "--port=0",
                 "--rate-limit=1000000",
-                "--answer-timeout=30s"));
-        log = data.resolve("gateway.log");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        // The user's own key and participant belong to another cluster.
-        builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
-        process = builder.start();
+                "--answer-timeout=30s");
+        process = TallyProcess.of(mainClass, FLAGS, arguments, log).start();
         hook = new Thread(process::destroy, "end of the gateway");
         Runtime.getRuntime().addShutdownHook(hook);
     }
@@ -86,6 +73,14 @@ public final class GatewayProcess implements AutoCloseable {
 
     public long processorNs() {
         return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+    }
+
+    /** Whether it has told its address. Throws where it has ended. */
+    public boolean isServing() throws IOException {
+        if (!process.isAlive()) {
+            throw new IOException("the gateway does not run: " + Files.readString(log));
+        }
+        return ADDRESS.matcher(Files.readString(log)).find();
     }
 
     @Override

@@ -21,10 +21,28 @@ public final class AccessRefusedException extends AuthenticationException {
      * @param name   that was claimed, may be empty
      */
     public AccessRefusedException(RejectReason reason, ClientKey key, String name) {
+        this(reason, key, name, advice(reason));
+    }
+
+    private AccessRefusedException(RejectReason reason, ClientKey key, String name, String advice) {
         super(reason.name());
         this.reason = reason;
         this.text = "the exchange refused " + (key == null ? "a client without a key" : key)
-                + (name.isEmpty() ? "" : " as " + name) + ": " + advice(reason) + " (" + reason + ")";
+                + (name.isEmpty() ? "" : " as " + name) + ": " + advice + " (" + reason + ")";
+    }
+
+    /**
+     * {@return the refusal of a key that may not read the event stream, and finds no feed process either}
+     *
+     * @param key     that was shown
+     * @param failure why the last feed process gave no answer
+     */
+    public static AccessRefusedException withoutFeed(ClientKey key, String failure) {
+        return new AccessRefusedException(
+                RejectReason.MISSING_ROLE,
+                key,
+                "",
+                "without the role view it reads from 'tally feed', and none answers: " + failure);
     }
 
     private static String advice(RejectReason reason) {
@@ -33,7 +51,7 @@ public final class AccessRefusedException extends AuthenticationException {
             case KEY_REVOKED -> "it was revoked; use another key";
             case KEY_REQUIRED -> "a name is not enough; connect with a key";
             case NOT_AUTHORIZED -> "the key belongs to another participant";
-            case MISSING_ROLE -> "reading the event stream needs the role view";
+            case MISSING_ROLE -> "reading the event stream needs the role view, and reading own orders trade or read";
             case BAD_TEXT, RESERVED_NAME -> "no participant can have this name";
             default -> "see docs/keys.md";
         };

@@ -7,6 +7,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.market.PublicFeedConfig;
 
 /** An exchange as its clients reach it, embedded or a cluster alike. Any thread may call it. */
 public interface ExchangeEndpoint {
@@ -19,6 +20,11 @@ public interface ExchangeEndpoint {
 
     /** {@return the configuration of one reader of the event stream, to be refined} */
     EventStreamConfig eventStreamConfig();
+
+    /** {@return the configuration of one reader of the public feed} */
+    default PublicFeedConfig publicFeedConfig() {
+        return PublicFeedConfig.of(eventStreamConfig());
+    }
 
     /** {@return what one thread calls while it waits; it drives an exchange that has no thread} */
     IdleStrategy idleStrategy();
@@ -80,6 +86,11 @@ public interface ExchangeEndpoint {
             @Override
             public EventStreamConfig eventStreamConfig() {
                 return exchange.eventStreamConfig().key(key);
+            }
+
+            @Override
+            public PublicFeedConfig publicFeedConfig() {
+                return exchange.publicFeedConfig();
             }
 
             @Override

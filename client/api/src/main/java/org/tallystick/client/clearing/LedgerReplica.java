@@ -99,7 +99,23 @@ public final class LedgerReplica implements LedgerView, EventHandler {
      * @throws IOException where that fails
      */
     public void save(DataOutput out) throws IOException {
-        SavedLedger.write(state, out);
+        save(out, 0);
+    }
+
+    /**
+     * Saves what a participant may see: its accounts and rates, and the marks.
+     *
+     * @param out           takes the bytes for {@link #restore}
+     * @param participantId number of the participant; 0 for everything
+     * @throws IOException where that fails
+     */
+    public void save(DataOutput out, int participantId) throws IOException {
+        SavedLedger.write(state, out, participantId);
+    }
+
+    /** {@return whether anybody hears its changes} */
+    public boolean hasListeners() {
+        return listeners.length > 0;
     }
 
     /**
@@ -109,6 +125,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
      */
     public void restore(ByteBuffer saved) {
         SavedLedger.read(state, saved);
+        onCommit();
     }
 
     @Override

@@ -118,6 +118,21 @@ final class LedgerState {
         }
     }
 
+    /** Forgets all but the definitions. */
+    void clear() {
+        for (ReplicaAccount account : accounts.values()) {
+            account.amounts.clear();
+            account.positions.clear();
+            onChanged(account);
+        }
+        for (ReplicaInstrument instrument : instruments.values()) {
+            instrument.positions.clear();
+            changedInstruments.add(instrument.id);
+        }
+        orders.clear();
+        List.of(fees, commonPools, makerFeesPpm, takerFeesPpm).forEach(Long2LongHashMap::clear);
+    }
+
     /** Tells what has changed, and forgets it. */
     void publish(LedgerListener... listeners) {
         if (changedAccounts.isEmpty() && changedAssets.isEmpty() && changedInstruments.isEmpty()) {

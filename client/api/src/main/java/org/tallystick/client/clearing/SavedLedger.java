@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.codecs.clearing.ExactNumber;
 
@@ -15,13 +16,19 @@ import org.tallystick.codecs.clearing.ExactNumber;
 final class SavedLedger {
     private SavedLedger() {}
 
-    static void write(LedgerState state, DataOutput out) throws IOException {
+    /** Of one participant it leaves out the others, and the exchange's own money. Participant 0 stands for all. */
+    static void write(LedgerState state, DataOutput out, int participantId) throws IOException {
+        boolean isWhole = participantId == 0;
+        Predicate<Integer> isOwn = accountId -> isWhole || state.owners.get(accountId.intValue()) == participantId;
         out.writeBoolean(state.isComplete);
-        writeMaps(out, state.fees, state.commonPools, state.makerFeesPpm, state.takerFeesPpm);
-        out.writeInt(state.accounts.size());
-        for (int accountId : new TreeSet<>(state.accounts.keySet())) {
+        writeMaps(out, key -> isWhole, state.fees, state.commonPools);
+        writeMaps(out, key -> isWhole || key == participantId, state.makerFeesPpm, state.takerFeesPpm);
+        List<Integer> accounts =
+                state.accounts.keySet().stream().filter(isOwn).sorted().toList();
+        out.writeInt(accounts.size());
+        for (int accountId : accounts) {
             out.writeInt(accountId);
-            writeMaps(out, state.accounts.get(accountId).amounts);
+            writeMaps(out, key -> true, state.accounts.get(accountId).amounts);
         }
         out.writeInt(state.instruments.size());
         for (int instrumentId : new TreeSet<>(state.instruments.keySet())) {
@@ -29,10 +36,14 @@ final class SavedLedger {
             out.writeInt(instrumentId);
             out.writeLong(instrument.mark);
             out.writeLong(instrument.index);
-            out.writeLong(instrument.pool);
+            out.writeLong(isWhole ? instrument.pool : 0);
             out.writeBoolean(instrument.isExpired);
-            out.writeInt(instrument.positions.size());
-            for (int accountId : new TreeSet<>(instrument.positions.keySet())) {
+            List<Integer> holders = instrument.positions.keySet().stream()
+                    .filter(isOwn)
+                    .sorted()
+                    .toList();
+            out.writeInt(holders.size());
+            for (int accountId : holders) {
                 out.writeInt(accountId);
                 writePosition(out, instrument.positions.get(accountId));
             }
@@ -40,6 +51,7 @@ final class SavedLedger {
     }
 
     static void read(LedgerState state, ByteBuffer in) {
+        state.clear();
         state.isComplete = in.get() != 0;
         readMaps(in, state.fees, state.commonPools, state.makerFeesPpm, state.takerFeesPpm);
         for (int left = in.getInt(); left > 0; left--) {
@@ -59,7 +71,6 @@ final class SavedLedger {
                 readPosition(in, state, state.position(in.getInt(), instrument));
             }
         }
-        state.publish();
     }
 
     private static void writePosition(DataOutput out, ReplicaPosition position) throws IOException {
@@ -93,10 +104,12 @@ final class SavedLedger {
         }
     }
 
-    private static void writeMaps(DataOutput out, Long2LongHashMap... maps) throws IOException {
+    private static void writeMaps(DataOutput out, Predicate<Long> isWanted, Long2LongHashMap... maps)
+            throws IOException {
         for (Long2LongHashMap map : maps) {
-            out.writeInt(map.size());
-            for (long key : new TreeSet<>(map.keySet())) {
+            List<Long> keys = map.keySet().stream().filter(isWanted).sorted().toList();
+            out.writeInt(keys.size());
+            for (long key : keys) {
                 out.writeInt((int) key);
                 out.writeLong(map.get(key));
             }

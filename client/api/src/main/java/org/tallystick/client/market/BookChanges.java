@@ -2,6 +2,7 @@ package org.tallystick.client.market;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.codecs.types.Side;
 
 /** The net effect of a transaction on what the books show. What came and went within it is never told. */
 final class BookChanges {
@@ -11,9 +12,18 @@ final class BookChanges {
         private ReplicaOrder order;
         private ReplicaSide side;
         private long orderId;
+        private long entryId;
         private long price;
         private long quantityBefore;
     }
+
+    /** Hears the same changes of orders as the public feed tells them. */
+    @FunctionalInterface
+    interface EntryListener {
+        void onEntry(ReplicaBook book, long entryId, Side side, long price, long quantity);
+    }
+
+    EntryListener entryListener = (book, entryId, side, price, quantity) -> {};
 
     private final List<Entry> entries = new ArrayList<>();
     private final List<ReplicaLevel> levels = new ArrayList<>();
@@ -37,6 +47,7 @@ final class BookChanges {
             entry.order = order;
             entry.side = side;
             entry.orderId = order.orderId;
+            entry.entryId = order.entryId;
             entry.price = level.price;
             entry.quantityBefore = kind == BookChange.ADDED ? 0 : order.displayedQty;
             order.change = entry;
@@ -73,6 +84,7 @@ final class BookChanges {
                 book.isInJournal = true;
                 books.add(book);
             }
+            entryListener.onEntry(book, entry.entryId, entry.side.side, entry.price, quantity);
             listener.onOrder(book, entry.kind, entry.orderId, entry.side.side, entry.price, quantity);
         }
     }

@@ -15,6 +15,7 @@ import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectEncoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportEncoder;
+import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.ReportHeaderEncoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportEncoder;
@@ -145,6 +146,23 @@ public final class DropCopy {
      */
     public long lastReportSeq(int participantId) {
         return lastReportSeqs.get(participantId);
+    }
+
+    /** The least report that a subscriber wants; {@link Long#MAX_VALUE} without any subscriber. */
+    long firstWantedReportSeq() {
+        long first = Long.MAX_VALUE;
+        for (int i = 0; i < subscribers.size(); i++) {
+            first = Math.min(first, Math.max(1, subscribers.get(i).fromReportSeq));
+        }
+        return first;
+    }
+
+    /** Tells a report that a feed process has kept. */
+    void tellPast(int participant, DirectBuffer report, int offset) {
+        long reportSeq = new ReportHeaderDecoder().wrap(report, offset + BLOCK).reportSeq();
+        lastReportSeqs.put(participant, reportSeq - 1);
+        begin(0, participant);
+        receivers.forEach(listener -> KeptReports.tell(listener, participant, report, offset));
     }
 
     void onEvent(int templateId, DirectBuffer event, int offset) {

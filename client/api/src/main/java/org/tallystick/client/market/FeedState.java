@@ -1,9 +1,12 @@
 package org.tallystick.client.market;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -31,14 +34,19 @@ import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TradingPhase;
 
 /** What a feed knows, and how a transaction changes it. Events wait for their commit, so nobody sees half of one. */
 final class FeedState implements EventHandler {
+    // Viewers that are no participant.
+    static final int WHOLE_MARKET = 0;
+    static final int PUBLIC = -1;
+
     /** Length and topic, before each waiting event. */
     private static final int PREFIX = 2 * Integer.BYTES;
 
-    private final UnsafeBuffer firstFrame = new UnsafeBuffer(new byte[FrameHeaderDecoder.BLOCK_LENGTH]);
-    private final FrameHeaderDecoder transaction = new FrameHeaderDecoder()
+    final UnsafeBuffer firstFrame = new UnsafeBuffer(new byte[FrameHeaderDecoder.BLOCK_LENGTH]);
+    final FrameHeaderDecoder transaction = new FrameHeaderDecoder()
             .wrap(firstFrame, 0, FrameHeaderDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION);
     private final ExpandableArrayBuffer waiting = new ExpandableArrayBuffer();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -71,6 +79,20 @@ final class FeedState implements EventHandler {
 
     private int removals;
 
+    /** The definitions that it had when a load began; null at other times. */
+    private Set<ByteBuffer> known;
+
+    /** A saved state that counts once the exchange has shown the same running hash; else null. */
+    private byte[] offered;
+
+    private long offeredSeq;
+
+    /** The participant whose view it has, or one of the two constants. */
+    int viewer;
+
+    /** Its listeners need nothing before this event. */
+    long startSeq = 1;
+
     long seq;
     long runningHash;
     long timeNs;
@@ -88,9 +110,70 @@ final class FeedState implements EventHandler {
     @Override
     public void onBegin(FrameHeaderDecoder frame) {
         checkBetweenTransactions();
+        acceptOffer();
         firstFrame.putBytes(0, frame.buffer(), frame.offset(), firstFrame.capacity());
         waitingBytes = 0;
         waitingEvents = 0;
+    }
+
+    /** The first event that a listener needs; {@link Long#MAX_VALUE} where nobody would notice a jump to any state. */
+    long firstWantedSeq() {
+        boolean isHeard = !subscribers.isEmpty()
+                || !taps.isEmpty()
+                || market.ledger().hasListeners()
+                || dropCopy.firstWantedReportSeq() < Long.MAX_VALUE;
+        return !isHeard ? Long.MAX_VALUE : seq == 0 ? startSeq : seq + 1;
+    }
+
+    Checkpoint checkpoint() {
+        checkBetweenTransactions();
+        return new Checkpoint(position, seq + 1, runningHash);
+    }
+
+    void offer(byte[] saved, long lastSeq) {
+        offered = saved;
+        offeredSeq = lastSeq;
+    }
+
+    long offeredSeq() {
+        return offeredSeq;
+    }
+
+    void acceptOffer() {
+        if (offered != null) {
+            byte[] saved = offered;
+            offer(null, 0);
+            load(saved);
+            subscribers.onCommit(seq, timeNs);
+        }
+    }
+
+    /** Becomes a saved state of the same exchange. What it has handed out goes on, and listeners hear the books change. */
+    void load(byte[] saved) {
+        checkBetweenTransactions();
+        isApplying = true;
+        SavedFeed.read(saved, this);
+        endLoad();
+        publish();
+        isApplying = false;
+    }
+
+    void beginLoad(int newViewer) {
+        viewer = newViewer;
+        market.clear(viewer != WHOLE_MARKET);
+        known = definitions.stream().map(ByteBuffer::wrap).collect(Collectors.toSet());
+    }
+
+    void endLoad() {
+        known = null;
+    }
+
+    void loadPhase(ReplicaBook book, TradingPhase loaded) {
+        TradingPhase previous = book.phase;
+        book.phase = loaded;
+        if (loaded != previous) {
+            subscribers.onPhase(book, previous);
+        }
     }
 
     void checkBetweenTransactions() {
@@ -132,26 +215,47 @@ final class FeedState implements EventHandler {
         timeNs = frame.engineTime();
         logPosition = frame.logPosition();
         runningHash = frame.runningHash();
-        for (int i = 0; i < taps.size(); i++) {
-            taps.get(i).onBegin(transaction);
-        }
+        tellBegin();
         for (int at = 0; at < waitingBytes; at += PREFIX + waiting.getInt(at)) {
             seq++;
             int length = waiting.getInt(at);
-            int templateId = apply(waiting, at + PREFIX, length);
-            for (int i = 0; i < taps.size(); i++) {
-                taps.get(i).onEvent(seq, waiting.getInt(at + Integer.BYTES), templateId, waiting, at + PREFIX, length);
-            }
+            tellEvent(
+                    waiting.getInt(at + Integer.BYTES),
+                    apply(waiting, at + PREFIX, length),
+                    waiting,
+                    at + PREFIX,
+                    length);
         }
+        publish();
+        isApplying = false;
+        tellCommit(frame);
+        if (!hasReader) {
+            subscribers.onCommit(seq, timeNs);
+        }
+    }
+
+    /** Tells the net effect of a transaction. */
+    void publish() {
         market.settle();
         changes.publish(subscribers);
         market.ledger().onCommit();
-        isApplying = false;
+    }
+
+    void tellBegin() {
+        for (int i = 0; i < taps.size(); i++) {
+            taps.get(i).onBegin(transaction);
+        }
+    }
+
+    void tellEvent(int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        for (int i = 0; i < taps.size(); i++) {
+            taps.get(i).onEvent(seq, topic, templateId, buffer, offset, length);
+        }
+    }
+
+    void tellCommit(FrameHeaderDecoder frame) {
         for (int i = 0; i < taps.size(); i++) {
             taps.get(i).onCommit(frame);
-        }
-        if (!hasReader) {
-            subscribers.onCommit(seq, timeNs);
         }
     }
 
@@ -176,6 +280,7 @@ final class FeedState implements EventHandler {
     /** Applies one event, and returns its template. */
     int apply(DirectBuffer buffer, int offset, int length) {
         int templateId = header.wrap(buffer, offset).templateId();
+        market.seq = seq;
         if (templateId == TradeDecoder.TEMPLATE_ID) {
             applyTrade(buffer, offset);
             return templateId;
@@ -184,6 +289,9 @@ final class FeedState implements EventHandler {
         if (isRemoval || Names.isDefinition(templateId)) {
             byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
+            if (known != null && known.contains(ByteBuffer.wrap(bytes))) {
+                return templateId;
+            }
             definitions.add(bytes);
             names.follow(templateId, buffer, offset);
         }
@@ -242,11 +350,20 @@ final class FeedState implements EventHandler {
         ReplicaOrder buy = market.order(trade.buy().orderId());
         ReplicaOrder sell = market.order(trade.sell().orderId());
         market.onEvent(TradeDecoder.TEMPLATE_ID, buffer, offset);
-        positions.open(buy.accountId, buy.book).fill(trade.price(), trade.quantity());
-        dropCopy.onFill(trade, buy);
-        positions.open(sell.accountId, sell.book).fill(trade.price(), -trade.quantity());
-        dropCopy.onFill(trade, sell);
-        subscribers.onTrade(buy.book, trade.tradeId(), trade.price(), trade.quantity(), trade.aggressor());
+        ReplicaBook book = market.book(trade.instrumentId());
+        book.recent.add(trade.tradeId(), timeNs, trade.price(), trade.quantity(), trade.aggressor());
+        book.recent.name(trade.buy().accountId(), trade.sell().accountId());
+        applyFill(buy, trade.quantity());
+        applyFill(sell, -trade.quantity());
+        subscribers.onTrade(book, trade.tradeId(), trade.price(), trade.quantity(), trade.aggressor());
+    }
+
+    /** The order is null where a view hides it. */
+    private void applyFill(ReplicaOrder order, long signedQty) {
+        if (order != null) {
+            positions.open(order.accountId, order.book).fill(trade.price(), signedQty);
+            dropCopy.onFill(trade, order);
+        }
     }
 
     /** A close-out or an expiry moves a position without a trade. That position may be wider than any fill. */
@@ -266,10 +383,14 @@ final class FeedState implements EventHandler {
     private void applyBust(DirectBuffer buffer, int offset) {
         ReplicaBook book =
                 market.book(bust.wrapAndApplyHeader(buffer, offset, header).instrumentId());
-        positions.open(bust.buyAccountId(), book).bust(bust.price(), bust.quantity());
-        dropCopy.onBust(bust, Side.BUY);
-        positions.open(bust.sellAccountId(), book).bust(bust.price(), -bust.quantity());
-        dropCopy.onBust(bust, Side.SELL);
+        if (bust.buyAccountId() != ReplicaOrder.ANONYMOUS) {
+            positions.open(bust.buyAccountId(), book).bust(bust.price(), bust.quantity());
+            dropCopy.onBust(bust, Side.BUY);
+        }
+        if (bust.sellAccountId() != ReplicaOrder.ANONYMOUS) {
+            positions.open(bust.sellAccountId(), book).bust(bust.price(), -bust.quantity());
+            dropCopy.onBust(bust, Side.SELL);
+        }
         subscribers.onBust(book, bust.tradeId(), bust.price(), bust.quantity());
     }
 }

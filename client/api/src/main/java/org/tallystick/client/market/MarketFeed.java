@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
@@ -20,12 +21,11 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
-import org.tallystick.client.FrameReader;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.codecs.schema.Names;
 
 /**
- * Books, trades, phases, auctions, drop copies and positions from the event stream.
+ * Books, trades, phases, auctions, drop copies and positions.
  *
  * <pre>{@code
  * try (MarketFeed feed = new MarketFeed().connect(exchange.eventStreamConfig())) {
@@ -37,22 +37,27 @@ import org.tallystick.codecs.schema.Names;
  * }
  * }</pre>
  *
+ * <p>The key decides what it has. With the role {@code view} it has every order and account. With {@code trade} or {@code read}
+ * it has its participant's, and what the books display of the others. On the public feed it has only the latter.
+ *
+ * <p>A new feed starts from the exchange's present state, unless a listener would miss anything by that: see {@link #startAt}.
+ *
  * <p>It applies whole transactions, so everything is consistent between two calls of {@link #poll}. It has no thread, and
  * serves one thread at a time. Once the books have reached their size, it allocates nothing.
  */
 public final class MarketFeed implements AutoCloseable {
-    private final FeedState state;
-    private EventStreamReader reader;
+    private final FeedState state = new FeedState();
+    private FeedSource source;
     private IdleStrategy idle;
     private boolean isCaughtUp;
 
-    /** A feed that begins with the first event ever. */
+    /** A feed that has nothing yet. */
     public MarketFeed() {
-        this(new FeedState());
+        // The state comes when it is connected and polled.
     }
 
-    private MarketFeed(FeedState state) {
-        this.state = state;
+    FeedState state() {
+        return state;
     }
 
     /**
@@ -63,11 +68,13 @@ public final class MarketFeed implements AutoCloseable {
      * @throws IllegalArgumentException where the bytes are damaged
      */
     public static MarketFeed restore(byte[] saved) {
-        return new MarketFeed(SavedFeed.read(saved));
+        MarketFeed feed = new MarketFeed();
+        feed.state.load(saved);
+        return feed;
     }
 
     /**
-     * A feed that goes on from a file, or from the first event ever if there is no such file.
+     * A feed that goes on from a file, or a new one if there is no such file.
      *
      * @param file as given to {@link #save(Path)}
      * @return the feed, without subscribers and not connected
@@ -79,7 +86,7 @@ public final class MarketFeed implements AutoCloseable {
         } catch (NoSuchFileException e) {
             return new MarketFeed();
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": " + e.getMessage() + "; without the file, all events are read again", e);
+            throw new IOException(file + ": " + e.getMessage() + "; without the file, the feed starts anew", e);
         }
     }
 
@@ -102,10 +109,37 @@ public final class MarketFeed implements AutoCloseable {
      */
     public MarketFeed connect(EventStreamConfig config, EventStreamListener nodes) {
         close();
-        reader = new EventStreamReader(
-                config.checkpoint(checkpoint()).fromSeq(1).topics(FrameReader.ALL_TOPICS), state, nodes);
+        source = new KeyedSource(state, config, nodes);
         idle = config.idle();
         state.hasReader = true;
+        return this;
+    }
+
+    /**
+     * Reads the public feed, which needs no key. It joins by a snapshot, and again where it has lost a packet. Its
+     * {@linkplain #seq numbers} are those of the packets, and it has no events for {@link #tap}. Does not wait.
+     *
+     * @param config where the publishers are
+     * @return this
+     * @throws IllegalStateException where the feed has read events
+     */
+    public MarketFeed connect(PublicFeedConfig config) {
+        close();
+        source = new PublicFeedReader(state, config);
+        idle = config.idle();
+        return this;
+    }
+
+    /**
+     * Says that the listeners of a new feed need nothing before an event, so that it may start from an earlier state. They hear
+     * the books of that state as changes, and may hear events between it and this one. Without this call, listeners that are
+     * there at the first poll hear everything from the first event on.
+     *
+     * @param seq number of the event; {@link Long#MAX_VALUE} for whatever comes after the present state
+     * @return this
+     */
+    public MarketFeed startAt(long seq) {
+        state.startSeq = Math.max(1, seq);
         return this;
     }
 
@@ -149,7 +183,8 @@ public final class MarketFeed implements AutoCloseable {
     }
 
     /**
-     * Passes on the events themselves, each after the feed has applied it.
+     * Passes on the events themselves, each after the feed has applied it. A participant's view has the public events and its
+     * own, with gaps in their numbers. Of those that it has missed, it tells only the ones about money.
      *
      * @param handler takes the events
      * @return this
@@ -166,9 +201,13 @@ public final class MarketFeed implements AutoCloseable {
      * @return how much was done, 0 where the caller may idle
      */
     public int poll() {
+        return poll(Long.MAX_VALUE);
+    }
+
+    private int poll(long untilSeq) {
         int work;
         try {
-            work = reader == null ? 0 : reader.poll();
+            work = source == null ? 0 : source.pollUntil(untilSeq);
         } catch (EventStreamException e) {
             noteCaughtUp();
             throw e;
@@ -178,7 +217,7 @@ public final class MarketFeed implements AutoCloseable {
     }
 
     private void noteCaughtUp() {
-        if (reader != null && reader.isCaughtUp() != isCaughtUp) {
+        if (source != null && source.isCaughtUp() != isCaughtUp) {
             isCaughtUp = !isCaughtUp;
             if (isCaughtUp) {
                 state.subscribers.onCaughtUp();
@@ -213,7 +252,7 @@ public final class MarketFeed implements AutoCloseable {
     public boolean pollUntil(BooleanSupplier condition, Duration timeout) {
         long deadlineNs = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
-            if (reader == null) {
+            if (source == null) {
                 throw new IllegalStateException("the feed is not connected: call connect first");
             }
             if (System.nanoTime() - deadlineNs >= 0 || Thread.currentThread().isInterrupted()) {
@@ -232,15 +271,11 @@ public final class MarketFeed implements AutoCloseable {
      * @return whether the feed has the event
      */
     public boolean pollUntil(long seq, Duration timeout) {
-        if (reader != null) {
-            try {
-                reader.pollUntil(seq, timeout);
-            } catch (EventStreamException e) {
-                noteCaughtUp();
-                throw e;
-            }
-            noteCaughtUp();
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        while (source != null && seq() < seq && System.nanoTime() - deadlineNs < 0) {
+            idle.idle(poll(seq));
         }
+        noteCaughtUp();
         return seq() >= seq;
     }
 
@@ -259,9 +294,14 @@ public final class MarketFeed implements AutoCloseable {
         return state.bySymbol.get(symbol);
     }
 
-    /** {@return all books and live orders, hidden ones included; only the feed may give it events} */
+    /** {@return all books, and the live orders that the key may see; only the feed may give it events} */
     public MarketReplica market() {
         return state.market;
+    }
+
+    /** {@return whether it has every order and account, which takes the role {@code view}; known once it has an event} */
+    public boolean hasWholeMarket() {
+        return state.viewer == FeedState.WHOLE_MARKET;
     }
 
     /** {@return the names and owners of instruments, accounts, sessions and participants} */
@@ -306,8 +346,7 @@ public final class MarketFeed implements AutoCloseable {
      * @throws IllegalStateException in a listener's call before {@link MarketListener#onCommit}
      */
     public Checkpoint checkpoint() {
-        state.checkBetweenTransactions();
-        return new Checkpoint(state.position, state.seq + 1, state.runningHash);
+        return state.checkpoint();
     }
 
     /**
@@ -318,7 +357,7 @@ public final class MarketFeed implements AutoCloseable {
      */
     public byte[] save() {
         state.checkBetweenTransactions();
-        return SavedFeed.write(state);
+        return SavedFeed.write(state, state.viewer);
     }
 
     /**
@@ -344,10 +383,8 @@ public final class MarketFeed implements AutoCloseable {
     /** Stops reading. The state stays, and may be saved or connected again. */
     @Override
     public void close() {
-        if (reader != null) {
-            reader.close();
-        }
-        reader = null;
+        CloseHelper.close(source);
+        source = null;
         state.hasReader = false;
         isCaughtUp = false;
     }

@@ -32,6 +32,7 @@ import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
+import org.tallystick.codecs.feed.EntryChangedDecoder;
 import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.OrderTermsDecoder;
@@ -71,6 +72,15 @@ public final class MarketReplica {
     private final List<ReplicaBook> bySymbolView = Collections.unmodifiableList(bySymbol);
     private final LedgerReplica ledger = new LedgerReplica();
     private ReplicaOrder onItsWay;
+
+    /**
+     * Null where it gets all events. In a view, the feed's entries fill the books, and this has them by their ids. An own order
+     * waits here until its entry comes.
+     */
+    private Long2ObjectHashMap<ReplicaOrder> entries;
+
+    /** Number of the event that is being taken, where a feed tells it. */
+    long seq;
 
     /**
      * An empty market.
@@ -143,7 +153,7 @@ public final class MarketReplica {
                         NextPhase.of(nextPhase);
             case TradeBustedDecoder.TEMPLATE_ID ->
                 book(busted.wrapAndApplyHeader(buffer, offset, header).instrumentId())
-                        .busted(busted.price(), busted.quantity());
+                        .busted(busted.tradeId(), busted.price(), busted.quantity());
             default -> {
                 // Not about the market.
             }
@@ -166,8 +176,39 @@ public final class MarketReplica {
         if (order != null) {
             onItsWay = null;
             if (order.leavesQty > 0) {
-                order.book.rest(order);
+                rest(order);
             }
+        }
+    }
+
+    private void rest(ReplicaOrder order) {
+        if (entries == null) {
+            order.book.rest(order);
+        } else {
+            entries.put(order.entryId, order);
+        }
+    }
+
+    /** Forgets all orders, and says whether it gets only a view from now on. */
+    void clear(boolean isView) {
+        bySymbol.forEach(ReplicaBook::clear);
+        orders.clear();
+        entries = isView ? new Long2ObjectHashMap<>() : null;
+    }
+
+    /** In a view: an entry has changed. The events of an own order have done all but resting it. */
+    void onEntry(EntryChangedDecoder item) {
+        ReplicaOrder order = entries.get(item.entryId());
+        long quantity = item.quantity();
+        if (order == null && quantity > 0) {
+            order = unused.isEmpty() ? new ReplicaOrder() : unused.pop();
+            restore(order.anonymous(book(item.instrumentId()), item.entryId(), item.side(), item.price(), quantity));
+        } else if (order != null && order.level == null) {
+            order.book.rest(order);
+        } else if (order != null && quantity == 0) {
+            end(order);
+        } else if (order != null) {
+            order.book.lower(order, order.displayedQty - quantity, true);
         }
     }
 
@@ -190,9 +231,14 @@ public final class MarketReplica {
 
     /** Takes an order of a saved state; those of a level come by priority. */
     void restore(ReplicaOrder order) {
-        orders.put(order.orderId, order);
+        if (order.accountId != ReplicaOrder.ANONYMOUS) {
+            orders.put(order.orderId, order);
+        }
         if (order.standing() == Standing.ACTIVE) {
             order.book.rest(order);
+            if (entries != null) {
+                entries.put(order.entryId, order);
+            }
         } else {
             order.book.waiting.put(order.orderId, order);
         }
@@ -201,6 +247,7 @@ public final class MarketReplica {
     private void place(ReplicaOrder order, OrderStateDecoder state, OrderTermsDecoder terms) {
         order.terms(terms);
         order.renew(state);
+        order.entryId = seq;
         if (order.standing() == Standing.ACTIVE) {
             settle();
             onItsWay = order;
@@ -221,7 +268,8 @@ public final class MarketReplica {
         if (event.reason() == RestateReason.REFRESHED) {
             // The aggressor that took the slice is still on its way.
             order.renew(state);
-            order.book.rest(order);
+            order.entryId = seq;
+            rest(order);
         } else {
             place(order, state, event.terms());
         }
@@ -229,12 +277,15 @@ public final class MarketReplica {
 
     private void onTrade(TradeDecoder event) {
         long quantity = event.quantity();
-        ReplicaOrder buy = fill(event.buy(), quantity, event.aggressor() != AggressorSide.BUY);
+        fill(event.buy(), quantity, event.aggressor() != AggressorSide.BUY);
         fill(event.sell(), quantity, event.aggressor() != AggressorSide.SELL);
-        buy.book.traded(event.price(), quantity, event.aggressor() == AggressorSide.NONE);
+        book(event.instrumentId()).traded(event.price(), quantity, event.aggressor() == AggressorSide.NONE);
     }
 
-    private ReplicaOrder fill(TradeSideDecoder side, long quantity, boolean isAtRest) {
+    private void fill(TradeSideDecoder side, long quantity, boolean isAtRest) {
+        if (side.accountId() == ReplicaOrder.ANONYMOUS) {
+            return;
+        }
         ReplicaOrder order = live(side.orderId());
         ReplicaBook book = order.book;
         order.dropEndedLinks(this);
@@ -250,7 +301,6 @@ public final class MarketReplica {
             throw new EventStreamException("order " + order.orderId + " is open with " + order.leavesQty
                     + " after its trade, the event says " + side.leavesQty());
         }
-        return order;
     }
 
     private void end(ReplicaOrder order) {
@@ -261,6 +311,9 @@ public final class MarketReplica {
 
     /** Takes an order from where it stands: its level, its way there, or outside the book. */
     private void leaveBook(ReplicaOrder order) {
+        if (entries != null) {
+            entries.remove(order.entryId);
+        }
         if (order.level != null) {
             order.book.remove(order);
         } else if (order == onItsWay) {
@@ -354,25 +407,20 @@ public final class MarketReplica {
      * Hash of the rebuilt market, to be compared with the exchange's own; takes time in proportion to the live orders.
      *
      * @return the {@link MarketHash}
+     * @throws IllegalStateException in a feed that has only a view of the market
      */
     public long marketHash() {
+        if (entries != null) {
+            throw new IllegalStateException("the hash of the market needs all orders, and so the role view");
+        }
         MarketHash hash = new MarketHash();
         hash.begin();
         for (ReplicaBook book : bySymbol) {
             hash.instrument(book.symbol, book.phase, book.lastPrice);
-            add(hash, book.bidsFromBest());
-            add(hash, book.asksFromBest());
+            book.forEachResting(order -> add(hash, order));
             book.waitingOrders().forEach(order -> add(hash, order));
         }
         return hash.value();
-    }
-
-    private void add(MarketHash hash, Iterable<ReplicaLevel> levels) {
-        for (ReplicaLevel level : levels) {
-            for (ReplicaOrder order = level.first; order != null; order = order.next) {
-                add(hash, order);
-            }
-        }
     }
 
     private void add(MarketHash hash, ReplicaOrder order) {

@@ -24,6 +24,10 @@ final class MarketSubscribers implements MarketListener {
         all[all.length - 1] = new Subscriber(listener, symbols);
     }
 
+    boolean isEmpty() {
+        return all.length == 0;
+    }
+
     void remove(MarketListener listener) {
         all = Arrays.stream(all).filter(each -> each.listener != listener).toArray(Subscriber[]::new);
     }

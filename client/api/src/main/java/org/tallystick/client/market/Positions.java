@@ -2,6 +2,7 @@ package org.tallystick.client.market;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /** The positions of all accounts, from all their trades, close-outs and expiries. A position that became flat stays, with its profit. */
@@ -19,6 +20,11 @@ public final class Positions {
                     .put(book.instrumentId, position);
         }
         return position;
+    }
+
+    /** Forgets the positions that a test refuses. */
+    void retain(Predicate<AccountPosition> isKept) {
+        byAccount.values().forEach(own -> own.values().removeIf(isKept.negate()));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.CallPhases;
@@ -37,6 +38,7 @@ public final class ReplicaBook {
     final WideNumber tradedQty = new WideNumber();
     final WideNumber tradedNotional = new WideNumber();
     final PriceProtection protection;
+    final LastTrades recent = new LastTrades();
 
     TradingPhase phase = TradingPhase.CLOSED;
     NextPhase nextPhase;
@@ -120,7 +122,8 @@ public final class ReplicaBook {
     }
 
     /** The last price and the reference prices stay, as they do at the exchange. */
-    void busted(long price, long quantity) {
+    void busted(long tradeId, long price, long quantity) {
+        recent.bust(tradeId);
         trades--;
         tradedNotional.addProduct(price, -quantity);
         tradedQty.add(-quantity);
@@ -140,6 +143,29 @@ public final class ReplicaBook {
     void protect(PriceProtection.Settings settings) {
         protection.set(settings);
         hasSettings = !settings.equals(PriceProtection.Settings.NONE);
+    }
+
+    /** Visits the bids and then the asks, by priority. */
+    void forEachResting(Consumer<ReplicaOrder> visitor) {
+        for (Iterable<ReplicaLevel> side : List.of(bidsFromBest(), asksFromBest())) {
+            for (ReplicaLevel level : side) {
+                for (ReplicaOrder order = level.first; order != null; order = order.next) {
+                    visitor.accept(order);
+                }
+            }
+        }
+    }
+
+    /** Forgets all that a state or a snapshot is about to tell anew. */
+    void clear() {
+        List<ReplicaOrder> resting = new ArrayList<>();
+        forEachResting(resting::add);
+        resting.forEach(this::remove);
+        waiting.clear();
+        recent.clear();
+        protect(PriceProtection.Settings.NONE);
+        protection.references(PriceProtection.ABSENT, PriceProtection.ABSENT);
+        nextPhase = null;
     }
 
     /** Whether trades move its reference prices. */
@@ -310,6 +336,11 @@ public final class ReplicaBook {
     /** {@return the sum of price by quantity over its trades, in units of the decimals of both together} */
     public BigInteger tradedNotional() {
         return tradedNotional.toBigInteger();
+    }
+
+    /** {@return a new list of its last 256 trades, the oldest first; only a {@link MarketFeed} keeps them} */
+    public List<LastTrade> lastTrades() {
+        return recent.all();
     }
 
     /** {@return a number that rises whenever a level changes} */

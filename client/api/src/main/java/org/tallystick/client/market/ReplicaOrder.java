@@ -13,7 +13,11 @@ import org.tallystick.codecs.types.TimeInForce;
 
 /** A live order as the events tell it. */
 public final class ReplicaOrder {
+    /** The account of another participant's order, in a feed whose key may not know it. */
+    public static final int ANONYMOUS = -1;
+
     long orderId;
+    long entryId;
     long clOrdId;
     long price;
     long leavesQty;
@@ -131,7 +135,35 @@ public final class ReplicaOrder {
         return side == Side.BUY;
     }
 
-    /** {@return the order id of the exchange} */
+    /** Becomes what strangers see of an order. */
+    ReplicaOrder anonymous(ReplicaBook of, long entry, Side entrySide, long entryPrice, long quantity) {
+        book = of;
+        entryId = entry;
+        orderId = -entry;
+        side = entrySide;
+        price = entryPrice;
+        leavesQty = quantity;
+        displayedQty = quantity;
+        accountId = ANONYMOUS;
+        ordType = OrdType.LIMIT;
+        timeInForce = TimeInForce.GTC;
+        clOrdId = 0;
+        cumQty = 0;
+        sessionId = 0;
+        flags = 0;
+        hasTerms = false;
+        if (tagged != null) {
+            tagged = new TaggedTerms();
+        }
+        return this;
+    }
+
+    /** {@return the id of its place in the queue, as the public feed names it; 0 where a state of an earlier release had the order} */
+    public long entryId() {
+        return entryId;
+    }
+
+    /** {@return the order id of the exchange; of an {@linkplain #ANONYMOUS anonymous} order, its negated entry id} */
     public long orderId() {
         return orderId;
     }

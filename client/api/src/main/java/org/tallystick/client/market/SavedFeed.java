@@ -6,16 +6,25 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.ContradictingNodesException;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.schema.WireField;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.PhaseReason;
@@ -23,10 +32,16 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** The bytes of a feed's state: a mark with the format, its place, definitions, books, positions, counts, protections, ledger and a CRC-32. */
+/**
+ * The bytes of a feed's state: a mark with the format, its place, definitions, books, positions, counts, protections, ledger and
+ * a CRC-32. A participant's view has the same form. It lacks all that is another's, and the running hash, which covers that.
+ */
 final class SavedFeed {
     /** {@code TSFEED01} in ASCII. */
-    private static final long MARK = 0x5453_4645_4544_3031L;
+    private static final long FIRST_MARK = 0x5453_4645_4544_3031L;
+
+    /** The second format also has the viewer, the number of books, entry ids and last trades. */
+    private static final long MARK = FIRST_MARK + 1;
 
     /** Stands for the instrument of a protection, and says that the ledger follows. */
     private static final int LEDGER = 0;
@@ -37,28 +52,43 @@ final class SavedFeed {
 
     private SavedFeed() {}
 
-    static byte[] write(FeedState state) {
+    /** Writes the whole state, or what a participant may see of it. */
+    static byte[] write(FeedState state, int viewer) {
+        boolean isWhole = viewer == FeedState.WHOLE_MARKET;
+        IntPredicate isOwn =
+                accountId -> isWhole || state.names.account(accountId).participantId() == viewer;
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         CRC32 crc = new CRC32();
         try (DataOutputStream out = new DataOutputStream(new CheckedOutputStream(bytes, crc))) {
-            put(out, MARK, state.seq, state.runningHash, state.timeNs, state.logPosition, state.position);
-            out.writeInt(state.definitions.size());
-            for (byte[] event : state.definitions) {
+            put(out, MARK, state.seq, isWhole ? state.runningHash : 0, state.timeNs, state.logPosition);
+            put(out, isWhole ? state.position : 0, viewer);
+            List<byte[]> definitions = state.definitions.stream()
+                    .filter(event -> isWhole || isFor(viewer, event))
+                    .toList();
+            out.writeInt(definitions.size());
+            for (byte[] event : definitions) {
                 out.writeInt(event.length);
                 out.write(event);
             }
+            out.writeInt(state.market.books().size());
             for (ReplicaBook book : state.market.books()) {
-                write(out, book);
+                write(out, book, isOwn, isWhole);
             }
-            List<AccountPosition> positions = state.positions.all();
+            List<AccountPosition> positions = state.positions.all().stream()
+                    .filter(each -> isOwn.test(each.accountId()))
+                    .toList();
             out.writeInt(positions.size());
             for (AccountPosition each : positions) {
                 out.writeInt(each.accountId());
                 out.writeInt(each.book().instrumentId);
                 put(out, each.quantity, each.cash, each.basisCost, each.basisQty);
             }
-            out.writeInt(state.dropCopy.lastReportSeqs.size());
-            for (long participantId : new TreeSet<>(state.dropCopy.lastReportSeqs.keySet())) {
+            List<Long> counted = state.dropCopy.lastReportSeqs.keySet().stream()
+                    .filter(id -> isWhole || id == viewer)
+                    .sorted()
+                    .toList();
+            out.writeInt(counted.size());
+            for (long participantId : counted) {
                 put(out, participantId, state.dropCopy.lastReportSeqs.get(participantId));
             }
             for (ReplicaBook book : state.market.books()) {
@@ -68,7 +98,7 @@ final class SavedFeed {
             }
             if (!state.market.ledger().isEmpty()) {
                 out.writeLong(LEDGER);
-                state.market.ledger().save(out);
+                state.market.ledger().save(out, viewer);
             }
             out.writeInt((int) crc.getValue());
         } catch (IOException e) {
@@ -77,37 +107,75 @@ final class SavedFeed {
         return bytes.toByteArray();
     }
 
-    static FeedState read(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        if (bytes.length < Long.BYTES || in.getLong() != MARK) {
-            throw new IllegalArgumentException("this is no saved feed, or one of another release");
-        }
+    private static boolean isFor(int participantId, byte[] definition) {
+        DirectBuffer event = new UnsafeBuffer(definition);
+        int templateId = new MessageHeaderDecoder().wrap(event, 0).templateId();
+        WireField owner = WireSchema.events().message(templateId).field("participantId");
+        return owner == null || owner.number(event, MessageHeaderDecoder.ENCODED_LENGTH) == participantId;
+    }
+
+    /** Whether bytes end with the CRC-32 of the rest. */
+    static boolean matchesChecksum(byte[] bytes) {
         CRC32 crc = new CRC32();
         crc.update(bytes, 0, bytes.length - Integer.BYTES);
-        if (in.getInt(bytes.length - Integer.BYTES) != (int) crc.getValue()) {
+        return ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES) == (int) crc.getValue();
+    }
+
+    private static boolean hasMark(byte[] bytes) {
+        long mark = bytes.length < Long.BYTES ? 0 : ByteBuffer.wrap(bytes).getLong();
+        return mark == MARK || mark == FIRST_MARK;
+    }
+
+    /** Where a reader goes on after a saved state of the whole market; null for none, or one that is damaged. */
+    static Checkpoint checkpointOf(byte[] bytes) {
+        if (bytes == null || !hasMark(bytes) || !matchesChecksum(bytes)) {
+            return null;
+        }
+        LongBuffer place = ByteBuffer.wrap(bytes).position(Long.BYTES).asLongBuffer();
+        return new Checkpoint(place.get(4), place.get(0) + 1, place.get(1));
+    }
+
+    /** Reads into a state that is new, or is an earlier one of the same exchange. */
+    static void read(byte[] bytes, FeedState state) {
+        if (!hasMark(bytes)) {
+            throw new IllegalArgumentException("this is no saved feed, or one of another release");
+        }
+        if (!matchesChecksum(bytes)) {
             throw new IllegalArgumentException("the saved feed does not match its checksum");
         }
-        FeedState state = new FeedState();
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        boolean isFirstFormat = in.getLong() == FIRST_MARK;
         state.seq = in.getLong();
         state.runningHash = in.getLong();
         state.timeNs = in.getLong();
         state.logPosition = in.getLong();
         state.position = in.getLong();
+        state.beginLoad(isFirstFormat ? FeedState.WHOLE_MARKET : (int) in.getLong());
+        long clusterId = state.names.clusterId();
         for (int left = in.getInt(); left > 0; left--) {
             DirectBuffer event = take(in, in.getInt());
             state.apply(event, 0, event.capacity());
         }
-        for (ReplicaBook book : state.market.books()) {
-            read(in, book, state);
+        if (!isFirstFormat && in.getInt() != state.market.books().size()
+                || clusterId != 0 && clusterId != state.names.clusterId()) {
+            throw new ContradictingNodesException(
+                    "the state at event " + state.seq + " has another cluster or other instruments");
         }
+        for (ReplicaBook book : state.market.books()) {
+            read(in, book, state, isFirstFormat);
+        }
+        Set<AccountPosition> positions = new HashSet<>();
         for (int left = in.getInt(); left > 0; left--) {
             AccountPosition each = state.positions.open(in.getInt(), state.market.book(in.getInt()));
             get(in, each.quantity, each.cash, each.basisCost, each.basisQty);
+            positions.add(each);
         }
+        state.positions.retain(positions::contains);
+        state.dropCopy.lastReportSeqs.clear();
         for (int left = in.getInt(); left > 0; left--) {
             state.dropCopy.lastReportSeqs.put(in.getLong(), in.getLong());
         }
-        // They have no count before them, so a state without any is as older releases wrote it.
+        // They have no count before them: the first release wrote none.
         while (in.remaining() > Integer.BYTES) {
             int instrumentId = (int) in.getLong();
             if (instrumentId == LEDGER) {
@@ -116,7 +184,6 @@ final class SavedFeed {
                 readProtection(in, state.market.book(instrumentId));
             }
         }
-        return state;
     }
 
     private static void writeProtection(DataOutput out, ReplicaBook book) throws IOException {
@@ -147,36 +214,62 @@ final class SavedFeed {
         }
     }
 
-    private static void write(DataOutput out, ReplicaBook book) throws IOException {
+    private static void write(DataOutput out, ReplicaBook book, IntPredicate isOwn, boolean isWhole)
+            throws IOException {
         List<ReplicaOrder> orders = book.waitingOrders();
-        for (Iterable<ReplicaLevel> side : List.of(book.bidsFromBest(), book.asksFromBest())) {
-            for (ReplicaLevel level : side) {
-                for (ReplicaOrder order = level.first; order != null; order = order.next) {
-                    orders.add(order);
-                }
-            }
-        }
+        orders.removeIf(order -> !isOwn.test(order.accountId));
+        book.forEachResting(orders::add);
         out.writeInt(orders.size());
+        ReplicaOrder other = new ReplicaOrder();
         for (ReplicaOrder order : orders) {
-            write(out, order);
+            write(
+                    out,
+                    isOwn.test(order.accountId)
+                            ? order
+                            : other.anonymous(book, order.entryId, order.side, order.price, order.displayedQty));
+            out.writeLong(order.entryId);
         }
         out.writeShort(book.phase.value());
-        put(out, book.lastPrice, book.trades, book.changes);
+        // The count of changes includes those of hidden quantities.
+        put(out, book.lastPrice, book.trades, isWhole ? book.changes : 0);
         put(out, book.indicativePrice, book.indicativeVolume, book.indicativeSurplus);
         put(out, book.tradedQty, book.tradedNotional);
+        List<LastTrade> trades = book.recent.all();
+        out.writeInt(trades.size());
+        for (LastTrade trade : trades) {
+            put(out, trade.tradeId(), trade.timeNs(), trade.price(), trade.quantity());
+            out.writeByte(trade.aggressor().value());
+            out.writeInt(isOwn.test(trade.buyAccountId()) ? trade.buyAccountId() : ReplicaOrder.ANONYMOUS);
+            out.writeInt(isOwn.test(trade.sellAccountId()) ? trade.sellAccountId() : ReplicaOrder.ANONYMOUS);
+            out.writeBoolean(trade.isBusted());
+        }
     }
 
-    private static void read(ByteBuffer in, ReplicaBook book, FeedState state) {
+    private static void read(ByteBuffer in, ReplicaBook book, FeedState state, boolean isFirstFormat) {
         for (int left = in.getInt(); left > 0; left--) {
-            state.market.restore(readOrder(in, book));
-            state.changes.publish(state.subscribers);
+            ReplicaOrder order = readOrder(in, book);
+            order.entryId = isFirstFormat ? 0 : in.getLong();
+            state.market.restore(order);
+            if (state.subscribers.isEmpty()) {
+                // Otherwise the journal of changes would grow as large as the market.
+                state.changes.publish(state.subscribers);
+            }
         }
-        book.phase = TradingPhase.get(in.getShort());
+        TradingPhase phase = TradingPhase.get(in.getShort());
         book.lastPrice = in.getLong();
         book.trades = in.getLong();
-        book.changes = in.getLong();
+        book.changes = Math.max(book.changes, in.getLong());
         book.indicate(in.getLong(), in.getLong(), in.getLong());
         get(in, book.tradedQty, book.tradedNotional);
+        for (int left = isFirstFormat ? 0 : in.getInt(); left > 0; left--) {
+            long tradeId = in.getLong();
+            book.recent.add(tradeId, in.getLong(), in.getLong(), in.getLong(), AggressorSide.get(in.get()));
+            book.recent.name(in.getInt(), in.getInt());
+            if (in.get() != 0) {
+                book.recent.bust(tradeId);
+            }
+        }
+        state.loadPhase(book, phase);
     }
 
     private static void write(DataOutput out, ReplicaOrder order) throws IOException {

@@ -2,7 +2,10 @@ package org.tallystick.client.market;
 
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /** A signed number of 256 bits that changes in place: room for any sum of prices by quantities, without allocation. */
 final class WideNumber {
@@ -114,5 +117,16 @@ final class WideNumber {
             bytes.putLong(words[i]);
         }
         return new BigInteger(bytes.array());
+    }
+
+    /** Reads 32 bytes, the lowest first. */
+    void read(DirectBuffer buffer, int offset) {
+        Arrays.setAll(words, i -> buffer.getLong(offset + i * Long.BYTES, ByteOrder.LITTLE_ENDIAN));
+    }
+
+    void write(MutableDirectBuffer buffer, int offset) {
+        for (int i = 0; i < words.length; i++) {
+            buffer.putLong(offset + i * Long.BYTES, words[i], ByteOrder.LITTLE_ENDIAN);
+        }
     }
 }

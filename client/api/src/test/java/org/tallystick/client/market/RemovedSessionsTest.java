@@ -33,7 +33,10 @@ class RemovedSessionsTest {
         }
 
         assertEquals(1 + 2 * KEPT, state.definitions.size());
-        for (Names names : List.of(state.names, SavedFeed.read(SavedFeed.write(state)).names)) {
+        for (Names names : List.of(
+                state.names,
+                MarketFeed.restore(SavedFeed.write(state, FeedState.WHOLE_MARKET))
+                        .names())) {
             assertEquals("s1", names.session(1).text());
             assertSame(Name.UNKNOWN, names.session(KEPT + 1));
             assertEquals("s" + (KEPT + 2), names.session(KEPT + 2).text());

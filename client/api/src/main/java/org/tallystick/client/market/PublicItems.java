@@ -1,0 +1,185 @@
+package org.tallystick.client.market;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.zip.CRC32;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.events.TradeBustedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.feed.BandsEncoder;
+import org.tallystick.codecs.feed.BookChecksumEncoder;
+import org.tallystick.codecs.feed.BookStateEncoder;
+import org.tallystick.codecs.feed.EntryChangedEncoder;
+import org.tallystick.codecs.feed.FeedPacketEncoder;
+import org.tallystick.codecs.feed.MessageHeaderEncoder;
+import org.tallystick.codecs.feed.PublicBustEncoder;
+import org.tallystick.codecs.feed.PublicTradeEncoder;
+import org.tallystick.codecs.feed.RecentTradeEncoder;
+import org.tallystick.codecs.types.Side;
+
+/** The items of one transaction or one snapshot of the public feed, and the packets that they fill. */
+final class PublicItems {
+    static final int FIRST_ITEM = MessageHeaderEncoder.ENCODED_LENGTH + FeedPacketEncoder.BLOCK_LENGTH;
+
+    /** With Aeron's header it fits a datagram of 1,408 bytes. It decides the packets' numbers, so it is part of the format. */
+    private static final int MAX_PACKET_LENGTH = 1344;
+
+    private final ExpandableArrayBuffer items = new ExpandableArrayBuffer();
+    private final UnsafeBuffer packet = new UnsafeBuffer(new byte[EventStreamFormat.MAX_FRAME_LENGTH + FIRST_ITEM]);
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final FeedPacketEncoder packetHeader = new FeedPacketEncoder().wrapAndApplyHeader(packet, 0, header);
+    private final EntryChangedEncoder entry = new EntryChangedEncoder();
+    private final PublicTradeEncoder trade = new PublicTradeEncoder();
+    private final BandsEncoder bands = new BandsEncoder();
+    private final BookChecksumEncoder checksum = new BookChecksumEncoder();
+    private final Checksum checksums = new Checksum();
+    private int end;
+    private int packed;
+    private int part;
+
+    /** The checksum of a book's best levels. */
+    static final class Checksum {
+        private static final int LEVELS = 10;
+
+        private final ByteBuffer level = ByteBuffer.allocate(3 * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        private final CRC32 crc = new CRC32();
+
+        long of(ReplicaBook book) {
+            crc.reset();
+            add(book.bestBid());
+            add(book.bestAsk());
+            return crc.getValue();
+        }
+
+        private void add(ReplicaLevel best) {
+            ReplicaLevel each = best;
+            for (int i = 0; i < LEVELS && each != null; i++) {
+                crc.update(level.clear()
+                        .putLong(each.price)
+                        .putLong(each.quantity())
+                        .putLong(each.count)
+                        .array());
+                each = each.next;
+            }
+        }
+    }
+
+    void clear() {
+        end = 0;
+        packed = 0;
+        part = 0;
+    }
+
+    int length() {
+        return end;
+    }
+
+    /** A view of the items between two lengths. */
+    DirectBuffer between(int from, int to) {
+        view.wrap(items.byteArray(), from, to - from);
+        return view;
+    }
+
+    private <E extends MessageEncoderFlyweight> E add(E item) {
+        int length = MessageHeaderEncoder.ENCODED_LENGTH + item.sbeBlockLength();
+        items.putShort(end, (short) length, ByteOrder.LITTLE_ENDIAN);
+        header.wrap(items, end + Short.BYTES)
+                .blockLength(item.sbeBlockLength())
+                .templateId(item.sbeTemplateId())
+                .schemaId(item.sbeSchemaId())
+                .version(item.sbeSchemaVersion());
+        item.wrap(items, end + Short.BYTES + MessageHeaderEncoder.ENCODED_LENGTH);
+        end += Short.BYTES + length;
+        return item;
+    }
+
+    void event(DirectBuffer buffer, int offset, int length) {
+        items.putShort(end, (short) length, ByteOrder.LITTLE_ENDIAN);
+        items.putBytes(end + Short.BYTES, buffer, offset, length);
+        end += Short.BYTES + length;
+    }
+
+    void entry(ReplicaBook book, long entryId, Side side, long price, long quantity) {
+        add(entry)
+                .entryId(entryId)
+                .price(price)
+                .quantity(quantity)
+                .instrumentId(book.instrumentId)
+                .side(side);
+    }
+
+    void trade(TradeDecoder event) {
+        add(trade).tradeId(event.tradeId()).price(event.price()).quantity(event.quantity());
+        trade.instrumentId(event.instrumentId()).aggressor(event.aggressor());
+    }
+
+    void bust(TradeBustedDecoder event) {
+        add(new PublicBustEncoder())
+                .tradeId(event.tradeId())
+                .price(event.price())
+                .quantity(event.quantity())
+                .instrumentId(event.instrumentId());
+    }
+
+    void bands(ReplicaBook book) {
+        add(bands).lowerBand(book.lowerBand()).upperBand(book.upperBand()).instrumentId(book.instrumentId);
+        bands.lowerCollar(book.lowerCollar()).upperCollar(book.upperCollar());
+    }
+
+    void checksum(ReplicaBook book) {
+        add(checksum).checksum(checksums.of(book)).instrumentId(book.instrumentId);
+    }
+
+    /** All that a snapshot says of a book. */
+    void book(ReplicaBook book) {
+        BookStateEncoder state = add(new BookStateEncoder());
+        state.instrumentId(book.instrumentId)
+                .phase(book.phase)
+                .lastPrice(book.lastPrice)
+                .trades(book.trades);
+        state.indicativePrice(book.indicativePrice).indicativeVolume(book.indicativeVolume);
+        state.indicativeSurplus(book.indicativeSurplus);
+        state.referencePrice(book.referencePrice()).staticReferencePrice(book.staticReferencePrice());
+        book.tradedQty.write(items, state.offset() + BookStateEncoder.tradedQtyEncodingOffset());
+        book.tradedNotional.write(items, state.offset() + BookStateEncoder.tradedNotionalEncodingOffset());
+        book.forEachResting(order -> entry(book, order.entryId, order.side, order.price, order.displayedQty));
+        RecentTradeEncoder recent = new RecentTradeEncoder();
+        for (LastTrade last : book.recent.all()) {
+            add(recent).tradeId(last.tradeId()).price(last.price()).quantity(last.quantity());
+            recent.engineTime(last.timeNs()).instrumentId(book.instrumentId).aggressor(last.aggressor());
+            recent.busted((short) (last.isBusted() ? 1 : 0));
+        }
+        if (book.isProtected()) {
+            bands(book);
+        }
+        checksum(book);
+    }
+
+    /** Whether a packet is still to be made. Without items there is one, which is empty. */
+    boolean hasPacket() {
+        return packed < end || part == 0;
+    }
+
+    /** The next packet, valid until the next call of this object. */
+    DirectBuffer nextPacket(long packetSeq, long timeNs, long clusterId) {
+        int from = packed;
+        while (packed < end) {
+            int length = Short.BYTES + items.getChar(packed, ByteOrder.LITTLE_ENDIAN);
+            if (packed > from && FIRST_ITEM + packed - from + length > MAX_PACKET_LENGTH) {
+                break;
+            }
+            packed += length;
+        }
+        packetHeader.packetSeq(packetSeq).engineTime(timeNs).clusterId(clusterId);
+        packetHeader.part(part).last((short) (packed == end ? 1 : 0));
+        part++;
+        packet.putBytes(FIRST_ITEM, items, from, packed - from);
+        view.wrap(packet, 0, FIRST_ITEM + packed - from);
+        return view;
+    }
+}

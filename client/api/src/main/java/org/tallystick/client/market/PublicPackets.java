@@ -1,0 +1,153 @@
+package org.tallystick.client.market;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.AssetDefinedDecoder;
+import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
+import org.tallystick.codecs.events.AuctionUncrossedDecoder;
+import org.tallystick.codecs.events.ClearingSetDecoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.IndexSetDecoder;
+import org.tallystick.codecs.events.InstrumentDefinedDecoder;
+import org.tallystick.codecs.events.MarkSetDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.NextPhaseSetDecoder;
+import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.ProtectionSetDecoder;
+import org.tallystick.codecs.events.ReferencePriceSetDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.types.Side;
+
+/**
+ * Makes the packets of the public feed. They follow from the events alone, so all publishers make the same ones. A transaction
+ * that changes nothing public has no packet, and takes no number.
+ */
+final class PublicPackets implements EventHandler, BookChanges.EntryListener {
+    private static final int PACKETS_A_CHECKSUM = 16;
+
+    private final FeedState state;
+    private final PublicItems items = new PublicItems();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TradeDecoder trade = new TradeDecoder();
+    private final List<ReplicaBook> banded = new ArrayList<>();
+    private ReplicaBook changed;
+    private int entriesBegin;
+    private int entriesEnd;
+
+    Consumer<DirectBuffer> sink = packet -> {};
+    long packetSeq;
+
+    /** Of the last packet. The feed's own time would tell when something hidden has happened. */
+    long timeNs;
+
+    PublicPackets(FeedState state) {
+        this.state = state;
+    }
+
+    /** Whether an event says nothing of any participant, so that everybody gets it as it is. */
+    static boolean isPublic(int templateId) {
+        return switch (templateId) {
+            case PhaseChangedDecoder.TEMPLATE_ID,
+                    AuctionIndicativeChangedDecoder.TEMPLATE_ID,
+                    AuctionUncrossedDecoder.TEMPLATE_ID,
+                    ReferencePriceSetDecoder.TEMPLATE_ID -> true;
+            default -> isInSnapshots(templateId);
+        };
+    }
+
+    /** What the other public events have changed is in a snapshot's {@code BookState}. */
+    private static boolean isInSnapshots(int templateId) {
+        return switch (templateId) {
+            case InstrumentDefinedDecoder.TEMPLATE_ID,
+                    AssetDefinedDecoder.TEMPLATE_ID,
+                    ClearingSetDecoder.TEMPLATE_ID,
+                    ProtectionSetDecoder.TEMPLATE_ID,
+                    NextPhaseSetDecoder.TEMPLATE_ID,
+                    MarkSetDecoder.TEMPLATE_ID,
+                    IndexSetDecoder.TEMPLATE_ID -> true;
+            default -> false;
+        };
+    }
+
+    @Override
+    public void onBegin(FrameHeaderDecoder frame) {
+        items.clear();
+        changed = null;
+        entriesBegin = 0;
+        entriesEnd = 0;
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (templateId == TradeDecoder.TEMPLATE_ID) {
+            items.trade(trade.wrapAndApplyHeader(buffer, offset, header));
+            ReplicaBook book = state.market.book(trade.instrumentId());
+            if (book.isProtected()) {
+                noteBands(book);
+            }
+        } else if (templateId == TradeBustedDecoder.TEMPLATE_ID) {
+            items.bust(new TradeBustedDecoder().wrapAndApplyHeader(buffer, offset, header));
+        } else if (isPublic(templateId)) {
+            items.event(buffer, offset, length);
+            if (templateId == ProtectionSetDecoder.TEMPLATE_ID || templateId == ReferencePriceSetDecoder.TEMPLATE_ID) {
+                noteBands(state.market.book(KeptEvents.idOf("instrumentId", templateId, buffer, offset)));
+            }
+        }
+    }
+
+    private void noteBands(ReplicaBook book) {
+        if (banded.isEmpty() || !banded.get(banded.size() - 1).equals(book)) {
+            banded.add(book);
+        }
+    }
+
+    @Override
+    public void onEntry(ReplicaBook book, long entryId, Side side, long price, long quantity) {
+        if (changed == null) {
+            entriesBegin = items.length();
+        }
+        changed = book;
+        items.entry(book, entryId, side, price, quantity);
+        entriesEnd = items.length();
+    }
+
+    @Override
+    public void onCommit(FrameHeaderDecoder frame) {
+        if (items.length() == 0) {
+            return;
+        }
+        for (var instrument : banded) {
+            items.bands(instrument);
+        }
+        banded.clear();
+        if (changed != null && (packetSeq + 1) % PACKETS_A_CHECKSUM == 0) {
+            items.checksum(changed);
+        }
+        timeNs = state.timeNs;
+        while (items.hasPacket()) {
+            packetSeq++;
+            sink.accept(items.nextPacket(packetSeq, timeNs, state.names.clusterId()));
+        }
+    }
+
+    /** The items of the last transaction that change entries. */
+    DirectBuffer entries() {
+        return items.between(entriesBegin, entriesEnd);
+    }
+
+    /** Takes time in proportion to the entries. */
+    PublicItems snapshot(KeptEvents kept) {
+        PublicItems snapshot = new PublicItems();
+        kept.replay((seq, topic, templateId, buffer, offset, length) -> {
+            if (isInSnapshots(templateId)) {
+                snapshot.event(buffer, offset, length);
+            }
+        });
+        state.market.books().forEach(snapshot::book);
+        return snapshot;
+    }
+}

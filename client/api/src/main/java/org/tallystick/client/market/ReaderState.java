@@ -1,0 +1,179 @@
+package org.tallystick.client.market;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedOutputStream;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.transport.FeedQuestion;
+import org.tallystick.client.transport.ReaderLink;
+import org.tallystick.codecs.feed.ReaderRequestKind;
+
+/**
+ * All that a server needs to go on from an event without the events before it: a {@link MarketFeed} of the whole market, the
+ * {@link KeptEvents}, and the number of the public feed. Programs that trade need only the feed. One thread at a time.
+ */
+public final class ReaderState {
+    /** {@code TSREAD01} in ASCII. */
+    private static final long MARK = 0x5453_5245_4144_3031L;
+
+    private static final int FEED_OFFSET = Long.BYTES + Integer.BYTES;
+
+    final FeedState state;
+    final PublicPackets packets;
+    private final MarketFeed feed;
+    private final KeptEvents kept = new KeptEvents();
+
+    /** A state before the first event. */
+    public ReaderState() {
+        this(new MarketFeed());
+    }
+
+    private ReaderState(MarketFeed feed) {
+        this.feed = feed;
+        state = feed.state();
+        packets = new PublicPackets(state);
+        state.changes.entryListener = packets;
+        feed.tap(packets);
+        feed.tap((seq, topic, templateId, buffer, offset, length) ->
+                kept.onEvent(state.transaction, seq, topic, templateId, buffer, offset, length));
+    }
+
+    /**
+     * A state that goes on where another one was saved. A reader that connects it checks it against the exchange's running hash.
+     *
+     * @param saved what {@link #save} returned
+     * @return the state, whose feed is not connected
+     * @throws IllegalArgumentException where the bytes are damaged
+     */
+    public static ReaderState restore(byte[] saved) {
+        byte[] feed = feedOf(saved);
+        ReaderState restored = new ReaderState(MarketFeed.restore(feed));
+        ByteBuffer in = ByteBuffer.wrap(saved).position(FEED_OFFSET + feed.length);
+        restored.packets.packetSeq = in.getLong();
+        restored.packets.timeNs = in.getLong();
+        restored.kept.read(in);
+        return restored;
+    }
+
+    /**
+     * The part of a saved state that is a saved feed.
+     *
+     * @param saved what {@link #save} returned
+     * @return bytes for {@link MarketFeed#restore}
+     * @throws IllegalArgumentException where the bytes are damaged
+     */
+    public static byte[] feedOf(byte[] saved) {
+        if (saved.length < FEED_OFFSET || ByteBuffer.wrap(saved).getLong() != MARK) {
+            throw new IllegalArgumentException("this is no saved state, or one of another release");
+        }
+        if (!SavedFeed.matchesChecksum(saved)) {
+            throw new IllegalArgumentException("the saved state does not match its checksum");
+        }
+        return Arrays.copyOfRange(
+                saved, FEED_OFFSET, FEED_OFFSET + ByteBuffer.wrap(saved).getInt(Long.BYTES));
+    }
+
+    /**
+     * {@return the number of the last event in a saved feed}
+     *
+     * @param savedFeed as {@link #feedOf} returns it
+     */
+    public static long seqOf(byte[] savedFeed) {
+        return ByteBuffer.wrap(savedFeed).getLong(Long.BYTES);
+    }
+
+    /**
+     * Asks the feed processes of an exchange for their newest state, and waits for it.
+     *
+     * @param config names the feed processes, and has a key with the role {@code view}
+     * @param log    hears why there is none
+     * @return bytes for {@link #restore}; null where no feed process gives any
+     */
+    public static byte[] fetch(EventStreamConfig config, Consumer<String> log) {
+        try (FeedQuestion question = new FeedQuestion(config, ReaderLink.request(ReaderRequestKind.READER_STATE))) {
+            if (question.await() == null && !config.feeds().isEmpty()) {
+                log.accept("no feed process gives a state: "
+                        + (question.refusal() == null
+                                ? question.failures()
+                                : question.refusal().getMessage()));
+            }
+            return question.answer();
+        }
+    }
+
+    /**
+     * Whether all participants get an event as it is.
+     *
+     * @param templateId of its message in the schema of events
+     * @return false also for trades, which are public only without their orders
+     */
+    public static boolean isPublic(int templateId) {
+        return PublicPackets.isPublic(templateId);
+    }
+
+    /** {@return the feed; connect it, or give its input the events} */
+    public MarketFeed feed() {
+        return feed;
+    }
+
+    /** {@return the past events that still hold} */
+    public KeptEvents kept() {
+        return kept;
+    }
+
+    /** {@return the number of the last packet of the public feed} */
+    public long packetSeq() {
+        return packets.packetSeq;
+    }
+
+    /**
+     * Hands over the packets of the public feed from now on.
+     *
+     * @param sink takes each packet, which is valid during the call
+     */
+    public void onPacket(Consumer<DirectBuffer> sink) {
+        packets.sink = sink;
+    }
+
+    /** {@return the public feed's items for the entries that a transaction has changed, during a tap's commit} */
+    public DirectBuffer changedEntries() {
+        return packets.entries();
+    }
+
+    /**
+     * Saves the feed as a participant may see it: its own things, and what the books display.
+     *
+     * @param participantId number of the participant
+     * @return bytes for {@link MarketFeed#restore}
+     */
+    public byte[] saveViewOf(int participantId) {
+        state.checkBetweenTransactions();
+        return SavedFeed.write(state, participantId);
+    }
+
+    /** {@return bytes for {@link #restore}} It takes time in proportion to the live state. */
+    public byte[] save() {
+        byte[] savedFeed = feed.save();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(savedFeed.length);
+        CRC32 crc = new CRC32();
+        try (DataOutputStream out = new DataOutputStream(new CheckedOutputStream(bytes, crc))) {
+            out.writeLong(MARK);
+            out.writeInt(savedFeed.length);
+            out.write(savedFeed);
+            out.writeLong(packets.packetSeq);
+            out.writeLong(packets.timeNs);
+            kept.write(out);
+            out.writeInt((int) crc.getValue());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+}

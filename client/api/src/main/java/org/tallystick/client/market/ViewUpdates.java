@@ -1,0 +1,227 @@
+package org.tallystick.client.market;
+
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+import org.tallystick.client.ContradictingNodesException;
+import org.tallystick.client.EventStreamException;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.FrameHeaderEncoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.feed.BookChecksumDecoder;
+import org.tallystick.codecs.feed.BookStateDecoder;
+import org.tallystick.codecs.feed.EntryChangedDecoder;
+import org.tallystick.codecs.feed.OwnRecordDecoder;
+import org.tallystick.codecs.feed.OwnTransactionDecoder;
+import org.tallystick.codecs.feed.PublicBustDecoder;
+import org.tallystick.codecs.feed.PublicTradeDecoder;
+import org.tallystick.codecs.feed.RecentTradeDecoder;
+import org.tallystick.codecs.types.AggressorSide;
+
+/** Applies what a feed process sends to a state that has only a view of the market: the public one, or a participant's. */
+final class ViewUpdates {
+    private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int RECORD = OwnRecordDecoder.BLOCK_LENGTH;
+
+    private final FeedState state;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final FrameHeaderEncoder frame = new FrameHeaderEncoder();
+    private final OwnTransactionDecoder own = new OwnTransactionDecoder();
+    private final OwnRecordDecoder record = new OwnRecordDecoder();
+    private final EntryChangedDecoder entry = new EntryChangedDecoder();
+    private final PublicTradeDecoder trade = new PublicTradeDecoder();
+    private final BookChecksumDecoder checksum = new BookChecksumDecoder();
+    private final PublicItems.Checksum checksums = new PublicItems.Checksum();
+
+    // Of the state that was loaded last. The feed reaches them when it has told the past.
+    private long loadedSeq;
+    private long loadedTimeNs;
+    private long loadedLogPosition;
+    private long loadedReportSeq;
+
+    ViewUpdates(FeedState state) {
+        this.state = state;
+        frame.wrap(state.firstFrame, 0);
+    }
+
+    /** Takes the state of a participant's view. The feed's number stays behind until {@link #endPast}. */
+    void load(byte[] saved) {
+        long seq = state.seq;
+        long timeNs = state.timeNs;
+        long logPosition = state.logPosition;
+        Long2LongHashMap counts = new Long2LongHashMap(0);
+        counts.putAll(state.dropCopy.lastReportSeqs);
+        state.load(saved);
+        loadedSeq = state.seq;
+        loadedTimeNs = state.timeNs;
+        loadedLogPosition = state.logPosition;
+        loadedReportSeq = state.dropCopy.lastReportSeq(state.viewer);
+        if (loadedReportSeq < counts.get(state.viewer)) {
+            throw new ContradictingNodesException(
+                    "the drop copy ends with report " + loadedReportSeq + ", and had " + counts.get(state.viewer));
+        }
+        state.seq = seq;
+        state.timeNs = timeNs;
+        state.logPosition = logPosition;
+        state.dropCopy.lastReportSeqs.put(state.viewer, counts.get(state.viewer));
+    }
+
+    /** Tells reports and events from before the state. They change nothing in it. */
+    void tellPast(DirectBuffer records) {
+        state.isApplying = true;
+        for (int at = 0; at < records.capacity(); at += record.length()) {
+            record.wrap(records, at, RECORD, 0);
+            state.seq = record.eventSeq();
+            state.timeNs = record.engineTime();
+            if (header.wrap(records, at + RECORD).schemaId() == FrameHeaderDecoder.SCHEMA_ID) {
+                describe(state.seq, 0, FrameHeaderEncoder.causeSessionIdNullValue());
+                state.tellBegin();
+                state.tellEvent(record.topic(), header.templateId(), records, at + RECORD, record.length() - RECORD);
+                state.tellCommit(state.transaction);
+            } else {
+                state.dropCopy.tellPast(state.viewer, records, at + RECORD);
+            }
+        }
+        commit();
+    }
+
+    void endPast() {
+        state.seq = loadedSeq;
+        state.timeNs = loadedTimeNs;
+        state.logPosition = loadedLogPosition;
+        state.dropCopy.lastReportSeqs.put(state.viewer, loadedReportSeq);
+        commit();
+    }
+
+    private void describe(long lastSeq, long logPosition, int sessionId) {
+        frame.firstSeq(lastSeq).count(1).logPosition(logPosition).causeSessionId(sessionId);
+        frame.engineTime(state.timeNs)
+                .logTime(state.timeNs)
+                .causeClientSeq(FrameHeaderEncoder.causeClientSeqNullValue());
+    }
+
+    /** A transaction of a participant's view: its events, then the net changes of the books. */
+    void applyOwn(DirectBuffer bytes) {
+        own.wrap(bytes, 0, OwnTransactionDecoder.BLOCK_LENGTH, 0);
+        begin(own.engineTime());
+        state.logPosition = own.logPosition();
+        describe(own.lastSeq(), own.logPosition(), own.causeSessionId());
+        frame.causeClientSeq(own.causeClientSeq());
+        state.tellBegin();
+        int entries = OwnTransactionDecoder.BLOCK_LENGTH + own.recordsLength();
+        for (int at = OwnTransactionDecoder.BLOCK_LENGTH; at < entries; at += record.length()) {
+            int length = record.wrap(bytes, at, RECORD, 0).length() - RECORD;
+            state.seq = record.eventSeq();
+            state.tellEvent(record.topic(), state.apply(bytes, at + RECORD, length), bytes, at + RECORD, length);
+        }
+        state.seq = own.lastSeq();
+        state.market.settle();
+        applyItems(bytes, entries, bytes.capacity());
+        state.publish();
+        state.isApplying = false;
+        state.tellCommit(state.transaction);
+        commit();
+    }
+
+    /** A transaction of the public feed. Returns false if a book is not as its checksum says. */
+    boolean applyPublic(long packetSeq, long timeNs, DirectBuffer items, int offset, int end) {
+        begin(timeNs);
+        state.seq = packetSeq;
+        boolean isRight = applyItems(items, offset, end);
+        state.publish();
+        commit();
+        return isRight;
+    }
+
+    /** The same for a snapshot, which replaces what the books have. */
+    boolean applySnapshot(long packetSeq, long timeNs, DirectBuffer items, int end) {
+        state.checkBetweenTransactions();
+        state.beginLoad(FeedState.PUBLIC);
+        try {
+            return applyPublic(packetSeq, timeNs, items, 0, end);
+        } finally {
+            state.endLoad();
+        }
+    }
+
+    private void begin(long timeNs) {
+        state.checkBetweenTransactions();
+        state.isApplying = true;
+        state.timeNs = timeNs;
+    }
+
+    private void commit() {
+        state.isApplying = false;
+        state.subscribers.onCommit(state.seq, state.timeNs);
+    }
+
+    private boolean applyItems(DirectBuffer items, int offset, int end) {
+        boolean isRight = true;
+        int at = offset;
+        while (at < end) {
+            int length = items.getChar(at, ByteOrder.LITTLE_ENDIAN);
+            at += Short.BYTES;
+            if (length < HEADER || at + length > end) {
+                throw new EventStreamException("the feed has sent an item of " + length + " bytes");
+            }
+            if (header.wrap(items, at).schemaId() == FrameHeaderDecoder.SCHEMA_ID) {
+                state.apply(items, at, length);
+            } else {
+                isRight &= applyItem(items, at + HEADER);
+            }
+            at += length;
+        }
+        return isRight;
+    }
+
+    private boolean applyItem(DirectBuffer items, int body) {
+        int length = header.blockLength();
+        switch (header.templateId()) {
+            case EntryChangedDecoder.TEMPLATE_ID -> state.market.onEntry(entry.wrap(items, body, length, 0));
+            case PublicTradeDecoder.TEMPLATE_ID -> onTrade(trade.wrap(items, body, length, 0));
+            case PublicBustDecoder.TEMPLATE_ID -> onBust(new PublicBustDecoder().wrap(items, body, length, 0));
+            case BookStateDecoder.TEMPLATE_ID -> onBook(new BookStateDecoder().wrap(items, body, length, 0));
+            case RecentTradeDecoder.TEMPLATE_ID -> onRecent(new RecentTradeDecoder().wrap(items, body, length, 0));
+            case BookChecksumDecoder.TEMPLATE_ID -> {
+                checksum.wrap(items, body, length, 0);
+                return checksums.of(state.market.book(checksum.instrumentId())) == checksum.checksum();
+            }
+            default -> {
+                // A book works its bands out by itself, and a later release may send more.
+            }
+        }
+        return true;
+    }
+
+    private void onTrade(PublicTradeDecoder item) {
+        ReplicaBook book = state.market.book(item.instrumentId());
+        book.traded(item.price(), item.quantity(), item.aggressor() == AggressorSide.NONE);
+        book.recent.add(item.tradeId(), state.timeNs, item.price(), item.quantity(), item.aggressor());
+        state.subscribers.onTrade(book, item.tradeId(), item.price(), item.quantity(), item.aggressor());
+    }
+
+    private void onBust(PublicBustDecoder item) {
+        ReplicaBook book = state.market.book(item.instrumentId());
+        book.busted(item.tradeId(), item.price(), item.quantity());
+        state.subscribers.onBust(book, item.tradeId(), item.price(), item.quantity());
+    }
+
+    private void onBook(BookStateDecoder item) {
+        ReplicaBook book = state.market.book(item.instrumentId());
+        book.lastPrice = item.lastPrice();
+        book.trades = item.trades();
+        book.indicate(item.indicativePrice(), item.indicativeVolume(), item.indicativeSurplus());
+        book.protection.references(item.referencePrice(), item.staticReferencePrice());
+        book.tradedQty.read(item.buffer(), item.offset() + BookStateDecoder.tradedQtyEncodingOffset());
+        book.tradedNotional.read(item.buffer(), item.offset() + BookStateDecoder.tradedNotionalEncodingOffset());
+        state.loadPhase(book, item.phase());
+    }
+
+    private void onRecent(RecentTradeDecoder item) {
+        ReplicaBook book = state.market.book(item.instrumentId());
+        book.recent.add(item.tradeId(), item.engineTime(), item.price(), item.quantity(), item.aggressor());
+        if (item.busted() != 0) {
+            book.recent.bust(item.tradeId());
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package org.tallystick.client.transport;
+
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.util.StringJoiner;
+import org.agrona.CloseHelper;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.feed.ReaderFrame;
+import org.tallystick.codecs.feed.ReaderRequestEncoder;
+
+/** A request whose answer is one frame. It asks the feed processes in turn until one answers, each once. */
+public final class FeedQuestion implements AutoCloseable {
+    private final EventStreamConfig config;
+    private final ReaderRequestEncoder request;
+    private final StringJoiner failures = new StringJoiner("; ").setEmptyValue("none is configured");
+    private int feed;
+    private ReaderLink link;
+    private byte[] answer;
+    private AccessRefusedException refusal;
+    private long oldestSeq;
+
+    public FeedQuestion(EventStreamConfig config, ReaderRequestEncoder request) {
+        this.config = config;
+        this.request = request;
+    }
+
+    /** Returns how much was done. */
+    public int poll() {
+        if (isDone()) {
+            return 0;
+        }
+        try {
+            link = link == null ? new ReaderLink(config.feeds().get(feed), config, request) : link;
+            ReaderFrame kind = link.poll();
+            if (kind == null) {
+                return link.isReceiving() ? 1 : 0;
+            }
+            if (kind == ReaderFrame.GONE) {
+                oldestSeq = link.payload().getLong(0, ByteOrder.LITTLE_ENDIAN);
+                failures.add(config.feeds().get(feed) + ": its history begins with event " + oldestSeq);
+            } else {
+                answer = link.copy();
+            }
+        } catch (AccessRefusedException e) {
+            refusal = e;
+        } catch (IOException e) {
+            failures.add(config.feeds().get(feed) + ": " + e.getMessage());
+        }
+        close();
+        feed++;
+        return 1;
+    }
+
+    /** Polls until it is done, and returns the {@link #answer}. */
+    public byte[] await() {
+        while (!isDone() && !Thread.currentThread().isInterrupted()) {
+            config.idle().idle(poll());
+        }
+        return answer;
+    }
+
+    public boolean isDone() {
+        return answer != null || refusal != null || feed == config.feeds().size();
+    }
+
+    /** Null where no feed has answered. */
+    public byte[] answer() {
+        return answer;
+    }
+
+    /** Null unless a feed has refused the key. */
+    public AccessRefusedException refusal() {
+        return refusal;
+    }
+
+    /** Where the history of a feed begins that has too little of it; else 0. */
+    public long oldestSeq() {
+        return oldestSeq;
+    }
+
+    /** Why each feed gave no answer. */
+    public String failures() {
+        return failures.toString();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.close(link);
+        link = null;
+    }
+}

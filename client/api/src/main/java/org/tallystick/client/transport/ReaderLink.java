@@ -1,0 +1,178 @@
+package org.tallystick.client.transport;
+
+import io.aeron.exceptions.AeronException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.SocketChannel;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.codecs.feed.ReaderFrame;
+import org.tallystick.codecs.feed.ReaderPrefixDecoder;
+import org.tallystick.codecs.feed.ReaderRequestEncoder;
+import org.tallystick.codecs.feed.ReaderRequestKind;
+
+/** One request to a feed process, over TCP: it proves the key, and then hands over the frames of the answer. It never waits. */
+public final class ReaderLink implements AutoCloseable {
+    private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
+    private static final int MAX_FRAME_LENGTH = 1 << 30;
+    private static final int USUAL_LENGTH = 1 << 17;
+
+    private final SocketChannel socket;
+    private final ClientCredentials credentials;
+    private final long timeoutNs;
+    private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
+    private ByteBuffer in = newBuffer(USUAL_LENGTH).limit(0);
+    private ByteBuffer out;
+    private long heardNs = System.nanoTime();
+    private boolean isAdmitted;
+
+    /** Begins to connect to {@code host:port}. */
+    public ReaderLink(String address, EventStreamConfig config, ReaderRequestEncoder request) throws IOException {
+        InetSocketAddress target = FeedAddress.resolve(address);
+        if (target.isUnresolved()) {
+            throw new IOException("its host is not known");
+        }
+        credentials = ClientCredentials.ofReader(config.key());
+        timeoutNs = config.timeout().toNanos();
+        request.publicKey(config.key() == null ? "" : config.key().publicKey().hex());
+        out = frame(ReaderFrame.REQUEST, request.buffer().byteArray());
+        socket = SocketChannel.open();
+        try {
+            socket.configureBlocking(false);
+            socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            socket.connect(target);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** A request for the newest state, without any past. */
+    public static ReaderRequestEncoder request(ReaderRequestKind kind) {
+        return new ReaderRequestEncoder()
+                .wrap(new UnsafeBuffer(new byte[ReaderRequestEncoder.BLOCK_LENGTH]), 0)
+                .kind(kind)
+                .greatestSeq(Long.MAX_VALUE)
+                .fromSeq(Long.MAX_VALUE)
+                .orderId(ReaderRequestEncoder.orderIdNullValue())
+                .clOrdId(ReaderRequestEncoder.clOrdIdNullValue());
+    }
+
+    /** The bytes of a frame, for either side. */
+    public static ByteBuffer frame(ReaderFrame kind, byte[] content) {
+        return newBuffer(PREFIX + content.length)
+                .putInt(content.length)
+                .put((byte) kind.value())
+                .put(content)
+                .flip();
+    }
+
+    private static ByteBuffer newBuffer(int length) {
+        return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /**
+     * The kind of the next frame, whose bytes are in {@link #payload}; null while there is none.
+     *
+     * @throws IOException where this feed cannot answer, is silent or is gone
+     * @throws AccessRefusedException where it refuses the key
+     */
+    public ReaderFrame poll() throws IOException {
+        ReaderFrame kind = next();
+        if (kind == null && socket.finishConnect()) {
+            if (out.hasRemaining()) {
+                socket.write(out);
+            }
+            receive();
+            kind = next();
+        }
+        if (kind == null && System.nanoTime() - heardNs > timeoutNs) {
+            throw new IOException("it is silent");
+        }
+        return kind == null ? null : take(kind);
+    }
+
+    private ReaderFrame take(ReaderFrame kind) throws IOException {
+        if (kind == ReaderFrame.UNAVAILABLE) {
+            throw new IOException(payload.getStringWithoutLengthAscii(0, payload.capacity()));
+        }
+        if (kind == ReaderFrame.CHALLENGE) {
+            try {
+                out = frame(ReaderFrame.RESPONSE, credentials.onChallenge(copy()));
+            } catch (AccessRefusedException e) {
+                throw e;
+            } catch (AeronException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+        return kind == ReaderFrame.CHALLENGE || kind == ReaderFrame.WAIT ? null : kind;
+    }
+
+    private void receive() throws IOException {
+        int needed = in.remaining() < PREFIX ? 0 : PREFIX + in.getInt(in.position());
+        int capacity = Math.max(USUAL_LENGTH, needed);
+        if (capacity != in.capacity() && in.remaining() <= capacity) {
+            in = newBuffer(capacity).put(in);
+        } else if (in.position() > 0) {
+            in.compact();
+        } else {
+            in.position(in.limit());
+        }
+        // Java copies through a direct buffer as large as the room that it is offered.
+        in.limit(Math.min(in.capacity(), in.position() + USUAL_LENGTH));
+        int count = socket.read(in);
+        in.flip();
+        if (count < 0) {
+            throw new EOFException("it has closed the connection");
+        }
+        heardNs = count > 0 ? System.nanoTime() : heardNs;
+    }
+
+    private ReaderFrame next() throws IOException {
+        if (in.remaining() < PREFIX) {
+            return null;
+        }
+        int length = in.getInt(in.position());
+        int kind = in.get(in.position() + Integer.BYTES);
+        // Another kind of server must not be taken for one with a huge state.
+        boolean isTooLong = length > (isAdmitted ? MAX_FRAME_LENGTH : USUAL_LENGTH);
+        if (length < 0 || isTooLong || kind < ReaderFrame.CHALLENGE.value() || kind > ReaderFrame.TRANSACTION.value()) {
+            throw new IOException("it is no feed of Tallystick");
+        }
+        if (in.remaining() < PREFIX + length) {
+            return null;
+        }
+        isAdmitted = true;
+        payload.wrap(in.array(), in.position() + PREFIX, length);
+        in.position(in.position() + PREFIX + length);
+        return ReaderFrame.get((short) kind);
+    }
+
+    /** Of the last frame, until the next poll. */
+    public DirectBuffer payload() {
+        return payload;
+    }
+
+    public byte[] copy() {
+        byte[] bytes = new byte[payload.capacity()];
+        payload.getBytes(0, bytes);
+        return bytes;
+    }
+
+    /** Whether a part of a frame has come, so that the caller should not rest. */
+    public boolean isReceiving() {
+        return in.hasRemaining();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(socket);
+    }
+}

@@ -1,0 +1,131 @@
+<?xml version="1.0" encoding="UTF-8" standalone="yes"?>
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
+                   package="org.tallystick.codecs.feed" id="713" version="2" semanticVersion="0.3"
+                   description="The public feed, and the requests that a feed process answers (docs/feed.md)" byteOrder="littleEndian">
+    <xi:include href="common-types.xml"/>
+    <types>
+        <composite name="messageHeader" description="Standard SBE header in front of every message">
+            <type name="blockLength" primitiveType="uint16"/>
+            <type name="templateId" primitiveType="uint16"/>
+            <type name="schemaId" primitiveType="uint16"/>
+            <type name="version" primitiveType="uint16"/>
+        </composite>
+        <enum name="ReaderFrame" encodingType="uint8" description="What a frame of a reader's TCP connection holds">
+            <validValue name="REQUEST" description="From the reader: a ReaderRequest">1</validValue>
+            <validValue name="CHALLENGE" description="The archive's kind of challenge, or its refusal">2</validValue>
+            <validValue name="RESPONSE" description="From the reader: the answer to the challenge">3</validValue>
+            <validValue name="WAIT" description="Nothing; the answer is being prepared">4</validValue>
+            <validValue name="UNAVAILABLE" description="ASCII text: why this feed cannot answer now">5</validValue>
+            <validValue name="GONE" description="int64: the history is kept only from this event on">6</validValue>
+            <validValue name="STATE" description="A saved state">7</validValue>
+            <validValue name="PAST" description="OwnRecords from before the state">8</validValue>
+            <validValue name="END" description="Nothing; the past is complete">9</validValue>
+            <validValue name="TRANSACTION" description="An OwnTransaction, its OwnRecords, then items with EntryChanged">10</validValue>
+        </enum>
+        <enum name="ReaderRequestKind" encodingType="uint8" description="What a reader wants">
+            <validValue name="MARKET_STATE" description="A saved MarketFeed of the whole market; needs the role view">1</validValue>
+            <validValue name="READER_STATE" description="A saved ReaderState; needs the role view">2</validValue>
+            <validValue name="FOLLOW" description="The market as a participant sees it: a state, its past, then transactions">3</validValue>
+            <validValue name="ORDER" description="The reports of one order">4</validValue>
+        </enum>
+    </types>
+
+    <!-- A packet is this message and then items. An item is a uint16 length and an SBE message of that length, of this schema or of events.xml. -->
+    <sbe:message name="FeedPacket" id="1" description="Begins every packet of both streams">
+        <field name="packetSeq" id="1" type="Count" description="Updates: the packet's number, from 1. A heartbeat or a snapshot: that of the last update that it includes"/>
+        <field name="engineTime" id="2" type="TimeNs" description="Of the transaction of that update"/>
+        <field name="clusterId" id="3" type="int64"/>
+        <field name="part" id="4" type="int32" description="Place of the packet in its transaction or snapshot, from 0"/>
+        <field name="last" id="5" type="uint8" description="1: the packet ends its transaction or snapshot"/>
+    </sbe:message>
+    <sbe:message name="EntryChanged" id="2" description="An entry is what one order displays at one place of a queue. A new one joins the end of its level">
+        <field name="entryId" id="278" type="Sequence" description="(FIX 278) The WebSocket's entryID"/>
+        <field name="price" id="270" type="Price"/>
+        <field name="quantity" id="271" type="Quantity" description="What it displays now; 0 removes it"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="side" id="54" type="Side"/>
+    </sbe:message>
+    <sbe:message name="PublicTrade" id="3" description="A trade. What it took from the book comes as EntryChanged">
+        <field name="tradeId" id="1003" type="OrderId"/>
+        <field name="price" id="31" type="Price"/>
+        <field name="quantity" id="32" type="Quantity"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="aggressor" id="2446" type="AggressorSide"/>
+    </sbe:message>
+    <sbe:message name="PublicBust" id="4" description="An operator cancelled a trade">
+        <field name="tradeId" id="1003" type="OrderId"/>
+        <field name="price" id="31" type="Price"/>
+        <field name="quantity" id="32" type="Quantity"/>
+        <field name="instrumentId" id="48" type="Id"/>
+    </sbe:message>
+    <sbe:message name="Bands" id="5" description="Bands and collar of a protected instrument, after each transaction that may have moved them">
+        <field name="lowerBand" id="1148" type="OptionalPrice"/>
+        <field name="upperBand" id="1149" type="OptionalPrice"/>
+        <field name="lowerCollar" id="1" type="OptionalPrice"/>
+        <field name="upperCollar" id="2" type="OptionalPrice"/>
+        <field name="instrumentId" id="48" type="Id"/>
+    </sbe:message>
+    <sbe:message name="BookChecksum" id="6" description="Of a book as the items before this one leave it">
+        <field name="checksum" id="1" type="int64" description="CRC-32 of price, quantity and number of entries of the ten best bids, then asks, each as int64"/>
+        <field name="instrumentId" id="48" type="Id"/>
+    </sbe:message>
+    <sbe:message name="BookState" id="7" description="In a snapshot: begins a book, whose entries follow by priority">
+        <field name="lastPrice" id="31" type="OptionalPrice"/>
+        <field name="trades" id="1" type="Count"/>
+        <field name="indicativePrice" id="2" type="OptionalPrice"/>
+        <field name="indicativeVolume" id="3" type="Quantity"/>
+        <field name="indicativeSurplus" id="4" type="int64"/>
+        <field name="referencePrice" id="5" type="OptionalPrice"/>
+        <field name="staticReferencePrice" id="6" type="OptionalPrice"/>
+        <field name="tradedQty" id="7" type="WideQuantity"/>
+        <field name="tradedNotional" id="8" type="WideAmount" description="Sum of price by quantity"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="phase" id="9" type="TradingPhase"/>
+    </sbe:message>
+    <sbe:message name="RecentTrade" id="8" description="In a snapshot: one of the last trades of a book, the oldest first">
+        <field name="tradeId" id="1003" type="OrderId"/>
+        <field name="price" id="31" type="Price"/>
+        <field name="quantity" id="32" type="Quantity"/>
+        <field name="engineTime" id="1" type="TimeNs"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="aggressor" id="2446" type="AggressorSide"/>
+        <field name="busted" id="2" type="uint8"/>
+    </sbe:message>
+
+    <!-- The TCP connection of a reader with a key. These messages have no SBE header. -->
+    <sbe:message name="ReaderPrefix" id="20" description="Stands in front of each frame">
+        <field name="length" id="1" type="int32" description="Bytes behind this prefix"/>
+        <field name="kind" id="2" type="ReaderFrame"/>
+    </sbe:message>
+    <sbe:message name="ReaderRequest" id="21" description="The one request of a connection">
+        <field name="leastSeq" id="1" type="Count" description="The answer must include this event"/>
+        <field name="greatestSeq" id="2" type="Count" description="A state of the whole market must include no later event"/>
+        <field name="fromSeq" id="3" type="Sequence" description="FOLLOW: the past is wanted from this event on"/>
+        <field name="fromReportSeq" id="4" type="Count" description="FOLLOW: and only from this drop copy number on; 0 also asks for the events about money"/>
+        <field name="orderId" id="37" type="OptionalOrderId" description="ORDER: one of the three names"/>
+        <field name="clOrdId" id="11" type="OptionalClOrdId"/>
+        <field name="accountId" id="5" type="int32" description="ORDER: 0 for any of the participant's"/>
+        <field name="participantId" id="6" type="int32" description="0 for that of the key; another needs the role view"/>
+        <field name="kind" id="7" type="ReaderRequestKind"/>
+        <field name="clOrdText" id="8" type="ClOrdText"/>
+        <field name="publicKey" id="9" type="PublicKey" description="Empty for a reader without a key"/>
+    </sbe:message>
+    <sbe:message name="OwnRecord" id="22" description="Stands in front of a participant's report or event, on the wire and in the feed's history">
+        <field name="length" id="1" type="int32" description="Bytes of the record, this block included"/>
+        <field name="checksum" id="2" type="int32" description="In the history: CRC-32C of the rest of the record"/>
+        <field name="eventSeq" id="3" type="Sequence"/>
+        <field name="engineTime" id="4" type="TimeNs"/>
+        <field name="previous" id="5" type="int32" description="In the history: where the order's record before it begins; -1 for none"/>
+        <field name="previousOfClOrdId" id="6" type="int32"/>
+        <field name="previousOfText" id="7" type="int32"/>
+        <field name="topic" id="8" type="uint8" description="Of an event"/>
+    </sbe:message>
+    <sbe:message name="OwnTransaction" id="23" description="Begins what a participant may see of a transaction">
+        <field name="lastSeq" id="1" type="Sequence"/>
+        <field name="logPosition" id="2" type="LogPosition"/>
+        <field name="engineTime" id="3" type="TimeNs"/>
+        <field name="causeClientSeq" id="4" type="OptionalSequence" description="Absent unless the session is the participant's"/>
+        <field name="causeSessionId" id="5" type="OptionalId"/>
+        <field name="recordsLength" id="6" type="int32"/>
+    </sbe:message>
+</sbe:messageSchema>

@@ -1,0 +1,193 @@
+package org.tallystick.gateway.feed;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.tallystick.client.market.ReaderState;
+
+/**
+ * The folder of a feed process: its last two states, and the history up to the newer one. A state is written only after the
+ * history before it is on the disk. All of it follows from the events, so what is damaged is made anew.
+ */
+final class FeedFolder implements AutoCloseable {
+    private final Path folder;
+    private final Path newer;
+    private final Path older;
+    private final Path start;
+    private final Consumer<String> log;
+    private final FileChannel lock;
+    private final ExecutorService saver = Executors.newSingleThreadExecutor(task -> new Thread(task, "feed-saver"));
+    private CompletableFuture<Void> saving = CompletableFuture.completedFuture(null);
+    private boolean hasBegun;
+    private boolean hasDropped;
+
+    /** Where the history begins, and the secret that scatters its index. */
+    record HistoryStart(Path folder, long firstSeq, long salt) {}
+
+    FeedFolder(Path folder, Consumer<String> log) throws IOException {
+        this.folder = folder;
+        this.log = log;
+        newer = folder.resolve("state");
+        older = folder.resolve("state.before");
+        start = folder.resolve("history").resolve("start");
+        if (!Files.isDirectory(folder)) {
+            // It has every participant's orders.
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
+        }
+        lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (!tryLock()) {
+            lock.close();
+            throw new IOException("another feed process uses it");
+        }
+    }
+
+    private boolean tryLock() throws IOException {
+        try {
+            return lock.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        }
+    }
+
+    /** The newest state that is whole; null where there is none. */
+    ReaderState load() {
+        hasBegun = true;
+        for (Path file : List.of(newer, older)) {
+            try {
+                ReaderState state = ReaderState.restore(Files.readAllBytes(file));
+                history();
+                return state;
+            } catch (NoSuchFileException e) {
+                // The folder is new, or a save was cut off.
+            } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+                log.accept(file + " is refused: " + e.getMessage());
+                IoUtil.delete(file.toFile(), true);
+            }
+        }
+        hasBegun = false;
+        return null;
+    }
+
+    /** The newest saved feed that includes no later event than this; else null. For any thread. */
+    @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // The bytes are one value.
+    byte[] savedFeed(long greatestSeq) {
+        for (Path file : List.of(newer, older)) {
+            try {
+                byte[] feed = ReaderState.feedOf(Files.readAllBytes(file));
+                if (ReaderState.seqOf(feed) <= greatestSeq) {
+                    return feed;
+                }
+            } catch (IOException | IllegalArgumentException e) {
+                // The reader gets the other one, or none.
+            }
+        }
+        return null;
+    }
+
+    void beginHistory(long firstSeq) {
+        hasBegun = true;
+        try {
+            Files.createDirectories(start.getParent());
+            replace(start, (firstSeq + " " + new SecureRandom().nextLong() + "\n").getBytes(StandardCharsets.US_ASCII));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + start + ": " + e.getMessage(), e);
+        }
+    }
+
+    HistoryStart history() {
+        try {
+            String[] numbers = (Files.readString(start).strip() + " ").split(" ", -1);
+            return new HistoryStart(start.getParent(), Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + start, e);
+        }
+    }
+
+    /** Throws what the last save has failed with. */
+    boolean isSaving() {
+        if (saving.isDone()) {
+            awaitSaved();
+        }
+        return !saving.isDone();
+    }
+
+    /** Forces the files of the history and writes the state, on another thread. Then it runs the last argument there. */
+    void save(byte[] state, Collection<Path> written, Runnable afterwards) {
+        saving = CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        for (Path file : written) {
+                            force(file);
+                        }
+                        if (Files.exists(newer)) {
+                            Files.move(newer, older, StandardCopyOption.ATOMIC_MOVE);
+                        }
+                        replace(newer, state);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException("cannot save the state in " + folder + ": " + e.getMessage(), e);
+                    }
+                    afterwards.run();
+                },
+                saver);
+    }
+
+    void awaitSaved() {
+        try {
+            saving.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private static void force(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            channel.force(false);
+        }
+    }
+
+    static void replace(Path file, byte[] bytes) throws IOException {
+        Path draft = file.resolveSibling(file.getFileName() + ".draft");
+        Files.write(draft, bytes);
+        force(draft);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Removes states and history. */
+    void clear() {
+        awaitSaved();
+        hasDropped |= hasBegun;
+        hasBegun = false;
+        List.of(newer, older, start.getParent()).forEach(path -> IoUtil.delete(path.toFile(), true));
+    }
+
+    /** Whether it has removed what this process had begun with. */
+    boolean hasDropped() {
+        return hasDropped;
+    }
+
+    @Override
+    public void close() {
+        saving.exceptionally(failure -> null).join();
+        saver.shutdown();
+        CloseHelper.quietClose(lock);
+    }
+}

@@ -1,0 +1,148 @@
+package org.tallystick.gateway.feed;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ContradictingNodesException;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.market.ReaderState;
+import org.tallystick.client.transport.FeedAddress;
+
+/**
+ * One feed process: the public feed, states for new readers, and each participant's own view with its history. Where the
+ * exchange has another history than its folder, it makes everything anew.
+ */
+public final class FeedServer implements AutoCloseable {
+    private static final int BACKLOG = 256;
+
+    private final FeedConfig config;
+    private final FeedFolder folder;
+    private final ServerSocketChannel listener;
+    private final Readers readers;
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Thread thread = new Thread(this::run, "feed");
+    private volatile boolean isClosed;
+
+    private FeedServer(FeedConfig config, FeedFolder folder, ServerSocketChannel listener) {
+        this.config = config;
+        this.folder = folder;
+        this.listener = listener;
+        readers = new Readers(config);
+    }
+
+    /**
+     * Takes the port and the folder, and begins to read. It does not wait for the exchange.
+     *
+     * @throws UncheckedIOException where the port or the folder is taken
+     */
+    public static FeedServer launch(FeedConfig config) {
+        FeedFolder folder = null;
+        ServerSocketChannel listener = null;
+        try {
+            folder = new FeedFolder(config.folder(), config.log());
+            listener = ServerSocketChannel.open().setOption(StandardSocketOptions.SO_REUSEADDR, true);
+            listener.bind(FeedAddress.resolve(config.address()), BACKLOG);
+        } catch (IOException e) {
+            CloseHelper.quietCloseAll(listener, folder);
+            String what = folder == null ? "keep the feed in " + config.folder() : "listen at " + config.address();
+            throw new UncheckedIOException("cannot " + what + ": " + e.getMessage(), e);
+        }
+        FeedServer server = new FeedServer(config, folder, listener);
+        server.thread.setUncaughtExceptionHandler((thread, failure) -> server.fail(failure));
+        server.thread.start();
+        server.readers.acceptAt(listener);
+        return server;
+    }
+
+    private void fail(Throwable failure) {
+        CloseHelper.quietCloseAll(listener, readers);
+        ready.completeExceptionally(failure);
+        ended.completeExceptionally(failure);
+    }
+
+    private void run() {
+        boolean needsPeer = false;
+        while (!isClosed) {
+            try {
+                serve(begin(needsPeer));
+            } catch (ContradictingNodesException | ServedMarket.WrongMarketException e) {
+                config.log().accept(e.getMessage() + ". The feed drops its state and its history, and reads anew");
+                folder.clear();
+            } catch (EventsPurgedException e) {
+                if (needsPeer) {
+                    throw e;
+                }
+                config.log().accept(e.getMessage() + ". The feed drops what it has, and asks another one for a state");
+                folder.clear();
+                needsPeer = true;
+            }
+        }
+        ended.complete(null);
+    }
+
+    private ReaderState begin(boolean needsPeer) {
+        ReaderState state = folder.load();
+        if (state != null) {
+            return state;
+        }
+        folder.clear();
+        EventStreamConfig events = config.exchange().eventStreamConfig();
+        List<String> peers = events.feeds().stream()
+                .filter(peer -> !peer.equals(config.address()))
+                .toList();
+        // A state that was wrong may have come from a peer, which would give it again.
+        boolean asksPeers = needsPeer || config.isFromPeer() && !folder.hasDropped();
+        byte[] saved = asksPeers ? ReaderState.fetch(events.feeds(peers), needsPeer ? config.log() : why -> {}) : null;
+        state = saved == null ? new ReaderState() : ReaderState.restore(saved);
+        folder.beginHistory(state.feed().seq() + 1);
+        return state;
+    }
+
+    private void serve(ReaderState state) {
+        config.log()
+                .accept(
+                        state.feed().seq() == 0
+                                ? "reading the event stream from its beginning"
+                                : "going on from the state at event "
+                                        + state.feed().seq());
+        IdleStrategy idle = config.exchange().idleStrategy();
+        try (ServedMarket market = new ServedMarket(config, state, folder, readers)) {
+            while (!isClosed) {
+                idle.idle(market.poll());
+                if (!ready.isDone() && state.feed().isCaughtUp()) {
+                    config.log()
+                            .accept("serving at " + config.address() + " from event "
+                                    + state.feed().seq() + " on");
+                    ready.complete(null);
+                }
+            }
+            market.saveLast();
+        }
+    }
+
+    /** {@return what completes when it has first caught up with the exchange, or fails as {@link #ended} does} */
+    public CompletableFuture<Void> ready() {
+        return ready.copy();
+    }
+
+    /** {@return what completes when it is closed, or fails with what keeps it from going on} */
+    public CompletableFuture<Void> ended() {
+        return ended.copy();
+    }
+
+    /** Saves its state, and stops. */
+    @Override
+    public void close() {
+        isClosed = true;
+        CloseHelper.quietCloseAll(listener, readers);
+        ended.exceptionally(failure -> null).join();
+        folder.close();
+    }
+}

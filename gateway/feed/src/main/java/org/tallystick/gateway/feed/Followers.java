@@ -1,0 +1,156 @@
+package org.tallystick.gateway.feed;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReaderState;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.feed.OwnTransactionEncoder;
+import org.tallystick.codecs.feed.ReaderFrame;
+import org.tallystick.codecs.feed.ReaderPrefixEncoder;
+
+/** Gives each event to those who may see it: to the sessions that follow the market, and to its owner's history. */
+final class Followers implements EventHandler {
+    private static final int PREFIX = ReaderPrefixEncoder.BLOCK_LENGTH;
+    private static final int HEAD = PREFIX + OwnTransactionEncoder.BLOCK_LENGTH;
+    private static final int NONE = -1;
+
+    private final ReaderState state;
+    private final MarketFeed feed;
+    private final History history;
+    private final OwnEvent event;
+    private final Records records = new Records();
+    private final ReaderPrefixEncoder prefix = new ReaderPrefixEncoder();
+    private final OwnTransactionEncoder transaction = new OwnTransactionEncoder();
+    private final List<Follower> all = new ArrayList<>();
+
+    /** The frames that a session gets at the end of this round. */
+    private static final class Follower {
+        private final ReaderSession session;
+        private final int participantId;
+        private final ExpandableArrayBuffer frames = new ExpandableArrayBuffer();
+        private int end;
+
+        /** Where the frame of the present transaction begins. */
+        private int begin = NONE;
+
+        private long toldSeq;
+
+        Follower(ReaderSession session, long seq) {
+            this.session = session;
+            participantId = session.participantId();
+            toldSeq = seq;
+        }
+
+        void open() {
+            if (begin == NONE) {
+                begin = end;
+                end += HEAD;
+            }
+        }
+
+        /** A session that is too far behind is closed, and its reader resumes from a state. */
+        boolean isFull() {
+            return end > ReaderSession.MOST_QUEUED_BYTES;
+        }
+    }
+
+    Followers(ReaderState state, History history) {
+        this.state = state;
+        this.history = history;
+        feed = state.feed();
+        event = new OwnEvent(feed.names());
+    }
+
+    void add(ReaderSession session) {
+        all.add(new Follower(session, feed.seq()));
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        event.wrap(templateId, buffer, offset, length);
+        if (event.isOfMoney()) {
+            keep(event.owner(), topic);
+            keep(event.otherOwner(), topic);
+        }
+        boolean isForAll = event.isForAll();
+        for (Follower each : all) {
+            if ((isForAll || each.participantId == event.owner() || each.participantId == event.otherOwner())
+                    && !each.isFull()) {
+                each.open();
+                each.end += records.write(
+                        each.frames, each.end, seq, feed.timeNs(), topic, event.bytesFor(each.participantId));
+            }
+        }
+    }
+
+    private void keep(int participantId, int topic) {
+        if (participantId > 0) {
+            history.append(participantId, feed.seq(), feed.timeNs(), topic, event.bytesFor(participantId));
+        }
+    }
+
+    @Override
+    public void onCommit(FrameHeaderDecoder frame) {
+        if (all.isEmpty()) {
+            return;
+        }
+        DirectBuffer entries = state.changedEntries();
+        int cause = feed.names().session(frame.causeSessionId()).participantId();
+        for (Follower each : all) {
+            if ((each.begin != NONE || entries.capacity() > 0) && !each.isFull()) {
+                finish(each, entries);
+                if (cause == each.participantId) {
+                    transaction.causeSessionId(frame.causeSessionId()).causeClientSeq(frame.causeClientSeq());
+                }
+            }
+        }
+    }
+
+    /** The entries may be null. */
+    private void finish(Follower each, DirectBuffer entries) {
+        each.open();
+        transaction
+                .wrap(each.frames, each.begin + PREFIX)
+                .recordsLength(each.end - each.begin - HEAD)
+                .lastSeq(feed.seq())
+                .logPosition(feed.logPosition())
+                .engineTime(feed.timeNs())
+                .causeSessionId(OwnTransactionEncoder.causeSessionIdNullValue())
+                .causeClientSeq(OwnTransactionEncoder.causeClientSeqNullValue());
+        if (entries != null) {
+            if (entries.capacity() <= ReaderSession.MOST_QUEUED_BYTES) {
+                each.frames.putBytes(each.end, entries, 0, entries.capacity());
+            }
+            each.end += entries.capacity();
+        }
+        prefix.wrap(each.frames, each.begin)
+                .length(each.end - each.begin - PREFIX)
+                .kind(ReaderFrame.TRANSACTION);
+        each.begin = NONE;
+        each.toldSeq = feed.seq();
+    }
+
+    /** Ends a round. A session that has seen nothing of the last transactions still learns how far the feed is. */
+    void handOver() {
+        for (int i = all.size() - 1; i >= 0; i--) {
+            Follower each = all.get(i);
+            if (each.toldSeq < feed.seq() && !each.isFull()) {
+                finish(each, null);
+            }
+            if (each.isFull()) {
+                each.session.close();
+            } else if (each.end > 0) {
+                each.session.queue(Arrays.copyOf(each.frames.byteArray(), each.end));
+                each.end = 0;
+            }
+            if (each.session.isClosed()) {
+                all.remove(i);
+            }
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package org.tallystick.gateway.feed;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Predicate;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.feed.ReaderRequestDecoder;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.gateway.feed.Records.Chain;
+
+/** Reads one participant's history for one request, on the thread of its session. */
+final class HistorySearch {
+    /** Records that one search for an order reads at most. */
+    private static final int MOST_RECORDS = 100_000;
+
+    /** Segments, from the newest back, in which an order is looked for: 128 GiB of the participant's reports. */
+    private static final int MOST_SEGMENTS = 4_096;
+
+    private final ParticipantHistory history;
+    private final List<Segment> segments;
+    private final long firstSeq;
+    private final long salt;
+    private final Records record = new Records();
+
+    // Of the reading of the past.
+    private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    private long batchSeq;
+    private long reportSeq;
+
+    /** Takes records that end with all of their last event. */
+    @FunctionalInterface
+    interface Sink {
+        void accept(byte[] records) throws IOException;
+    }
+
+    HistorySearch(ParticipantHistory history, List<Segment> segments, long firstSeq, long salt) {
+        this.history = history;
+        this.segments = segments;
+        this.firstSeq = firstSeq;
+        this.salt = salt;
+    }
+
+    /** The first event that the history covers. */
+    long firstSeq() {
+        return firstSeq;
+    }
+
+    /** Whether it has all that a request wants of the past before a state. */
+    boolean covers(ReaderRequestDecoder request, ServedMarket.Cut state) throws IOException {
+        if (request.fromSeq() >= firstSeq || request.fromReportSeq() > state.reportSeq()) {
+            return true;
+        }
+        if (request.fromReportSeq() == 0) {
+            return false;
+        }
+        reportSeq = 0;
+        for (int i = 0; i < segments.size() && reportSeq == 0; i++) {
+            segments.get(i).scan((found, offset) -> {
+                reportSeq = found.reportSeq();
+                return reportSeq == 0;
+            });
+        }
+        return reportSeq > 0 && reportSeq <= request.fromReportSeq();
+    }
+
+    /** Gives the wanted records up to a state. Throws where a report is missing. */
+    void readPast(ReaderRequestDecoder request, ServedMarket.Cut state, Sink sink) throws IOException {
+        int first = 0;
+        while (first + 1 < segments.size() && isBefore(segments.get(first + 1), request)) {
+            first++;
+        }
+        reportSeq = segments.isEmpty() ? 0 : segments.get(first).firstReportSeq() - 1;
+        for (Segment segment : segments.subList(first, segments.size())) {
+            int end = segment.scan((found, offset) -> found.seq() <= state.seq() && take(found, request, sink));
+            if (!segment.equals(segments.get(segments.size() - 1))
+                    && segment.firstSeq() <= state.seq()
+                    && reportSeq < state.reportSeq()
+                    && end < Files.size(segment.file())) {
+                throw damage(segment.file().getFileName() + " is damaged at byte " + end);
+            }
+            if (batch.size() == 0) {
+                // The reader hears that the search goes on.
+                sink.accept(new byte[0]);
+            }
+        }
+        if (reportSeq != state.reportSeq() && (reportSeq > 0 || firstSeq == 1)) {
+            throw damage("it ends with report " + reportSeq + " of " + state.reportSeq());
+        }
+        sink.accept(batch.toByteArray());
+    }
+
+    private static boolean isBefore(Segment segment, ReaderRequestDecoder request) {
+        return segment.firstSeq() <= request.fromSeq()
+                || segment.firstReportSeq() > 1 && segment.firstReportSeq() <= request.fromReportSeq();
+    }
+
+    private boolean take(Records found, ReaderRequestDecoder request, Sink sink) throws IOException {
+        long number = found.reportSeq();
+        if (number > 0 && reportSeq > 0 && number != reportSeq + 1) {
+            throw damage("report " + number + " follows report " + reportSeq);
+        }
+        reportSeq = number > 0 ? number : reportSeq;
+        if (found.seq() >= request.fromSeq() && number >= request.fromReportSeq()) {
+            if (batch.size() >= History.CHUNK_LENGTH && found.seq() != batchSeq) {
+                sink.accept(batch.toByteArray());
+                batch.reset();
+            }
+            batchSeq = found.seq();
+            found.copyTo(batch);
+        }
+        return true;
+    }
+
+    private static IOException damage(String what) {
+        return new DamageException(
+                "its history is damaged: " + what + "; remove the feed's folder, and it is made anew");
+    }
+
+    /** The files are not as they were written. */
+    static final class DamageException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        DamageException(String message) {
+            super(message);
+        }
+    }
+
+    /** The records of the order that a request names, the oldest first. Null where older history might have it, or more of it. */
+    Deque<byte[]> order(ReaderRequestDecoder request) throws IOException {
+        Deque<byte[]> found = new ArrayDeque<>();
+        long orderId = request.orderId();
+        if (orderId == ReaderRequestDecoder.orderIdNullValue()) {
+            boolean hasNumber = request.clOrdId() != ReaderRequestDecoder.clOrdIdNullValue();
+            long key = hasNumber
+                    ? Chain.CL_ORD_ID.key(request.clOrdId(), salt)
+                    : Chain.keyOfText(
+                            request.buffer(), request.offset() + ReaderRequestDecoder.clOrdTextEncodingOffset(), salt);
+            byte[] named = walk(hasNumber ? Chain.CL_ORD_ID : Chain.TEXT, key, bytes -> isOfAccount(request));
+            if (named == null) {
+                return isWhole() ? found : null;
+            }
+            if (record.execution().execType() == ExecType.REJECTED) {
+                found.add(named);
+                return found;
+            }
+            orderId = record.execution().orderId();
+        }
+        byte[] first = walk(Chain.ORDER_ID, Chain.ORDER_ID.key(orderId, salt), bytes -> {
+            found.addFirst(bytes);
+            return record.execution() != null && record.execution().execType() == ExecType.NEW;
+        });
+        if (first != null && !isOfAccount(request)) {
+            found.clear();
+        }
+        return first != null || isWhole() || found.size() == MOST_RECORDS ? found : null;
+    }
+
+    private boolean isOfAccount(ReaderRequestDecoder request) {
+        return request.accountId() == 0 || record.execution().accountId() == request.accountId();
+    }
+
+    private boolean isWhole() {
+        return firstSeq == 1 && segments.size() <= MOST_SEGMENTS;
+    }
+
+    /** Follows a chain back from the newest record, and returns the first that the test takes; else null. */
+    @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // The bytes are one value.
+    private byte[] walk(Chain chain, long key, Predicate<byte[]> isLast) throws IOException {
+        int left = MOST_RECORDS;
+        for (int i = segments.size() - 1; i >= Math.max(0, segments.size() - MOST_SEGMENTS) && left > 0; i--) {
+            Segment segment = segments.get(i);
+            int offset = history.find(segment, key);
+            if (offset == Records.NONE) {
+                continue;
+            }
+            try (FileChannel channel = FileChannel.open(segment.file())) {
+                for (; offset != Records.NONE && left > 0; offset = record.previous(chain)) {
+                    left--;
+                    ByteBuffer bytes = Segment.read(channel, Math.max(0, offset), Records.MAX_LENGTH);
+                    if (!record.wrap(new UnsafeBuffer(bytes.array()), 0).isWhole(bytes.limit())
+                            || record.key(chain, salt) != key) {
+                        throw damage(segment.file().getFileName() + " has no such record at byte " + offset);
+                    }
+                    byte[] whole = Arrays.copyOf(bytes.array(), record.length());
+                    if (isLast.test(whole)) {
+                        return whole;
+                    }
+                }
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,163 @@
+package org.tallystick.gateway.feed;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.Xxh64;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.ReportHeaderDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.feed.OwnRecordDecoder;
+import org.tallystick.codecs.feed.OwnRecordEncoder;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+
+/** Writes and reads the {@code OwnRecord}s that hold a participant's reports and events. One thread at a time. */
+final class Records {
+    static final int MESSAGE = OwnRecordDecoder.BLOCK_LENGTH;
+    static final int MAX_LENGTH = MESSAGE + EventStreamFormat.MAX_FRAME_LENGTH;
+
+    /** For an offset, and for a key that a record does not have. */
+    static final int NONE = -1;
+
+    private static final int CHECKED = OwnRecordDecoder.eventSeqEncodingOffset();
+    private static final int BODY = MESSAGE + MessageHeaderDecoder.ENCODED_LENGTH;
+
+    private final OwnRecordEncoder encoder = new OwnRecordEncoder();
+    private final OwnRecordDecoder decoder = new OwnRecordDecoder();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
+    private final ExecutionReportDecoder execution = new ExecutionReportDecoder();
+    private final CRC32C crc = new CRC32C();
+    private DirectBuffer buffer;
+    private int offset;
+
+    /** The names by which a report is found. Each has a chain through the records of a segment, from the newest back. */
+    enum Chain {
+        ORDER_ID,
+        CL_ORD_ID,
+        TEXT;
+
+        static final List<Chain> ALL = List.of(values());
+
+        int offset() {
+            return OwnRecordDecoder.previousEncodingOffset() + ordinal() * Integer.BYTES;
+        }
+
+        /** The salt keeps a participant from choosing ids that collide. */
+        long key(long value, long salt) {
+            long mixed = (value + salt + ordinal() * 0x9E37_79B9_7F4A_7C15L) * 0xBF58_476D_1CE4_E5B9L;
+            mixed = (mixed ^ mixed >>> 29 ^ salt) * 0x94D0_49BB_1331_11EBL;
+            return (mixed ^ mixed >>> 32) & Long.MAX_VALUE | 1;
+        }
+
+        static long keyOfText(DirectBuffer buffer, int offset, long salt) {
+            return TEXT.key(Xxh64.hash(buffer, offset, OrderTermsDecoder.clOrdTextLength(), salt), salt);
+        }
+    }
+
+    /** Returns the record's length. */
+    int write(MutableDirectBuffer to, int at, long seq, long timeNs, int topic, DirectBuffer message) {
+        int length = MESSAGE + message.capacity();
+        to.putBytes(at + MESSAGE, message, 0, message.capacity());
+        encoder.wrap(to, at)
+                .length(length)
+                .checksum(0)
+                .eventSeq(seq)
+                .engineTime(timeNs)
+                .topic((short) topic);
+        encoder.previous(NONE).previousOfClOrdId(NONE).previousOfText(NONE);
+        return length;
+    }
+
+    /** Looks at a record in a buffer that wraps a whole array. */
+    Records wrap(DirectBuffer in, int at) {
+        buffer = in;
+        offset = at;
+        decoder.wrap(in, at, MESSAGE, 0);
+        header.wrap(in, at + MESSAGE);
+        return this;
+    }
+
+    /** Whether it ends before the limit and matches its checksum. */
+    boolean isWhole(int limit) {
+        return limit - offset >= BODY
+                && length() >= BODY
+                && length() <= limit - offset
+                && decoder.checksum() == checksum();
+    }
+
+    int checksum() {
+        crc.reset();
+        crc.update(buffer.byteArray(), offset + CHECKED, length() - CHECKED);
+        return (int) crc.getValue();
+    }
+
+    int length() {
+        return decoder.length();
+    }
+
+    void copyTo(ByteArrayOutputStream out) {
+        out.write(buffer.byteArray(), offset, length());
+    }
+
+    long seq() {
+        return decoder.eventSeq();
+    }
+
+    int previous(Chain chain) {
+        return buffer.getInt(offset + chain.offset(), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** The drop copy number; 0 for an event. */
+    long reportSeq() {
+        return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID
+                ? reportHeader.wrap(buffer, offset + BODY).reportSeq()
+                : 0;
+    }
+
+    /** Null where it holds anything else. */
+    ExecutionReportDecoder execution() {
+        return isReport(ExecutionReportDecoder.TEMPLATE_ID)
+                ? execution.wrapAndApplyHeader(buffer, offset + MESSAGE, header)
+                : null;
+    }
+
+    private boolean isReport(int templateId) {
+        return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && header.templateId() == templateId;
+    }
+
+    /** {@link #NONE} where the record is not found by that name. */
+    long key(Chain chain, long salt) {
+        ExecutionReportDecoder report = execution();
+        if (report == null) {
+            return chain == Chain.ORDER_ID && isReport(TradeBustReportDecoder.TEMPLATE_ID)
+                    ? chain.key(
+                            new TradeBustReportDecoder()
+                                    .wrapAndApplyHeader(buffer, offset + MESSAGE, header)
+                                    .orderId(),
+                            salt)
+                    : NONE;
+        }
+        if (chain == Chain.ORDER_ID) {
+            return report.execType() == ExecType.REJECTED ? NONE : chain.key(report.orderId(), salt);
+        }
+        // An order takes its name again when it ends, so an order that was refused for that name meanwhile does not
+        // count.
+        if (report.leavesQty() > 0 && report.execType() != ExecType.NEW && report.execType() != ExecType.REPLACED) {
+            return NONE;
+        }
+        if (chain == Chain.CL_ORD_ID) {
+            return chain.key(report.clOrdId(), salt);
+        }
+        OrderTermsDecoder terms = report.terms();
+        return terms == null || terms.clOrdText(0) == 0
+                ? NONE
+                : Chain.keyOfText(buffer, terms.offset() + OrderTermsDecoder.clOrdTextEncodingOffset(), salt);
+    }
+}

@@ -1,0 +1,190 @@
+package org.tallystick.gateway.feed;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.PublicFeedPublisher;
+import org.tallystick.client.market.ReaderState;
+import org.tallystick.codecs.events.HashReportedDecoder;
+import org.tallystick.codecs.events.KeyRevokedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.feed.ReaderRequestKind;
+
+/** One history of the exchange, on the feed's thread: its state, the public feed, the history, and the readers that follow. */
+final class ServedMarket implements AutoCloseable {
+    private static final long EVENTS_A_SAVE = 100_000;
+    private static final long SAVE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long PROGRESS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
+
+    // Saving takes at most one part in so many of the thread's time, and so does making states for readers.
+    private static final int SAVE_SHARE = 20;
+    private static final int STATE_SHARE = 5;
+
+    // For any thread.
+    final KeyTable keys = new KeyTable();
+
+    final FeedFolder folder;
+    final History history;
+
+    private final FeedConfig config;
+    private final ReaderState state;
+    private final MarketFeed feed;
+    private final PublicFeedPublisher publisher;
+    private final Followers followers;
+    private final Readers readers;
+    private final Queue<StateRequest> requests = new ConcurrentLinkedQueue<>();
+    private final long firstSeq;
+    private long savedSeq;
+    private long savedNs = System.nanoTime();
+    private long saveDueNs = savedNs;
+    private long stateDueNs = savedNs;
+    private long toldNs = savedNs;
+    private boolean hasCaughtUp;
+
+    /** The last event, once the exchange has shown the running hash of the first state; until then 0. */
+    private volatile long checkedSeq;
+
+    private volatile boolean isCaughtUp;
+
+    /** The market that the feed has rebuilt is not the exchange's. */
+    static final class WrongMarketException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        WrongMarketException(long seq) {
+            super("the market at event " + seq + " does not have the hash that the exchange reports");
+        }
+    }
+
+    /** A state for a reader, with its last event and the participant's last report. */
+    record Cut(byte[] state, long seq, long reportSeq) {}
+
+    private record StateRequest(ReaderSession session, ReaderRequestKind kind, CompletableFuture<Cut> result) {}
+
+    ServedMarket(FeedConfig config, ReaderState state, FeedFolder folder, Readers readers) {
+        this.config = config;
+        this.state = state;
+        this.folder = folder;
+        this.readers = readers;
+        feed = state.feed();
+        firstSeq = feed.seq();
+        savedSeq = firstSeq;
+        history = new History(folder.history(), firstSeq, History.SEGMENT_LENGTH);
+        followers = new Followers(state, history);
+        state.kept().replay(keys);
+        feed.tap(keys)
+                .tap((seq, topic, templateId, buffer, offset, length) -> onEvent(seq, templateId, buffer, offset))
+                .tap(followers);
+        feed.dropCopy().subscribeAll(history.reportsOf(feed));
+        EventStreamConfig events = config.exchange().eventStreamConfig().feeds(List.of());
+        publisher = new PublicFeedPublisher(state, events.aeronFolder(), config.channel(), events.idle());
+        feed.connect(events);
+        readers.serve(this);
+    }
+
+    private void onEvent(long seq, int templateId, DirectBuffer buffer, int offset) {
+        if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
+            readers.closeRevoked(keys);
+        } else if (templateId == HashReportedDecoder.TEMPLATE_ID && firstSeq > 0) {
+            // A market that was built from the first event would come out the same again.
+            long reported = new HashReportedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                    .marketHash();
+            if (reported != feed.market().marketHash()) {
+                throw new WrongMarketException(seq);
+            }
+        }
+    }
+
+    int poll() {
+        int work = feed.poll() + publisher.poll();
+        followers.handOver();
+        isCaughtUp = feed.isCaughtUp();
+        hasCaughtUp |= isCaughtUp;
+        if (checkedSeq != feed.seq() && (isCaughtUp || feed.seq() > firstSeq)) {
+            checkedSeq = feed.seq();
+        }
+        long nowNs = System.nanoTime();
+        if (!requests.isEmpty() && nowNs - stateDueNs >= 0 && readers.hasRoomForState()) {
+            answer(requests.poll());
+            stateDueNs = nowNs + STATE_SHARE * (System.nanoTime() - nowNs);
+            work++;
+        }
+        if (isSaveDue(nowNs) && !folder.isSaving()) {
+            save();
+            savedNs = nowNs;
+            saveDueNs = nowNs + SAVE_SHARE * (System.nanoTime() - nowNs);
+        }
+        if (!hasCaughtUp && nowNs - toldNs >= PROGRESS_INTERVAL_NS) {
+            toldNs = nowNs;
+            config.log().accept(feed.seq() > firstSeq ? "has read " + feed.seq() + " events" : "waiting for events");
+        }
+        return work;
+    }
+
+    private boolean isSaveDue(long nowNs) {
+        return checkedSeq > savedSeq
+                && nowNs - saveDueNs >= 0
+                && (checkedSeq - savedSeq >= EVENTS_A_SAVE || nowNs - savedNs >= SAVE_INTERVAL_NS);
+    }
+
+    private void save() {
+        savedSeq = feed.seq();
+        folder.save(state.save(), history.flush(), () -> history.expire(config.keep()));
+    }
+
+    void saveLast() {
+        folder.awaitSaved();
+        if (checkedSeq > savedSeq) {
+            save();
+            folder.awaitSaved();
+        }
+    }
+
+    private void answer(StateRequest request) {
+        ReaderSession session = request == null ? null : request.session;
+        if (session == null || session.isClosed()) {
+            return;
+        }
+        byte[] saved = switch (request.kind) {
+            case FOLLOW -> state.saveViewOf(session.participantId());
+            case READER_STATE -> state.save();
+            default -> feed.save();
+        };
+        session.holdState(saved.length);
+        if (request.kind == ReaderRequestKind.FOLLOW) {
+            followers.add(session);
+        }
+        request.result.complete(new Cut(saved, feed.seq(), feed.dropCopy().lastReportSeq(session.participantId())));
+    }
+
+    /** Asks for a state between two transactions. A participant's session gets all transactions after it. For any thread. */
+    CompletableFuture<Cut> cut(ReaderSession session, ReaderRequestKind kind) {
+        requests.removeIf(request -> request.session.isClosed());
+        StateRequest request = new StateRequest(session, kind, new CompletableFuture<>());
+        requests.add(request);
+        return request.result;
+    }
+
+    /** For any thread. */
+    long checkedSeq() {
+        return checkedSeq;
+    }
+
+    /** For any thread. */
+    boolean isCaughtUp() {
+        return isCaughtUp;
+    }
+
+    @Override
+    public void close() {
+        readers.serve(null);
+        CloseHelper.closeAll(publisher, feed);
+    }
+}

@@ -1,0 +1,158 @@
+package org.tallystick.gateway.feed;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.transport.ReaderLink;
+import org.tallystick.codecs.entry.ExecutionReportEncoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.feed.ReaderRequestDecoder;
+import org.tallystick.codecs.feed.ReaderRequestEncoder;
+import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.types.ExecType;
+
+/** A history of many small segments. Report N is of event 10 N. Order K is entered by report 2 K - 1, and ended 101 later. */
+class HistoryTest {
+    private static final int FIRM = 3;
+    private static final int SEGMENT_LENGTH = 8_192;
+    private static final int NAMES = 300;
+
+    @TempDir
+    private Path folder;
+
+    private History open(long stateSeq) {
+        return new History(new FeedFolder.HistoryStart(folder, 1, 99), stateSeq, SEGMENT_LENGTH);
+    }
+
+    private static History append(History history, int from, int to) {
+        UnsafeBuffer bytes =
+                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.BLOCK_LENGTH]);
+        ExecutionReportEncoder report =
+                new ExecutionReportEncoder().wrapAndApplyHeader(bytes, 0, new MessageHeaderEncoder());
+        for (int number = from; number <= to; number++) {
+            boolean isNew = number % 2 == 1;
+            long orderId = isNew ? (number + 1) / 2 : number / 2 - 50;
+            report.header().reportSeq(number);
+            report.orderId(orderId).clOrdId(orderId % NAMES).accountId(1).leavesQty(isNew ? 1 : 0);
+            report.execType(isNew ? ExecType.NEW : ExecType.CANCELED);
+            history.append(FIRM, 10L * number, 0, 0, bytes);
+        }
+        history.flush();
+        return history;
+    }
+
+    private static ReaderRequestDecoder request(UnaryOperator<ReaderRequestEncoder> terms) {
+        return new ReaderRequestDecoder()
+                .wrap(
+                        terms.apply(ReaderLink.request(ReaderRequestKind.ORDER)).buffer(),
+                        0,
+                        ReaderRequestDecoder.BLOCK_LENGTH,
+                        0);
+    }
+
+    private static List<Long> numbers(Collection<byte[]> batches) {
+        List<Long> numbers = new ArrayList<>();
+        Records record = new Records();
+        for (byte[] batch : batches) {
+            for (int at = 0; at < batch.length; at += record.length()) {
+                numbers.add(record.wrap(new UnsafeBuffer(batch), at).reportSeq());
+            }
+        }
+        return numbers;
+    }
+
+    private static List<Long> past(History history, long last, UnaryOperator<ReaderRequestEncoder> terms)
+            throws IOException {
+        List<byte[]> batches = new ArrayList<>();
+        history.search(FIRM).readPast(request(terms), new ServedMarket.Cut(null, 10 * last, last), batches::add);
+        return numbers(batches);
+    }
+
+    private static List<Long> order(History history, UnaryOperator<ReaderRequestEncoder> terms) throws IOException {
+        return numbers(history.search(FIRM).order(request(terms)));
+    }
+
+    private static List<Long> range(long first, long last) {
+        return LongStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    @Test
+    void shouldFindOrdersAndReportsAcrossSegments() throws IOException {
+        History history = append(open(0), 1, 2_000);
+
+        assertTrue(Segment.in(folder.resolve("3")).size() > 50);
+        for (long id = 1; id <= 950; id++) {
+            long orderId = id;
+            assertEquals(List.of(2 * id - 1, 2 * id + 100), order(history, terms -> terms.orderId(orderId)));
+        }
+        assertEquals(List.of(1_813L, 1_914L), order(history, terms -> terms.clOrdId(7)), "the last order of that name");
+        assertEquals(List.of(), order(history, terms -> terms.clOrdId(7).accountId(2)));
+        assertEquals(List.of(), order(history, terms -> terms.orderId(5_000)));
+        assertEquals(range(1, 2_000), past(history, 2_000, terms -> terms.fromSeq(1)));
+        assertEquals(range(778, 1_500), past(history, 1_500, terms -> terms.fromSeq(7_771)));
+        assertEquals(
+                range(1_234, 2_000),
+                past(history, 2_000, terms -> terms.fromSeq(1).fromReportSeq(1_234)));
+    }
+
+    @Test
+    void shouldGoOnFromItsStateAfterACrash() throws IOException {
+        append(open(0), 1, 1_000);
+        List<Segment> segments = Segment.in(folder.resolve("3"));
+        Files.write(segments.get(segments.size() - 1).file(), new byte[] {1, 2, 3}, StandardOpenOption.APPEND);
+
+        History history = append(open(7_000), 701, 1_200);
+
+        assertEquals(range(1, 1_200), past(history, 1_200, terms -> terms.fromSeq(1)));
+        assertEquals(List.of(699L, 800L), order(history, terms -> terms.orderId(350)));
+    }
+
+    @Test
+    void shouldNameDamageAndNeverSkipAReport() throws IOException {
+        History history = append(open(0), 1, 1_000);
+        Path file = Segment.in(folder.resolve("3")).get(5).file();
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(file, bytes);
+
+        assertThrows(HistorySearch.DamageException.class, () -> past(history, 1_000, terms -> terms.fromSeq(1)));
+        assertEquals(range(900, 1_000), past(history, 1_000, terms -> terms.fromSeq(9_000)));
+    }
+
+    @Test
+    void shouldRemoveOldSegmentsAndSaySo() throws IOException {
+        History history = append(open(0), 1, 1_000);
+        List<Segment> segments = Segment.in(folder.resolve("3"));
+        for (Segment old : segments.subList(0, 10)) {
+            Files.setLastModifiedTime(old.file(), FileTime.from(Instant.EPOCH));
+        }
+
+        history.expire(Duration.ofDays(1));
+
+        HistorySearch search = history.search(FIRM);
+        ServedMarket.Cut state = new ServedMarket.Cut(null, 10_000, 1_000);
+        assertEquals(segments.subList(10, segments.size()), Segment.in(folder.resolve("3")));
+        assertEquals(segments.get(10).firstSeq(), search.firstSeq());
+        assertNull(search.order(request(terms -> terms.orderId(1))));
+        assertFalse(search.covers(request(terms -> terms.fromSeq(1).fromReportSeq(1)), state));
+        assertTrue(search.covers(request(terms -> terms.fromSeq(1).fromReportSeq(900)), state));
+    }
+}

@@ -1,0 +1,26 @@
+package org.tallystick.perf.web;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.codecs.JvmFlags;
+
+/** Runs {@code tally} in another JVM, from this one's class path. */
+public final class TallyProcess {
+    private TallyProcess() {}
+
+    /** Both its outputs go to the log. */
+    public static ProcessBuilder of(String mainClass, List<String> flags, List<String> arguments, Path log) {
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(JvmFlags.REQUIRED);
+        command.addAll(flags);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+        command.addAll(arguments);
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        // The user's own key and participant belong to another cluster.
+        builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
+        return builder;
+    }
+}
