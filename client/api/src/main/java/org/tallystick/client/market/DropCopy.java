@@ -157,10 +157,19 @@ public final class DropCopy {
         return first;
     }
 
+    /** Sets the number of a participant's last report. */
+    void count(int participant, long lastReportSeq) {
+        if (lastReportSeq == 0) {
+            lastReportSeqs.remove(participant);
+        } else {
+            lastReportSeqs.put(participant, lastReportSeq);
+        }
+    }
+
     /** Tells a report that a feed process has kept. */
     void tellPast(int participant, DirectBuffer report, int offset) {
         long reportSeq = new ReportHeaderDecoder().wrap(report, offset + BLOCK).reportSeq();
-        lastReportSeqs.put(participant, reportSeq - 1);
+        count(participant, reportSeq - 1);
         begin(0, participant);
         receivers.forEach(listener -> KeptReports.tell(listener, participant, report, offset));
     }

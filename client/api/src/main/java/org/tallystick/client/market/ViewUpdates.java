@@ -63,7 +63,7 @@ final class ViewUpdates {
         state.seq = seq;
         state.timeNs = timeNs;
         state.logPosition = logPosition;
-        state.dropCopy.lastReportSeqs.put(state.viewer, counts.get(state.viewer));
+        state.dropCopy.count(state.viewer, counts.get(state.viewer));
     }
 
     /** Tells reports and events from before the state. They change nothing in it. */
@@ -89,7 +89,7 @@ final class ViewUpdates {
         state.seq = loadedSeq;
         state.timeNs = loadedTimeNs;
         state.logPosition = loadedLogPosition;
-        state.dropCopy.lastReportSeqs.put(state.viewer, loadedReportSeq);
+        state.dropCopy.count(state.viewer, loadedReportSeq);
         commit();
     }
 
