@@ -127,6 +127,7 @@
         <choice name="market">3</choice>
         <choice name="money">4</choice>
         <choice name="admin">5</choice>
+        <choice name="read" description="The orders, fills, positions and money of the own participant" sinceVersion="2">6</choice>
     </set>
     <type name="PublicKey" primitiveType="char" length="64" characterEncoding="US-ASCII" description="Ed25519 public key (RFC 8032) as small hexadecimal digits"/>
     <enum name="CancelOnDisconnect" encodingType="uint8" description="When the orders of a session are cancelled for it (compare FIX 35002 of several venues)">

@@ -136,7 +136,7 @@ follow(["session", "exchange"], () => {
   loading.clear();
   set({ orders: new Map(), fills: [], positions: new Map(), blocks: [], limits: [], messages: [] });
   set({ balances: new Map(), marginEvents: [], statement: [] });
-  if (!state.session.user?.roles.some((role) => role === "view" || role === "trade")) return;
+  if (!state.session.user?.roles.some((role) => ["view", "read", "trade"].includes(role))) return;
   ends = [
     subscribe({ channel: "reports" }, (message, isSnapshot) => (isSnapshot ? onOrders : onReports)(message)),
     subscribe({ channel: "fills" }, onFills),

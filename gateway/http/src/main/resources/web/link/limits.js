@@ -11,7 +11,7 @@ let isLoading = false;
 
 /** A failure is silent: the next round asks again, and the page already says when it is not live. */
 export async function loadLimits() {
-  const mayRead = state.session.user?.roles.some((role) => ["view", "trade", "risk"].includes(role));
+  const mayRead = state.session.user?.roles.some((role) => ["view", "read", "trade", "risk"].includes(role));
   if (isLoading || !isWanted() || !mayRead || !state.link.open || isRecorded() || !hasControls()) return;
   const owner = presentOwner();
   isLoading = true;

@@ -153,7 +153,7 @@ public final class PaperCommand extends TallyCommand {
             Map<String, List<String>> users = new TreeMap<>();
             for (String name : accounts) {
                 player.account(name);
-                users.put(name, List.of("view", "trade"));
+                users.put(name, List.of("trade"));
             }
             PaperScreen screen = new PaperScreen(feed, json, this::sayAll);
             try (Gateway gateway = !hasPage

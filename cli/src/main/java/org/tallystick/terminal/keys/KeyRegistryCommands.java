@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.codecs.entry.KeyReportDecoder;
@@ -27,6 +29,9 @@ import picocli.CommandLine.Parameters;
 final class KeyRegistryCommands {
     private static final String PUBLIC_KEY = "\\p{XDigit}{64}";
     private static final String FINGERPRINT = "\\p{XDigit}{16}";
+
+    private static final String VIEW_OPENS = "the orders, stops, reserves, alerts and money of all participants";
+    private static final int READ_RULES = 3;
 
     private KeyRegistryCommands() {}
 
@@ -143,8 +148,11 @@ final class KeyRegistryCommands {
                 names = "--roles",
                 paramLabel = "ROLE",
                 split = ",",
-                defaultValue = "view,trade",
-                description = "Of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
+                defaultValue = "trade",
+                description =
+                        "Of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}. With trade or read a key sees the"
+                                + " market and its participant's own things. The role view is for auditors: it opens "
+                                + VIEW_OPENS + ".")
         private Set<KeyRole> roles;
 
         @Override
@@ -162,8 +170,14 @@ final class KeyRegistryCommands {
             checkName("participant", owner);
             checkName("client", client);
             check(!roles.isEmpty(), "--roles: name one at least");
+            if (roles.contains(KeyRole.READ)) {
+                desk().requireRules(READ_RULES);
+            }
             KeyRow row = new KeyRow(publicKey, directory().participant(owner).name(), client, roles, "live");
             request(() -> desk().session().registerKey(row.participant(), client, publicKey, roles), "not registered");
+            if (roles.contains(KeyRole.VIEW)) {
+                warn("the role view opens " + VIEW_OPENS + ". A trader needs only trade or read");
+            }
             return answer(
                     row,
                     "key " + row.fingerprint() + " is registered for " + row.holder() + ": "
@@ -227,22 +241,50 @@ final class KeyRegistryCommands {
 
     @Command(
             name = "list",
-            description = {"Lists the keys, live and revoked.", "Operators and auditors see all, others their own."},
+            description = {
+                "Lists the keys, live and revoked.",
+                "Operators and auditors see all, others their own. A trader's key with the role view is marked."
+            },
             footer = "  tally keys list --cluster target/c3")
     static final class ListKeys extends KeyJob {
         @Override
         protected int run() {
             List<KeyRow> rows = orNone(this::rows);
+            Set<String> traders = rows.isEmpty() ? Set.of() : traders();
+            Predicate<KeyRow> seesOthers = row -> "live".equals(row.state())
+                    && row.roles().contains(KeyRole.VIEW.toString())
+                    && traders.contains(row.participant());
             if (isJson()) {
                 return print(new JsonFields()
-                        .put("keys", rows.stream().map(KeyRow::json).toList()));
+                        .put(
+                                "keys",
+                                rows.stream()
+                                        .map(row -> row.json()
+                                                .optional("traderSeesAll", seesOthers.test(row) ? true : null))
+                                        .toList()));
             }
             TextTable table = new TextTable("fingerprint", "client", "state", "roles");
             for (KeyRow row : rows) {
-                String roles = row.roles().size() == KeyRole.values().length ? "all" : String.join(",", row.roles());
-                table.row(row.fingerprint(), row.holder(), row.state(), roles);
+                boolean hasAll =
+                        KeyRole.of(KeyRole.ALL).stream().map(KeyRole::toString).allMatch(row.roles()::contains);
+                String roles = hasAll ? "all" : String.join(",", row.roles());
+                table.row(
+                        row.fingerprint(),
+                        row.holder(),
+                        row.state(),
+                        roles + (seesOthers.test(row) ? "  ! sees all traders" : ""));
             }
             return print(table, "no keys", "fingerprint", "client", "state", "roles");
+        }
+
+        /** The participants that trade, and have no duty to see the others. */
+        private Set<String> traders() {
+            return directory().participants().stream()
+                    .filter(firm -> firm.has(DeskDirectory.FirmRole.TRADER)
+                            && !firm.has(DeskDirectory.FirmRole.OPERATOR)
+                            && !firm.has(DeskDirectory.FirmRole.AUDITOR))
+                    .map(DeskDirectory.Firm::name)
+                    .collect(Collectors.toSet());
         }
 
         private List<KeyRow> rows() {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
         footerHeading = "%nExample:%n",
         footer = {
             "  tally keys new alice.key --participant ALICE",
-            "  tally keys register alice.key --roles view,trade --cluster target/c3",
+            "  tally keys register alice.key --roles trade --cluster target/c3",
             "  tally keys list --cluster target/c3"
         })
 public final class KeysCommand extends CommandGroup {}

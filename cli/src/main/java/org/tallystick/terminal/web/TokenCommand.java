@@ -72,7 +72,7 @@ final class TokenCommand extends CommandGroup {
                 names = "--roles",
                 paramLabel = "ROLE",
                 split = ",",
-                defaultValue = "view,trade",
+                defaultValue = "trade",
                 completionCandidates = Roles.class,
                 description = "Of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
         private List<String> roles;

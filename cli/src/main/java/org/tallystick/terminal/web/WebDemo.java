@@ -31,7 +31,7 @@ public final class WebDemo implements Callable<Integer> {
     /** Then the demo starts afresh, which bounds its disk. The crowd alone needs some ten hours for them. */
     private static final long MAX_EVENTS = 2_000_000;
 
-    private static final List<String> TRADER = List.of("view", "trade");
+    private static final List<String> TRADER = List.of("trade");
 
     private final long seed;
     private final Consumer<List<String>> out;

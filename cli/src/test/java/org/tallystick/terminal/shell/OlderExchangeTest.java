@@ -16,6 +16,7 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.Gateway;
@@ -74,6 +75,8 @@ final class OlderExchangeTest {
             seat.type("instrument add ABC", "participant add ALICE").done();
             seat.type("buy 10 ABC at 10 algo-id 7").fails(1, "needs version 3");
             seat.type("participant remove-session ALICE --idle").fails(1, "needs version 3");
+            seat.type("keys register " + ClientKey.generate().publicKey().hex() + " --participant ALICE --roles read")
+                    .fails(1, "needs version 3");
             seat.type("buy 10 ABC at 10").says("order 1");
             seat.type("instrument add NEW --protect").fails(1, "needs version 3");
             seat.type("instrument halt ABC").fails(1, "needs version 3");

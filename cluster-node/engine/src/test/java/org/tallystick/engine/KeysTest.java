@@ -11,12 +11,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
+import org.tallystick.codecs.entry.ListRequestEncoder;
 import org.tallystick.codecs.entry.OrderChangeRequestEncoder;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.KeyRole;
@@ -37,9 +40,10 @@ class KeysTest {
     private static final int BOOTSTRAP = 0;
     private static final int TRADE = KeyRole.TRADE.bit();
     private static final int ADMIN = KeyRole.ADMIN.bit();
+    private static final int READ = KeyRole.READ.bit();
 
-    private final EngineScenario scenario = new EngineScenario(ClockMode.LOG);
-    private final EngineFixture log = scenario.log;
+    private EngineScenario scenario;
+    private EngineFixture log;
     private Sender admin;
 
     private static String key(int number) {
@@ -84,8 +88,14 @@ class KeysTest {
 
     @BeforeEach
     void openWithTheBootstrapKey() {
+        open(2);
+    }
+
+    private void open(int rulesVersion) {
+        scenario = new EngineScenario(ClockMode.LOG);
+        log = scenario.log;
         log.connect(EngineFixture.CONNECTION, principal(EngineFixture.CONNECTION, "", BOOTSTRAP));
-        log.genesis(genesis -> genesis.rulesVersion(2));
+        log.genesis(genesis -> genesis.rulesVersion(rulesVersion));
         admin = attachOn(EngineFixture.CONNECTION, "OPS");
         log.participant(2, "FIRM", Participant.TRADER)
                 .account(2, 2, "a")
@@ -122,6 +132,10 @@ class KeysTest {
         "ADMIN, participant key"
     })
     void shouldAllowEachRoleItsRequestsAlone(KeyRole role, String allowed) {
+        assertAllows(role, allowed);
+    }
+
+    private void assertAllows(KeyRole role, String allowed) {
         log.registerKey("OPS", "c", key(1), role.bit());
         attach(10, "OPS", 1);
         Map<String, Runnable> requests = new TreeMap<>(Map.of(
@@ -149,6 +163,37 @@ class KeysTest {
         assertEquals(
                 requests.size() - allowed.split(" ").length,
                 scenario.engine.counts().rejects(RejectReason.MISSING_ROLE));
+    }
+
+    @Test
+    void shouldRefuseTheRoleReadUnderRules2LikeAnyUnknownBit() {
+        log.registerKey("FIRM", "c", key(1), READ << 1);
+        List<String> refusal = scenario.events();
+        assertTrue(refusal.get(0).startsWith("CommandRejected"), refusal::toString);
+        log.registerKey("FIRM", "c", key(1), READ);
+        assertEquals(refusal, scenario.events());
+    }
+
+    @Test
+    void shouldLetAReaderAskAndChangeNothing() {
+        open(3);
+        assertAllows(KeyRole.READ, "status");
+        log.listKeys(1);
+        expect();
+        assertTrue(Stream.of(ListRequestEncoder.TEMPLATE_ID, AuctionIndicativeRequestEncoder.TEMPLATE_ID)
+                .allMatch(template -> (RequiredRoles.of(template) & READ) != 0));
+    }
+
+    @Test
+    void shouldLetTheAdminOfAFirmGrantReadOnlyIfItMayReadItself() {
+        open(3);
+        log.registerKey("FIRM", "c", key(1), ADMIN).registerKey("FIRM", "c", key(2), TRADE | ADMIN);
+        attach(10, "FIRM", 1);
+        log.registerKey("FIRM", "d", key(3), READ);
+        expect("CommandRejected MISSING_ROLE");
+        attach(11, "FIRM", 2);
+        log.registerKey("FIRM", "d", key(3), READ);
+        expect("KeyRegistered");
     }
 
     @Test

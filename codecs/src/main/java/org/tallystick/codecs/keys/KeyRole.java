@@ -10,7 +10,7 @@ import org.tallystick.codecs.types.KeyRolesEncoder;
 
 /** What a key may do. Each role is one bit of the schema's {@code KeyRoles}; no role includes another. */
 public enum KeyRole {
-    /** Ask for reference data and the state of orders; read the event stream. */
+    /** Read the event stream, which has everything of all participants: an auditor's role. */
     VIEW,
     /** Enter, change and cancel orders and alerts. */
     TRADE,
@@ -22,11 +22,14 @@ public enum KeyRole {
     MONEY,
     /** Define participants, register and revoke keys. */
     ADMIN,
-    /** Read the orders, fills, positions and money of the own participant. */
+    /** Read the orders, fills, positions and money of the own participant. It needs version 3 of the rules. */
     READ;
 
     /** The bits of the roles of a bootstrap key. They allow all that {@link #READ} does. */
     public static final int ALL = (1 << READ.ordinal()) - 1;
+
+    /** The bits of every role that there is. */
+    public static final int KNOWN = (1 << values().length) - 1;
 
     /** {@return the bit of this role} */
     public int bit() {

@@ -154,7 +154,7 @@ public final class DataDictionary {
             return 0;
         }
         return "any".equals(words)
-                ? KeyRole.ALL
+                ? KeyRole.KNOWN
                 : KeyRole.bits(Stream.of(words.split(" "))
                         .map(word -> constant(KeyRole.class, word))
                         .toList());

@@ -7,6 +7,7 @@ import org.tallystick.codecs.entry.KeyListRequestDecoder;
 import org.tallystick.codecs.entry.KeyRegistrationDecoder;
 import org.tallystick.codecs.entry.KeyRevocationDecoder;
 import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EgressSink;
@@ -81,7 +82,7 @@ public record KeyCommands(
         if (key.roles() == 0) {
             return RejectReason.BAD_VALUE;
         }
-        if (!sender.isOperatorAdmin && (key.roles() & ~sender.roles) != 0) {
+        if (!sender.isOperatorAdmin && (key.roles() & ~grantableBy(sender)) != 0) {
             return RejectReason.MISSING_ROLE;
         }
         if (known != null && known.isRevoked()) {
@@ -97,6 +98,11 @@ public record KeyCommands(
                 && other.owner() == key.owner()
                 && other.client().equals(key.client()));
         return live < MessageLimits.MAX_LIVE_KEYS_PER_CLIENT ? RejectReason.NONE : RejectReason.TOO_MANY_KEYS;
+    }
+
+    /** Its own roles, and read if they allow all that read does. */
+    private static int grantableBy(Connection sender) {
+        return sender.has(KeyRole.TRADE) || sender.has(KeyRole.VIEW) ? sender.roles | KeyRole.READ.bit() : sender.roles;
     }
 
     private boolean hasRoomFor(String owner) {

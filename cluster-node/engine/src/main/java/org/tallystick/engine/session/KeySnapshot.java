@@ -65,7 +65,7 @@ public record KeySnapshot(Participants participants, Connections connections, Se
         require(key.id() == keys.count() + 1 && key.id() <= MessageLimits.MAX_KEYS, "the next key");
         require(VerifyingKey.isKey(key.publicKey()) && keys.find(key.publicKey()) == null, "a new public key");
         require(key.owner() != null || key.isRevoked(), "the participant of a live key");
-        require((key.roles() & ~KeyRole.ALL) == 0, "known roles");
+        require((key.roles() & ~KeyRole.KNOWN) == 0, "known roles");
         keys.put(key);
     }
 

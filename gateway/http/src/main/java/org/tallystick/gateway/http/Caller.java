@@ -2,6 +2,7 @@ package org.tallystick.gateway.http;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.tallystick.codecs.keys.KeyRole;
 
 /**
  * Who has proved to be behind a request.
@@ -14,11 +15,11 @@ import java.util.function.BooleanSupplier;
  */
 public record Caller(
         String participant, int participantId, List<String> roles, String credential, BooleanSupplier validity) {
-    /** {@return whether the roles allow it; whoever may trade may see his orders} */
+    /** {@return whether the roles allow it; the roles trade and read see the own orders, as view does} */
     public boolean may(RouteRole access) {
         return access == RouteRole.PUBLIC
                 || roles.contains(access.role())
-                || access == RouteRole.VIEW && may(RouteRole.TRADE);
+                || access == RouteRole.VIEW && (may(RouteRole.TRADE) || roles.contains(KeyRole.READ.toString()));
     }
 
     /** {@return false once the key or token is revoked, or the log-in has ended; cheap, and for any thread} */
