@@ -13,6 +13,7 @@ import org.tallystick.perf.cluster.Topology;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.terminal.bench.BenchCommand;
 import org.tallystick.terminal.cluster.ClusterCommand;
+import org.tallystick.terminal.cluster.FeedProcessCommand;
 import org.tallystick.terminal.cluster.NodeCommand;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.ExitCodes;
@@ -62,6 +63,7 @@ import picocli.CommandLine.TypeConversionException;
             CalendarCommand.class,
             ClusterCommand.class,
             DemoCommand.class,
+            FeedProcessCommand.class,
             FlowCommand.class,
             GatewayCommand.class,
             InstrumentCommand.class,

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.cluster;
 
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -12,6 +13,8 @@ import org.tallystick.node.Threading;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.node.local.LocalClusterException;
+import org.tallystick.node.local.LocalFeed;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotTaken;
@@ -40,6 +43,24 @@ final class ClusterCommands {
         final Duration limit() {
             return Duration.ofSeconds(timeout);
         }
+
+        /** The market works without a feed process, so its failure is only a warning. */
+        final void startFeed(LocalCluster cluster) {
+            try {
+                cluster.feed().startMissing(commands().mainClass());
+            } catch (LocalClusterException | UncheckedIOException | IllegalArgumentException e) {
+                warn("the feed was not started: " + e.getMessage());
+            }
+        }
+
+        final void awaitFeed(LocalFeed feed) {
+            if (feed.isWanted() && feed.awaitListening(limit())) {
+                say("feed %s", feed.address());
+            } else if (feed.isWanted()) {
+                warn("the feed does not answer, so only keys with the role view can read books. " + feed.log()
+                        + " ends with: " + feed.lastLine());
+            }
+        }
     }
 
     /** {@code tally cluster start}: starts what does not run, and waits until all nodes take part. */
@@ -49,7 +70,8 @@ final class ClusterCommands {
                 "Starts the nodes that are not running.",
                 "Waits until there is a leader and every node takes part. The nodes keep running when this command",
                 "has ended. The first start fixes the number of nodes, their ports, durability and threading. A new",
-                "exchange is empty: its first client sends the genesis, which sets its clock and its limits."
+                "exchange is empty: its first client sends the genesis, which sets its clock and its limits. A feed",
+                "process ('tally feed') is started beside the nodes."
             },
             exitCodeList = {
                 "0:every node takes part",
@@ -99,11 +121,30 @@ final class ClusterCommands {
                         "Refuse clients that give only a name; kept for later starts. Short for --set requireKeys=true.")
         private boolean requiresKeys;
 
+        @Option(names = "--no-feed", description = "Run without a feed process, and stop one that runs.")
+        private boolean hasNoFeed;
+
+        @Option(
+                names = "--feed-heap",
+                paramLabel = "BYTES",
+                description = "Greatest heap of the feed process, from its next start on; default: "
+                        + LocalFeed.DEFAULT_HEAP + ".")
+        private String feedHeap;
+
         @Override
         public Integer call() {
             long beganNs = System.nanoTime();
+            check(
+                    feedHeap == null || feedHeap.matches("[1-9]\\d{0,5}[mMgG]"),
+                    "--feed-heap " + feedHeap + ": expected a size such as 512m or 2g");
             LocalCluster cluster = checked("", this::prepare);
             List<Integer> started = cluster.startMissing();
+            if (hasNoFeed) {
+                cluster.feed().leaveOut();
+            } else {
+                cluster.feed().want(feedHeap);
+                startFeed(cluster);
+            }
             List<Integer> running = cluster.nodes().stream()
                     .map(LocalNode::id)
                     .filter(id -> !started.contains(id))
@@ -120,6 +161,7 @@ final class ClusterCommands {
             if (requiresKeys || settings.containsKey(NodeSettings.Key.REQUIRE_KEYS.text)) {
                 say(running, "ran before: a change holds only after 'tally cluster restart'");
             }
+            awaitFeed(cluster.feed());
             return ExitCodes.DONE;
         }
 
@@ -143,7 +185,8 @@ final class ClusterCommands {
             name = "stop",
             description = {
                 "Stops nodes with SIGTERM and waits until their processes have ended.",
-                "The data stays. Shared memory that killed nodes have left behind is removed."
+                "The feed process stops with the last node. The data stays. Shared memory that killed nodes have left",
+                "behind is removed."
             },
             exitCodeList = {"0:none of them runs", "1:a node still runs, or the snapshot was not taken"},
             footer = {"  tally cluster stop --dir target/c3", "  tally cluster stop --snapshot --dir target/c3"})
@@ -170,6 +213,9 @@ final class ClusterCommands {
                 say("nothing ran");
             }
             say(stopped, "stopped, after " + secondsSince(beganNs));
+            if (!cluster.isAnyRunning() && cluster.feed().stop()) {
+                say("feed stopped");
+            }
             return ExitCodes.DONE;
         }
     }
@@ -193,12 +239,17 @@ final class ClusterCommands {
         public Integer call() {
             LocalCluster cluster = open();
             List<Integer> ids = nodes(cluster, nodes);
+            if (nodes == null) {
+                cluster.feed().stop();
+            }
             say(cluster.stop(ids, limit()), "stopped");
             long beganNs = System.nanoTime();
             say(cluster.start(ids), "started");
+            startFeed(cluster);
             cluster.awaitReady(limit(), ids);
             int leader = cluster.awaitLeader(limit());
             say("node %d leads, started nodes take part, after %s", leader, secondsSince(beganNs));
+            awaitFeed(cluster.feed());
             return ExitCodes.DONE;
         }
     }

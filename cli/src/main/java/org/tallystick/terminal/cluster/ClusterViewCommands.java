@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalFeed;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.storage.RecordsComparison;
@@ -35,7 +36,8 @@ final class ClusterViewCommands {
             description = {
                 "Shows the state of each node, one a line.",
                 "Reads the nodes' shared memory and changes nothing there. Positions are bytes of the log and of the",
-                "event stream; lag is how far the commit position of a node is behind that of the leader."
+                "event stream; lag is how far the commit position of a node is behind that of the leader. A last line",
+                "shows the feed process, which does not change the exit code."
             },
             exitCodeList = {"0:every node takes part", "1:a node does not"},
             footer = {"  tally cluster status --dir target/c3", "  tally cluster status --json --dir target/c3"})
@@ -58,24 +60,41 @@ final class ClusterViewCommands {
             LocalCluster cluster = open();
             while (watch != null) {
                 PlainWriter.raw(out()).print(isJson ? "" : HOME_AND_CLEAR);
-                show(cluster.status());
+                show(cluster.status(), cluster.feed());
                 Thread.sleep((long) (Math.max(0.1, watch) * 1000));
             }
             ClusterStatus status = cluster.status();
-            show(status);
+            show(status, cluster.feed());
             return cluster.nodes().stream().allMatch(node -> status.takesPart(node.id()))
                     ? ExitCodes.DONE
                     : ExitCodes.FAILED;
         }
 
-        private void show(ClusterStatus status) {
+        private void show(ClusterStatus status, LocalFeed feed) {
             PrintWriter out = out();
             if (isJson) {
-                out.println(ClusterTable.json(status));
+                ObjectNode json = ClusterTable.tree(status);
+                if (feed.isWanted()) {
+                    ObjectNode process =
+                            json.putObject("feed").put("state", state(feed)).put("address", feed.address());
+                    feed.pid().ifPresent(pid -> process.put("pid", pid));
+                }
+                out.println(json.toPrettyString());
             } else {
                 ClusterTable.lines(status).forEach(out::println);
+                if (feed.isWanted()) {
+                    out.println("feed: " + state(feed)
+                            + feed.pid()
+                                    .map(pid -> " at " + feed.address() + ", pid " + pid)
+                                    .orElse("")
+                            + (feed.hasFailed() ? "; see " + feed.log() + ". 'tally cluster start' starts it" : ""));
+                }
             }
             out.flush();
+        }
+
+        private static String state(LocalFeed feed) {
+            return feed.pid().isPresent() ? "running" : feed.hasFailed() ? "ended" : "stopped";
         }
     }
 
@@ -252,6 +271,10 @@ final class ClusterViewCommands {
         }
 
         static String json(ClusterStatus status) {
+            return tree(status).toPrettyString();
+        }
+
+        static ObjectNode tree(ClusterStatus status) {
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             status.leader().ifPresent(leader -> json.put("leader", leader.id()));
             ObjectNode nodes = json.putObject("nodes");
@@ -274,7 +297,7 @@ final class ClusterViewCommands {
                     each.put("warning", node.warning());
                 }
             }
-            return json.toPrettyString();
+            return json;
         }
 
         private static void putNumber(ObjectNode json, String name, long value) {

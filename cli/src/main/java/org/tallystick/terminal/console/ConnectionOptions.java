@@ -18,6 +18,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Member;
+import org.tallystick.node.local.LocalCluster;
 import picocli.CommandLine.Option;
 
 /** Which exchange a command speaks to, and as whom. */
@@ -36,6 +37,12 @@ public final class ConnectionOptions extends SharedOptions {
             paramLabel = "HOST:PORT,...",
             description = "Or the nodes of any cluster, as in their setting 'members'.")
     private String members;
+
+    @Option(
+            names = "--feed",
+            paramLabel = "HOST:PORT,...",
+            description = "The feed processes; default: TALLY_FEED, else each node's first port plus nine.")
+    private String feeds;
 
     @Option(
             names = "--key",
@@ -65,6 +72,15 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** The same, to be refined. */
     public RemoteExchange.Builder builder() {
+        return builder(RemoteExchange::at);
+    }
+
+    /** The same for a process that waits for a cluster that does not run. */
+    public RemoteExchange.Builder patientBuilder() {
+        return builder(dir -> RemoteExchange.at(LocalCluster.open(dir)));
+    }
+
+    private RemoteExchange.Builder builder(Function<Path, RemoteExchange.Builder> local) {
         challenge = null;
         check(folder == null || members == null, "--cluster and --members: name the cluster in one way");
         check(
@@ -75,8 +91,11 @@ public final class ConnectionOptions extends SharedOptions {
                 named() == null || named().matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
                 "--as '" + named() + "': no participant can have this name");
         RemoteExchange.Builder way = members == null
-                ? RemoteExchange.at(folder())
+                ? local.apply(folder())
                 : RemoteExchange.at(checked("--members: ", () -> Member.parse(members)));
+        if (feeds() != null) {
+            checked("--feed: ", () -> way.feeds(List.of(feeds().split(",", -1))));
+        }
         return (keyFile() == null ? way : way.key(ClientKey.read(keyFile()))).timeout(timeout());
     }
 
@@ -88,6 +107,10 @@ public final class ConnectionOptions extends SharedOptions {
     /** The key that the user named, or null. */
     public Path keyFile() {
         return orVariable(keyFile, "TALLY_KEY", Path::of);
+    }
+
+    private String feeds() {
+        return orVariable(feeds, "TALLY_FEED", text -> text);
     }
 
     /** The participant that the user named, or null. */
@@ -102,7 +125,7 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** Equal for two command lines that mean the same cluster, key and participant. */
     public List<Object> identity() {
-        return Arrays.asList(folder(), members, keyFile(), named());
+        return Arrays.asList(folder(), members, feeds(), keyFile(), named());
     }
 
     public Duration timeout() {

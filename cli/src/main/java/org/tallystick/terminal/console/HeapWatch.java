@@ -22,6 +22,7 @@ public final class HeapWatch {
     /** The gateway's is the code with which Java itself ends when the launcher asks it to. */
     private static final Map<String, Integer> EXIT_CODES = Map.of(
             "tally gateway", 3,
+            "tally feed", 3,
             "tally book", ExitCodes.FAILED,
             "tally watch", ExitCodes.FAILED,
             "tally log export", ExitCodes.FAILED,

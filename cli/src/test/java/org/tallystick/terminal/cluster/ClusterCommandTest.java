@@ -72,7 +72,7 @@ final class ClusterCommandTest {
         startTwiceAtOnce();
         LocalCluster cluster = LocalCluster.open(dir);
         List<File> sharedMemory = sharedMemory(cluster);
-        String again = done("start");
+        String again = done("start", "--no-feed");
         assertTrue(again.contains("nodes 0, 1, 2 run already"), again);
         assertTrue(again.contains("clients are not authenticated"), again);
         assertTrue(done("status").contains("leader"));
@@ -103,7 +103,15 @@ final class ClusterCommandTest {
     /** Both find all three nodes running, of which each was started once. */
     private void startTwiceAtOnce() throws Exception {
         String[] start = {
-            "start", "--nodes", "3", "--durability", "memory", "--threading", "quiet", "--set=heartbeatTimeout=2s"
+            "start",
+            "--no-feed",
+            "--nodes",
+            "3",
+            "--durability",
+            "memory",
+            "--threading",
+            "quiet",
+            "--set=heartbeatTimeout=2s"
         };
         CompletableFuture<Said> other = CompletableFuture.supplyAsync(() -> tally(start));
         done(start);

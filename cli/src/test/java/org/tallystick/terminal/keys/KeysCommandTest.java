@@ -92,14 +92,14 @@ final class KeysCommandTest {
                 .setting("connectionTimeout", "2m")
                 .jvmFlag("-XX:TieredStopAtLevel=1")
                 .build());
-        tally(0, "every client needs a key", "cluster start --require-keys --dir ~");
+        tally(0, "every client needs a key", "cluster start --no-feed --require-keys --dir ~");
         tally(0, "ALICE", "keys new ~/a.key --participant ALICE");
         tally(1, "OPERATOR", "keys register ~/a.key --participant OPERATR --dir ~");
         tally(1, "UNKNOWN_KEY", "keys list --key ~/a.key --dir ~");
         try (RemoteExchange exchange =
                 RemoteExchange.at(dir).timeout(LocalCluster.TIMEOUT).open()) {
             MarketSetup.on(exchange).instrument("ABC").participant("ALICE", "a").close();
-            tally(0, "ALICE/main: view,trade", "keys register ~/a.key --dir ~");
+            tally(0, "ALICE/main: view,trade", "keys register ~/a.key --roles view,trade --dir ~");
             tally(1, "MISSING_ROLE", "keys revoke ~/a.key --key ~/a.key --dir ~");
             refuseNamesAndWriters(exchange);
             tradeUntilRevoked(exchange.withKey(ClientKey.read(dir.resolve("a.key"))));
@@ -166,7 +166,7 @@ final class KeysCommandTest {
             await(live::poll, () -> !live.isOpen(), live::isConnected);
             assertEquals(RejectReason.KEY_REVOKED, live.refusal().reason());
         }
-        tally(0, "every node takes part", "cluster start --dir ~");
+        tally(0, "every node takes part", "cluster start --no-feed --dir ~");
     }
 
     private static void await(IntSupplier poll, BooleanSupplier condition, Supplier<Object> state) {

@@ -21,6 +21,7 @@ import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.access.AccessConfig;
 
 /**
  * A cluster whose nodes are processes of this machine, described by a folder: {@code cluster.properties}, and of each
@@ -38,6 +39,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<LocalNode> nodes;
     private final List<NodeProcess> processes;
     private final ClusterWatch watch;
+    private final LocalFeed feed;
 
     private LocalCluster(Path folder, List<Member> members) {
         this.folder = folder;
@@ -46,6 +48,7 @@ public final class LocalCluster implements AutoCloseable {
                 .toList();
         this.processes = nodes.stream().map(NodeProcess::new).toList();
         this.watch = new ClusterWatch(nodes, processes);
+        this.feed = new LocalFeed(folder, members.get(0), this::isAnyRunning);
     }
 
     /**
@@ -156,6 +159,22 @@ public final class LocalCluster implements AutoCloseable {
     /** Whether the settings refuse clients without a key; a node reads them when it starts. */
     public boolean areKeysRequired() {
         return ClusterFile.read(folder).areKeysRequired();
+    }
+
+    /** The keys and the access rule in the nodes' settings, as they were last written. */
+    public AccessConfig access() {
+        return NodeSettings.read(nodes.get(0).settings(), Map.of(), new Properties())
+                .access();
+    }
+
+    /** Its feed process, which no method of this class starts. */
+    public LocalFeed feed() {
+        return feed;
+    }
+
+    /** Whether the process of any node exists. */
+    public boolean isAnyRunning() {
+        return processes.stream().anyMatch(NodeProcess::isRunning);
     }
 
     /** Where clients send their commands, as Aeron writes it: {@code 0=host:port,1=host:port}. */
@@ -364,11 +383,12 @@ public final class LocalCluster implements AutoCloseable {
         return ClusterWatch.lastLines(nodes.get(checked(id)).log(), lines);
     }
 
-    /** Stops every node; those that do not stop in time are killed. The folder stays. */
+    /** Stops the feed process and every node; those that do not stop in time are killed. The folder stays. */
     @Override
     public void close() {
         List<Integer> all = nodes.stream().map(LocalNode::id).toList();
         try {
+            feed.stop();
             stop(all, TIMEOUT);
         } catch (LocalClusterException e) {
             kill(all);

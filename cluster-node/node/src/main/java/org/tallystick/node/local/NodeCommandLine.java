@@ -69,7 +69,7 @@ final class NodeCommandLine {
     }
 
     /** Ctrl-C and the end of the caller's terminal must not reach the node. */
-    private static List<String> detached() {
+    static List<String> detached() {
         // Without setsid: signals that are ignored stay so in what is executed.
         return Files.isExecutable(SETSID)
                 ? List.of(SETSID.toString())

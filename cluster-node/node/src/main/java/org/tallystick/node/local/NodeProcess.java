@@ -28,36 +28,50 @@ final class NodeProcess {
     /** Time that a process takes to become another program, on a busy machine. */
     private static final long BECOMING_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final LocalNode node;
+    private final String title;
+    private final Path folder;
+    private final Path settings;
+    private final Path log;
     private final Path pidFile;
 
     NodeProcess(LocalNode node) {
-        this.node = node;
-        this.pidFile = node.settings().resolveSibling("node-" + node.id() + ".pid");
+        this(
+                "node " + node.id(),
+                node.folder(),
+                node.settings(),
+                node.log(),
+                node.settings().resolveSibling("node-" + node.id() + ".pid"));
+    }
+
+    /** Another process of a cluster. Its command line must name the file of its settings. */
+    NodeProcess(String title, Path folder, Path settings, Path log, Path pidFile) {
+        this.title = title;
+        this.folder = folder;
+        this.settings = settings;
+        this.log = log;
+        this.pidFile = pidFile;
     }
 
     /** Starts it, detached from the terminal of the caller and from its process group. */
     void start(List<String> command) {
         try {
-            Files.createDirectories(node.folder());
-            if (Files.exists(node.log()) && Files.size(node.log()) > (16L << 20)) {
-                Files.move(
-                        node.log(),
-                        node.log().resolveSibling(node.log().getFileName() + ".1"),
-                        StandardCopyOption.REPLACE_EXISTING);
+            Files.createDirectories(folder);
+            if (Files.exists(log) && Files.size(log) > (16L << 20)) {
+                Files.move(log, log.resolveSibling(log.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
             }
             ProcessBuilder builder = new ProcessBuilder(command)
-                    .directory(node.folder().getParent().toFile())
+                    .directory(settings.getParent().toFile())
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
             for (NodeSettings.Key key : NodeSettings.Key.values()) {
                 // The caller's environment must not change what the cluster's folder says.
                 builder.environment().remove(key.variable());
             }
+            builder.environment().keySet().removeIf(variable -> variable.startsWith("TALLY_"));
             Files.writeString(pidFile, Long.toString(builder.start().pid()));
         } catch (IOException e) {
-            throw new LocalClusterException("cannot start node " + node.id() + ": " + e.getMessage(), e);
+            throw new LocalClusterException("cannot start " + title + ": " + e.getMessage(), e);
         }
     }
 
@@ -72,7 +86,7 @@ final class NodeProcess {
 
     /** What the node says about itself, also after it was killed. */
     Optional<RunningFile> runningFile() {
-        return RunningFile.read(node.folder());
+        return RunningFile.read(folder);
     }
 
     /** Whether it ran and was not told to stop; whoever finds it dead knows that it ended otherwise. */
@@ -93,7 +107,7 @@ final class NodeProcess {
 
     /** Sends a signal for which Java has no call. */
     void signal(String name) {
-        signal(find().orElseThrow(() -> new LocalClusterException("node " + node.id() + " does not run")), name);
+        signal(find().orElseThrow(() -> new LocalClusterException(title + " does not run")), name);
     }
 
     private void signal(ProcessHandle process, String name) {
@@ -102,7 +116,7 @@ final class NodeProcess {
                     .redirectErrorStream(true)
                     .start();
             if (!kill.waitFor(10, TimeUnit.SECONDS) || kill.exitValue() != 0 && isRunning()) {
-                throw new LocalClusterException("cannot send SIG" + name + " to node " + node.id());
+                throw new LocalClusterException("cannot send SIG" + name + " to " + title);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -134,7 +148,7 @@ final class NodeProcess {
     void clean() {
         if (!isRunning()) {
             removeSharedMemory();
-            RunningFile.delete(node.folder());
+            RunningFile.delete(folder);
             try {
                 Files.deleteIfExists(pidFile);
             } catch (IOException e) {
@@ -164,13 +178,13 @@ final class NodeProcess {
     }
 
     private boolean isOwnSettings(ProcessHandle process, String argument) {
-        if (!argument.endsWith(node.settings().getFileName().toString())) {
+        if (!argument.endsWith(settings.getFileName().toString())) {
             return false;
         }
         try {
             // The system resolves what is relative to the folder in which the process runs.
-            Path folder = Path.of("/proc", Long.toString(process.pid()), "cwd");
-            return Files.isSameFile(folder.resolve(argument), node.settings());
+            Path current = Path.of("/proc", Long.toString(process.pid()), "cwd");
+            return Files.isSameFile(current.resolve(argument), settings);
         } catch (IOException e) {
             return false;
         }

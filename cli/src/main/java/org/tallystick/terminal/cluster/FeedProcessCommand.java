@@ -1,0 +1,225 @@
+package org.tallystick.terminal.cluster;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.transport.FeedAddress;
+import org.tallystick.codecs.keys.VerifyingKey;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.gateway.feed.FeedConfig;
+import org.tallystick.gateway.feed.FeedServer;
+import org.tallystick.node.Threading;
+import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalFeed;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Failures;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tally feed}: is a feed process until it is told to stop. */
+@Command(
+        name = "feed",
+        abbreviateSynopsis = true,
+        description = {
+            "Serves market data and own reports until Ctrl-C or SIGTERM.",
+            "It publishes the public feed, gives new readers a state to start from, and gives each participant its own",
+            "orders, fills and money. It reads the event stream, so its key needs the role view; with --cluster the",
+            "default is the nodes' key. 'tally cluster start' runs one by itself. See docs/feed.md."
+        },
+        exitCodeList = {
+            "0:it was told to stop",
+            "1:its port or folder is taken, its key is refused, or it cannot go on",
+            "2:wrong usage",
+            "3:its heap is too small"
+        },
+        footer = {
+            "  tally feed --cluster target/c3 --listen 127.0.0.1:9009 --folder target/feed2",
+            "  tally feed --members 10.0.0.1:20000 --key nodes.key --listen 10.0.0.1:20009 --folder feed --keep 30d"
+        })
+public final class FeedProcessCommand extends TallyCommand {
+    private static final Duration TO_STOP = Duration.ofSeconds(30);
+    private static final long LOOK_MS = 500;
+
+    @Mixin
+    private ConnectionOptions connection;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "For its states and its history; default: feed in the cluster's folder.")
+    private Path folder;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description = "Its address, for TCP and UDP; default with --cluster: the first port of node 0 plus nine.")
+    private String address;
+
+    @Option(
+            names = "--channel",
+            paramLabel = "URI",
+            description =
+                    "Aeron channel of the public feed, such as a multicast group; default: to all who subscribe at its address.")
+    private String channel;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "DURATION",
+            description = "How long it keeps past reports, such as 30d; default: for ever.")
+    private Duration keep;
+
+    @Option(
+            names = "--all-history",
+            description =
+                    "Fill a new folder from the first event. Otherwise it starts from another feed process's state, if one"
+                            + " answers, and lacks the reports before that.")
+    private boolean wantsAllHistory;
+
+    @Option(
+            names = "--trust",
+            paramLabel = "KEY",
+            description =
+                    "A bootstrap key of the nodes, as a file or 64 digits; can be repeated. With --cluster it knows them.")
+    private List<String> trusted = new ArrayList<>();
+
+    @Option(
+            names = "--open",
+            description =
+                    "Let readers see everything without a key, on loopback only. With --cluster the cluster's setting decides.")
+    private boolean isOpen;
+
+    @Option(
+            names = "--threading",
+            paramLabel = "PROFILE",
+            description = "How it waits: quiet sleeps up to 4 ms, local yields, dedicated spins; default: quiet.")
+    private Threading threading = Threading.QUIET;
+
+    @Option(names = LocalFeed.OWN_OPTION, hidden = true)
+    private Path ownSettings;
+
+    private final CountDownLatch stop = new CountDownLatch(1);
+
+    /** Null with --members. */
+    private LocalCluster cluster;
+
+    /** Null unless 'cluster start' has started it. */
+    private LocalFeed.Lifetime lifetime;
+
+    @Override
+    public Integer call() throws Exception {
+        RemoteExchange.Builder way = connection.patientBuilder().threading(threading);
+        if (connection.folder() == null) {
+            check(folder != null && address != null, "With --members, give --folder DIR and --listen HOST:PORT");
+        } else {
+            check(!isOpen, "--open: with --cluster, the cluster's setting requireKeys decides");
+            cluster = LocalCluster.open(connection.folder());
+            folder = folder == null ? cluster.feed().folder() : folder;
+            address = address == null ? cluster.feed().address() : address;
+            lifetime = ownSettings == null ? null : cluster.feed().lifetime();
+        }
+        return untilCtrlC(stop::countDown, TO_STOP, () -> {
+            while (stop.getCount() > 0) {
+                serve(way);
+            }
+            log("stopped");
+            return ExitCodes.DONE;
+        });
+    }
+
+    /** Returns when it is to stop, or the cluster's rule of access has changed. */
+    private void serve(RemoteExchange.Builder way) throws InterruptedException {
+        ClusterAccess access = cluster == null ? null : new ClusterAccess(cluster);
+        if (access != null && connection.keyFile() == null) {
+            // The development key may be revoked.
+            way.key(ClientKey.of(access.config.nodeKey()));
+        }
+        try (RemoteExchange exchange = way.open();
+                FeedServer server = FeedServer.launch(checked("", () -> config(exchange, access)))) {
+            CompletableFuture<Void> ended = server.ended();
+            while (!stop.await(LOOK_MS, TimeUnit.MILLISECONDS) && (access == null || !access.hasChanged())) {
+                // Throws what the server has failed with.
+                ended.getNow(null);
+                Optional<String> reason = lifetime == null ? Optional.empty() : lifetime.reasonToEnd(System.nanoTime());
+                if (reason.isPresent()) {
+                    log("it ends: " + reason.get());
+                    stop.countDown();
+                }
+            }
+        } catch (CompletionException e) {
+            throw new IllegalStateException(
+                    "the feed cannot go on: " + Failures.messageOf(e.getCause() instanceof Exception cause ? cause : e),
+                    e);
+        }
+    }
+
+    private FeedConfig config(RemoteExchange exchange, ClusterAccess access) {
+        boolean needsNoKeys = access == null ? isOpen : !access.areKeysRequired() && FeedAddress.isLoopback(address);
+        FeedConfig.Builder config = FeedConfig.of(exchange, folder, address)
+                .channel(channel)
+                .open(needsNoKeys)
+                .keep(keep)
+                .fromPeer(!wantsAllHistory)
+                .log(this::log);
+        trusted.forEach(key -> config.trust(
+                key.matches("\\p{XDigit}{64}") ? VerifyingKey.parse(key) : VerifyingKey.read(Path.of(key))));
+        if (access != null) {
+            access.config.bootstrapKeys().forEach(config::trust);
+        }
+        FeedConfig built = config.build();
+        log("starting at " + address
+                + (needsNoKeys ? "; anybody on this machine may read everything" : "; readers need keys"));
+        return built;
+    }
+
+    private void log(String text) {
+        err().println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " feed " + text);
+        err().flush();
+    }
+
+    /** Who may read at a local cluster. A feed that stayed open after --require-keys would give everything away. */
+    private static final class ClusterAccess {
+        private final LocalCluster cluster;
+        private final AccessConfig config;
+        private long writtenMs;
+
+        ClusterAccess(LocalCluster cluster) {
+            this.cluster = cluster;
+            writtenMs = settingsWrittenMs();
+            config = cluster.access();
+        }
+
+        /** 0 where the file is gone. */
+        private long settingsWrittenMs() {
+            return cluster.nodes().get(0).settings().toFile().lastModified();
+        }
+
+        boolean areKeysRequired() {
+            return config.areKeysRequired(cluster.members().get(0));
+        }
+
+        boolean hasChanged() {
+            long nowWrittenMs = settingsWrittenMs();
+            if (nowWrittenMs == writtenMs || nowWrittenMs == 0) {
+                return false;
+            }
+            writtenMs = nowWrittenMs;
+            ClusterAccess now = new ClusterAccess(cluster);
+            return now.areKeysRequired() != areKeysRequired()
+                    || !now.config.bootstrapKeys().equals(config.bootstrapKeys())
+                    || !now.config.nodeKey().publicKey().equals(config.nodeKey().publicKey());
+        }
+    }
+}

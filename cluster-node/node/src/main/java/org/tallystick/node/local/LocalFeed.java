@@ -1,0 +1,205 @@
+package org.tallystick.node.local;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.BooleanSupplier;
+import org.tallystick.node.Member;
+import org.tallystick.node.driver.SharedMemory;
+
+/**
+ * The feed process of a cluster on this machine. The cluster wants one while its folder has {@code feed.properties}. Like a node,
+ * the process outlives whoever starts it.
+ */
+public final class LocalFeed {
+    /** Greatest heap of the process, unless another is set. */
+    public static final String DEFAULT_HEAP = "512m";
+
+    /** The option by which the process learns that it is a cluster's own. Its value is the file of the settings. */
+    public static final String OWN_OPTION = "--cluster-feed";
+
+    private static final String HEAP = "heap";
+    private static final List<String> FLAGS = List.of("-Xms32m", "-XX:+ExitOnOutOfMemoryError");
+    private static final Duration WITHOUT_NODES = Duration.ofMinutes(1);
+
+    /** All that it has follows from the events, so a kill after this time loses nothing. */
+    private static final Duration TO_STOP = Duration.ofSeconds(10);
+
+    private static final int CONNECT_MS = 1000;
+
+    private final Path cluster;
+    private final Member member;
+    private final BooleanSupplier hasNodes;
+    private final Path settings;
+    private final NodeProcess process;
+
+    LocalFeed(Path cluster, Member member, BooleanSupplier hasNodes) {
+        this.cluster = cluster;
+        this.member = member;
+        this.hasNodes = hasNodes;
+        settings = cluster.resolve("feed.properties");
+        process = new NodeProcess("the feed", cluster, settings, log(), cluster.resolve("feed.pid"));
+    }
+
+    /** Its {@code host:port}. */
+    public String address() {
+        return member.feed();
+    }
+
+    /** Where it keeps its states and its history. */
+    public Path folder() {
+        return cluster.resolve("feed");
+    }
+
+    /** The file to which it says what it does. */
+    public Path log() {
+        return cluster.resolve("feed.log");
+    }
+
+    /** Whether the cluster is to have one. */
+    public boolean isWanted() {
+        return Files.exists(settings);
+    }
+
+    /** Its process id, where it runs. */
+    public Optional<Long> pid() {
+        return process.find().map(ProcessHandle::pid);
+    }
+
+    /** Whether it was started, and has ended without being told to. */
+    public boolean hasFailed() {
+        return process.wasStarted() && !process.isRunning();
+    }
+
+    /** Notes that the cluster is to have one. The heap holds from the next start on; null keeps the one that was set. */
+    public void want(String heap) {
+        LocalCluster.locking(cluster, LocalCluster.TIMEOUT, () -> {
+            if (heap != null || !isWanted()) {
+                Properties properties = new Properties();
+                properties.setProperty(HEAP, heap == null ? DEFAULT_HEAP : heap);
+                ClusterFile.store(properties, settings, "The cluster has a feed process while this file exists");
+            }
+            return null;
+        });
+    }
+
+    /** Stops it, and notes that the cluster is to have none. Its folder stays. */
+    public void leaveOut() {
+        stop();
+        try {
+            Files.deleteIfExists(settings);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Starts {@code tally feed} by its main class, if it is wanted and does not run. Returns whether it did, without waiting. */
+    public boolean startMissing(String program) {
+        return isWanted()
+                && LocalCluster.locking(cluster, LocalCluster.TIMEOUT, () -> {
+                    if (process.isRunning()) {
+                        return false;
+                    }
+                    List<String> command = new ArrayList<>(NodeCommandLine.detached());
+                    command.addAll(NodeCommandLine.java(
+                            program,
+                            heap(),
+                            FLAGS,
+                            List.of("feed", "--cluster", cluster.toString(), OWN_OPTION, settings.toString())));
+                    process.start(command);
+                    return true;
+                });
+    }
+
+    private String heap() {
+        Properties properties = new Properties();
+        try (InputStream in = Files.newInputStream(settings)) {
+            properties.load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return properties.getProperty(HEAP, DEFAULT_HEAP).strip();
+    }
+
+    /** Waits until its port takes connections. Returns false if it has ended, or is not that far in time. */
+    public boolean awaitListening(Duration timeout) {
+        return Waiting.until(timeout, () -> !process.isRunning() || isListening()) && process.isRunning();
+    }
+
+    private boolean isListening() {
+        String address = address();
+        try (Socket socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(
+                            member.host(), Integer.parseInt(address.substring(address.lastIndexOf(':') + 1))),
+                    CONNECT_MS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The last line of its log; empty if there is none. */
+    public String lastLine() {
+        return String.join("", ClusterWatch.lastLines(log(), 1));
+    }
+
+    /** Tells it to stop, and waits until it has. Returns whether it ran. */
+    public boolean stop() {
+        return process.wasStarted()
+                && LocalCluster.locking(cluster, LocalCluster.TIMEOUT, () -> {
+                    boolean ran = process.isRunning();
+                    process.terminate();
+                    if (!Waiting.until(TO_STOP, () -> !process.isRunning())) {
+                        process.kill();
+                        Waiting.until(TO_STOP, () -> !process.isRunning());
+                    }
+                    process.clean();
+                    SharedMemory.removeOrphans();
+                    return ran;
+                });
+    }
+
+    /** For the process itself, which must not outlive its cluster. */
+    public Lifetime lifetime() {
+        // Its starter writes the id down a moment after the start.
+        Waiting.until(TO_STOP, this::isThisProcess);
+        return new Lifetime(this::isThisProcess, hasNodes);
+    }
+
+    private boolean isThisProcess() {
+        return isWanted() && pid().equals(Optional.of(ProcessHandle.current().pid()));
+    }
+
+    /** Tells the feed process when to end by itself. */
+    public static final class Lifetime {
+        private final BooleanSupplier isNamed;
+        private final BooleanSupplier hasNodes;
+        private long nodeSeenNs = System.nanoTime();
+
+        Lifetime(BooleanSupplier isNamed, BooleanSupplier hasNodes) {
+            this.isNamed = isNamed;
+            this.hasNodes = hasNodes;
+        }
+
+        /** Why it should end at this {@link System#nanoTime}; empty while it is needed. To be asked again and again. */
+        public Optional<String> reasonToEnd(long nowNs) {
+            if (!isNamed.getAsBoolean()) {
+                return Optional.of("the cluster's folder is gone, or names another feed process");
+            }
+            nodeSeenNs = hasNodes.getAsBoolean() ? nowNs : nodeSeenNs;
+            return nowNs - nodeSeenNs < WITHOUT_NODES.toNanos()
+                    ? Optional.empty()
+                    : Optional.of("no node has run for a minute");
+        }
+    }
+}
