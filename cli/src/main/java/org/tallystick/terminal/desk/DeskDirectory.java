@@ -176,9 +176,11 @@ public final class DeskDirectory {
     public void learn(MarketFeed feed, int instrumentId, int accountId) {
         Names names = feed.names();
         learn(feed, instrumentId);
-        accounts.put(
-                accountId,
-                new FirmAccount(accountId, names.account(accountId).participantId(), names.accountName(accountId)));
+        if (feed.hasWholeMarket() || names.account(accountId) != Name.UNKNOWN) {
+            accounts.put(
+                    accountId,
+                    new FirmAccount(accountId, names.account(accountId).participantId(), names.accountName(accountId)));
+        }
     }
 
     /** The same for an instrument alone. A refused order may have the id of an asset, or of nothing. */

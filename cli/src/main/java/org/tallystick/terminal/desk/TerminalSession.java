@@ -67,6 +67,7 @@ public final class TerminalSession implements AutoCloseable {
     private boolean isClosed;
     private int rulesVersion = 1;
     private long eventSeq;
+    private long seqBeforeRequest;
     private long timeNs;
 
     /** Null unless the exchange follows version 1 of the rules. */
@@ -254,6 +255,7 @@ public final class TerminalSession implements AutoCloseable {
      */
     public RequestOutcome request(LongSupplier request, Supplier<String> findOut) {
         desks.checkInterrupt();
+        seqBeforeRequest = eventSeq;
         CompletableFuture<RequestOutcome> pending = requests.submit(request);
         try {
             catchUp();
@@ -425,6 +427,15 @@ public final class TerminalSession implements AutoCloseable {
     /** Engine time at that moment. */
     public long timeNs() {
         return timeNs;
+    }
+
+    /** An event before all that the last request caused. */
+    public long seqBeforeRequest() {
+        return seqBeforeRequest;
+    }
+
+    public OwnPast past() {
+        return new OwnPast(this, desks);
     }
 
     @Override

@@ -3,21 +3,15 @@ package org.tallystick.terminal.money;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.tallystick.client.EventHandler;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.clearing.ExactNumber;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
-import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.AboutAccounts;
@@ -25,6 +19,7 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.OwnPast;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "positions",
         description = {
             "Shows positions and profit, and of derivatives the margins and the liquidation price.",
-            "They come from all trades of the event stream, by average cost, without fees and funding."
+            "They come from all trades, by average cost, without fees and funding."
                     + " What is open is valued at the last trade price, and a derivative at its mark."
         },
         footer = {"  tally account positions --as ALICE", "  tally account positions --derivatives"})
@@ -55,22 +50,20 @@ public final class PositionsCommand extends AboutAccounts {
 
     @Option(
             names = "--derivatives",
-            description =
-                    "Only open futures and perpetuals, without realized profit. It reads no events, so any key may ask.")
+            description = "Only open futures and perpetuals, without realized profit. Any key may ask for these.")
     private boolean onlyDerivatives;
 
     private final List<JsonFields> rows = new ArrayList<>();
     private final List<List<String>> lines = new ArrayList<>();
 
-    /** By account and derivative: the value of all that was sold, less the value of all that was bought. */
-    private final Map<Integer, Map<Integer, BigDecimal>> proceeds = new HashMap<>();
-
     @Override
     protected int run() {
         List<DeskDirectory.FirmAccount> accounts = accounts();
-        if (!accounts.isEmpty() && (onlyDerivatives || !addFromEvents(accounts))) {
-            LedgerView ledger = ledger(accounts);
-            for (DeskDirectory.FirmAccount account : accounts) {
+        List<DeskDirectory.FirmAccount> listed =
+                accounts.isEmpty() || onlyDerivatives ? accounts : addFromFeed(accounts);
+        if (!listed.isEmpty()) {
+            LedgerView ledger = ledger(listed);
+            for (DeskDirectory.FirmAccount account : listed) {
                 ledger.positions(account.id()).stream()
                         .filter(Position::isOpen)
                         .forEach(it -> add(account, ledger.instrument(it.instrumentId()), it, null));
@@ -87,59 +80,45 @@ public final class PositionsCommand extends AboutAccounts {
         return print(table, "no positions", "account", "symbol");
     }
 
-    /** Returns false where the key may not read the events, and the lists have something to tell. */
-    private boolean addFromEvents(List<DeskDirectory.FirmAccount> accounts) {
+    /** Returns the accounts that the key may not read in a feed, of which the lists have something to tell. */
+    private List<DeskDirectory.FirmAccount> addFromFeed(List<DeskDirectory.FirmAccount> accounts) {
         try (MarketFeed feed = new MarketFeed()) {
-            accounts.forEach(account -> proceeds.put(account.id(), new HashMap<>()));
-            desk().read(feed.tap(proceedsKeeper(feed.ledger())), err());
+            desk().read(feed, err());
             accounts.forEach(account -> addAccount(account, feed));
-            return true;
+            List<DeskDirectory.FirmAccount> others = accounts.stream()
+                    .filter(account -> !OwnPast.has(feed, account))
+                    .toList();
+            if (!others.isEmpty()) {
+                warn("of other participants only open derivatives are shown: the rest needs a key with the role view");
+            }
+            return others;
         } catch (CommandFailure e) {
             if (!e.is(RejectReason.MISSING_ROLE)
                     || directory().cleared().values().stream().noneMatch(ClearedInstrument::isDerivative)) {
                 throw e;
             }
-            warn("only open derivatives are shown: other positions and realized profit need a key with the role view");
-            return false;
+            warn("only open derivatives are shown: " + e.getMessage());
+            return accounts;
         }
-    }
-
-    /** Close-outs and expiries change positions without a trade, so this follows the changes. */
-    private EventHandler proceedsKeeper(LedgerView ledger) {
-        PositionChangedDecoder event = new PositionChangedDecoder();
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
-        return (seq, topic, templateId, buffer, offset, length) -> {
-            if (templateId == PositionChangedDecoder.TEMPLATE_ID
-                    && proceeds.containsKey(
-                            event.wrapAndApplyHeader(buffer, offset, header).accountId())) {
-                ClearedInstrument instrument = ledger.instrument(event.instrumentId());
-                BigDecimal value = instrument
-                        .quantity(new ExactNumber()
-                                .read(buffer, event.offset() + PositionChangedDecoder.changeEncodingOffset()))
-                        .multiply(instrument.price(event.price()))
-                        .multiply(instrument.terms().multiplier());
-                proceeds.get(event.accountId()).merge(instrument.id(), value.negate(), BigDecimal::add);
-            }
-        };
     }
 
     private void addAccount(DeskDirectory.FirmAccount account, MarketFeed feed) {
-        Map<String, Runnable> bySymbol = new TreeMap<>();
-        for (AccountPosition it : feed.positions().of(account.id())) {
-            ClearedInstrument instrument = feed.ledger().instrument(it.book().instrumentId());
+        for (AccountPosition traded : feed.positions().of(account.id())) {
+            ClearedInstrument instrument =
+                    feed.ledger().instrument(traded.book().instrumentId());
             if (instrument == null || !instrument.isDerivative()) {
-                bySymbol.put(it.book().symbol(), () -> add(account, it));
+                add(account, traded);
+            } else {
+                Position it = Objects.requireNonNullElseGet(
+                        feed.ledger().position(account.id(), instrument.id()), () -> flat(account, instrument));
+                BigDecimal proceeds = traded.cash().multiply(instrument.terms().multiplier());
+                add(
+                        account,
+                        instrument,
+                        it,
+                        proceeds.add(it.cost()).setScale(instrument.quote().decimals()));
             }
         }
-        proceeds.get(account.id()).forEach((instrumentId, value) -> {
-            ClearedInstrument instrument = feed.ledger().instrument(instrumentId);
-            Position it = Objects.requireNonNullElseGet(
-                    feed.ledger().position(account.id(), instrumentId), () -> flat(account, instrument));
-            BigDecimal realized =
-                    value.add(it.cost()).setScale(instrument.quote().decimals());
-            bySymbol.put(instrument.symbol(), () -> add(account, instrument, it, realized));
-        });
-        bySymbol.values().forEach(Runnable::run);
     }
 
     private static Position flat(DeskDirectory.FirmAccount account, ClearedInstrument instrument) {

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.EngineTime;
@@ -29,6 +31,7 @@ import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -39,7 +42,7 @@ import picocli.CommandLine.Option;
         name = "statement",
         description = {
             "Lists the movements of money in accounts, oldest first.",
-            "It reads the event stream, so a key needs the role view."
+            "A key needs the role trade or read, and view for the accounts of other participants."
         },
         footer = {
             "  tally account statement --as ALICE",
@@ -155,35 +158,68 @@ public final class StatementCommand extends AboutAccounts {
     }
 
     private void readEvents() {
-        TransferBookedDecoder transfer = new TransferBookedDecoder();
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
-        try (MarketFeed feed = new MarketFeed()) {
-            feed.tap((seq, topic, templateId, buffer, offset, length) -> {
-                if (templateId == TransferBookedDecoder.TEMPLATE_ID) {
-                    transfer.wrapAndApplyHeader(buffer, offset, header);
-                    StatementEntry.of(transfer, feed.ledger().asset(transfer.assetId()), seq, feed.timeNs()).stream()
-                            .filter(entry -> accounts.containsKey(entry.accountId()))
-                            .forEach(entry -> take(entry, feed.names()));
-                }
-            });
-            desk().read(feed, err());
-        } catch (CommandFailure e) {
-            if (!e.is(RejectReason.MISSING_ROLE)) {
+        List<Integer> owners = accounts.values().stream()
+                .map(DeskDirectory.FirmAccount::participantId)
+                .distinct()
+                .toList();
+        try (MarketFeed feed = owners.size() == 1 ? desk().past().feed(owners.get(0), 1) : new MarketFeed()) {
+            read(feed, entry -> take(entry, feed.names()));
+            checkSeen(feed);
+        } catch (EventsPurgedException e) {
+            if (!holds.isEmpty() || e.nearestState() != null) {
                 throw e;
             }
-            CommandFailure failure = new CommandFailure(
-                    RejectReason.MISSING_ROLE,
-                    "A statement comes from the event stream, and this key lacks the role view. 'tally account balances' needs no role.");
-            failure.addSuppressed(e);
-            throw failure;
+            readFrom(e.oldestSeq());
         }
     }
 
+    /** A balance includes the hold. Without the first movements, that is the present hold less the later ones. */
+    private void readFrom(long firstSeq) {
+        try (MarketFeed feed = new MarketFeed().startAt(firstSeq)) {
+            read(
+                    feed,
+                    entry -> holds.merge(
+                            holdOf(entry), entry.isHold() ? entry.amount() : BigDecimal.ZERO, BigDecimal::add));
+            desk().read(feed::poll, feed::seq, feed::isCaughtUp);
+            holds.replaceAll((key, earlier) ->
+                    earlier.add(feed.ledger().balance(key.get(0), key.get(1)).hold()));
+        }
+        warn("the movements before event " + firstSeq + " are no longer kept");
+        try (MarketFeed feed = new MarketFeed().startAt(firstSeq)) {
+            read(feed, entry -> take(entry, feed.names()));
+            checkSeen(feed);
+        }
+    }
+
+    private void read(MarketFeed feed, Consumer<StatementEntry> entries) {
+        TransferBookedDecoder transfer = new TransferBookedDecoder();
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        feed.tap((seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == TransferBookedDecoder.TEMPLATE_ID) {
+                transfer.wrapAndApplyHeader(buffer, offset, header);
+                StatementEntry.of(transfer, feed.ledger().asset(transfer.assetId()), seq, feed.timeNs()).stream()
+                        .filter(entry -> accounts.containsKey(entry.accountId()))
+                        .forEach(entries);
+            }
+        });
+        desk().read(feed, err());
+    }
+
+    private void checkSeen(MarketFeed feed) {
+        if (!accounts.values().stream().allMatch(account -> OwnPast.has(feed, account))) {
+            throw new CommandFailure(
+                    RejectReason.MISSING_ROLE,
+                    "The statement of another participant needs a key with the role view. Name your own with --participant.");
+        }
+    }
+
+    private static List<Integer> holdOf(StatementEntry entry) {
+        return List.of(entry.accountId(), entry.asset().id());
+    }
+
     private void take(StatementEntry entry, Names names) {
-        BigDecimal hold = holds.merge(
-                List.of(entry.accountId(), entry.asset().id()),
-                entry.isHold() ? entry.amount().negate() : BigDecimal.ZERO,
-                BigDecimal::add);
+        BigDecimal hold =
+                holds.merge(holdOf(entry), entry.isHold() ? entry.amount().negate() : BigDecimal.ZERO, BigDecimal::add);
         if (!isWanted.test(entry)) {
             return;
         }

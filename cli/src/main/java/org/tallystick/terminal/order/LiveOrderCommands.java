@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.market.OrderHistory;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -50,27 +51,35 @@ final class LiveOrderCommands {
                 description = "Only needed if several accounts use the id.")
         private String accountName;
 
-        final Predicate<ExecutionReportDecoder> isNamed() {
+        /** What the name means: as a test of reports, and as a search in the index of a feed process. */
+        record Named(Predicate<ExecutionReportDecoder> test, OrderHistory search) {}
+
+        final Named named() {
             Predicate<ExecutionReportDecoder> hasName;
+            OrderHistory search;
             if (name.matches("#?\\d+(-\\d+)?")) {
                 long orderId = OrderNumber.parse(name);
                 hasName = order -> order.orderId() == orderId;
+                search = OrderHistory.byId(orderId);
             } else if (name.startsWith("cl=")) {
                 long clOrdId = Amounts.whole("client order id", name.substring("cl=".length()), Long.MAX_VALUE);
                 hasName = order -> order.clOrdId() == clOrdId;
+                search = OrderHistory.byClOrdId(clOrdId);
             } else {
                 String text = name.replaceFirst("^id=", "");
                 hasName = order -> text.equals(ReportFormatter.textId(order));
+                search = OrderHistory.byText(text);
             }
             int accountId = accountName == null
                     ? 0
                     : directory().ownAccount(accountName).id();
-            return hasName.and(order -> accountId == 0 || order.accountId() == accountId);
+            return new Named(
+                    hasName.and(order -> accountId == 0 || order.accountId() == accountId), search.account(accountId));
         }
 
         /** The live order of that name, or null. */
         final ReportFormatter find() {
-            Predicate<ExecutionReportDecoder> isNamed = isNamed();
+            Predicate<ExecutionReportDecoder> isNamed = named().test();
             List<ExecutionReportDecoder> found =
                     desk().list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder.class, isNamed);
             check(found.size() <= 1, "Several accounts have an order '" + name + "': name one with --account");
@@ -334,7 +343,7 @@ final class LiveOrderCommands {
             name = "status",
             description = {
                 "Tells how an order stands, or how it ended.",
-                "An ended order is looked up in the event stream, with its fills. Of several that had an id, the last one counts."
+                "An ended order is looked up with its fills. Of several that had an id, the last one counts."
             },
             footer = {"  tally order status 17", "  tally order status hedge-7 --history --json"})
     static final class ShowStatus extends AboutOrder {
@@ -347,22 +356,29 @@ final class LiveOrderCommands {
             if (live != null && !wantsHistory) {
                 return tell(List.of(live.report()), List.of(), report -> true);
             }
-            List<ExecutionReportDecoder> reports = lastOrder(live == null ? isNamed() : sameOrder(live.report()));
-            if (reports.isEmpty()) {
+            Named order = live == null
+                    ? named()
+                    : new Named(
+                            sameOrder(live.report()),
+                            OrderHistory.byId(live.report().orderId()));
+            List<ExecutionReportDecoder> reports = lookUp(order.search()).orElseGet(() -> fromEvents(order.test()));
+            if (reports.stream().noneMatch(order.test())) {
                 throw new CommandFailure(
                         RejectReason.UNKNOWN_ORDER,
                         desk().participant() + " has never had an order " + name + ". See 'tally order open'.");
             }
-            if (reports.get(0).execType() == ExecType.REPLACED) {
-                // It began under another name.
-                reports = lastOrder(sameOrder(reports.get(0)));
-            }
             return tell(reports, List.of(), report -> true);
+        }
+
+        private List<ExecutionReportDecoder> fromEvents(Predicate<ExecutionReportDecoder> isNamed) {
+            List<ExecutionReportDecoder> reports = lastOrder(isNamed);
+            boolean beganUnderAnotherName = !reports.isEmpty() && reports.get(0).execType() == ExecType.REPLACED;
+            return beganUnderAnotherName ? lastOrder(sameOrder(reports.get(0))) : reports;
         }
 
         private List<ExecutionReportDecoder> lastOrder(Predicate<ExecutionReportDecoder> isNamed) {
             List<ExecutionReportDecoder> reports = new ArrayList<>();
-            readReports(report -> {
+            readReports(1, report -> {
                 ExecutionReportDecoder last = reports.isEmpty() ? null : reports.get(reports.size() - 1);
                 if (last != null && report.orderId() != ABSENT && last.orderId() == report.orderId()) {
                     reports.add(Inbox.copy(report));

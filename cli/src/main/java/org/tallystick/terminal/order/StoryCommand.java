@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.OrderHistory;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Command;
 /** A command that answers with what became of orders. */
 @Command
 abstract class StoryCommand extends DeskCommand {
-    /** Those of the participant that {@link #readReports} has met. */
+    /** Those of the participant that the last reading has met. */
     private final Set<Long> bustedTrades = new HashSet<>();
 
     /** Tells of the orders that were meant, then of the other orders and the alerts of the session that they affected. */
@@ -60,7 +62,7 @@ abstract class StoryCommand extends DeskCommand {
         ExecutionReportDecoder any = some.get(0);
         List<ExecutionReportDecoder> reports = new ArrayList<>();
         try {
-            readReports(report -> {
+            readReports(desk().seqBeforeRequest() + 1, report -> {
                 if (report.header().logPosition() == any.header().logPosition()) {
                     reports.add(Inbox.copy(report));
                 }
@@ -72,22 +74,35 @@ abstract class StoryCommand extends DeskCommand {
         }
     }
 
-    /** Gives the participant's reports from all its sessions, from the first one to now. */
-    final void readReports(Consumer<ExecutionReportDecoder> reader) {
-        bustedTrades.clear();
-        try (MarketFeed feed = new MarketFeed()) {
-            feed.dropCopy().subscribe(desk().participant(), new DropCopyListener() {
-                @Override
-                public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
-                    reader.accept(report);
-                }
-
-                @Override
-                public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
-                    bustedTrades.add(report.tradeId());
-                }
-            });
+    /** Gives the participant's reports from all its sessions, from an event to now. Earlier ones may come too. */
+    final void readReports(long fromSeq, Consumer<ExecutionReportDecoder> reader) {
+        try (MarketFeed feed = desk().past().feed(directory().self().id(), fromSeq)) {
+            feed.dropCopy().subscribe(desk().participant(), listener(reader));
             desk().read(feed, err());
+            desk().past().requireReports(feed);
         }
+    }
+
+    /** The reports of an order, from the index of a feed process; empty where none can look it up. */
+    final Optional<List<ExecutionReportDecoder>> lookUp(OrderHistory order) {
+        List<ExecutionReportDecoder> reports = new ArrayList<>();
+        return desk().past().lookUp(order, directory().self().id(), listener(report -> reports.add(Inbox.copy(report))))
+                ? Optional.of(reports)
+                : Optional.empty();
+    }
+
+    private DropCopyListener listener(Consumer<ExecutionReportDecoder> reader) {
+        bustedTrades.clear();
+        return new DropCopyListener() {
+            @Override
+            public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
+                reader.accept(report);
+            }
+
+            @Override
+            public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
+                bustedTrades.add(report.tradeId());
+            }
+        };
     }
 }

@@ -1,6 +1,8 @@
 package org.tallystick.terminal.view;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Objects;
@@ -9,7 +11,9 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.market.LastTrade;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
@@ -39,6 +43,9 @@ public final class BookCommand extends DeskCommand {
     private static final int PRINTED = 10;
     private static final int MOST_ON_SCREEN = 200;
 
+    /** As many as {@link ReplicaBook#lastTrades} has. */
+    private static final int KEPT_TRADES = 256;
+
     @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
     private String symbol;
 
@@ -56,7 +63,9 @@ public final class BookCommand extends DeskCommand {
     @Option(names = "--trades", paramLabel = "N", description = "Last trades; default: 10, or what fits the screen.")
     private Integer mostTrades;
 
-    private final List<BookPicture.Print> trades = new LinkedList<>();
+    /** The newest first; null while the trades that the book keeps are enough. */
+    private List<BookPicture.Print> trades;
+
     private MarketFeed feed;
     private Tradable instrument;
     private int participantId;
@@ -68,9 +77,9 @@ public final class BookCommand extends DeskCommand {
         check(mostTrades == null || mostTrades >= 0, "--trades " + mostTrades + ": expected 0 or more");
         instrument = directory().instrument(symbol);
         participantId = directory().self().id();
-        try (MarketFeed opened = new MarketFeed().tap(tradeKeeper())) {
-            feed = opened;
-            desk().read(feed, err());
+        try (MarketFeed present = new MarketFeed();
+                MarketFeed fromStart = new MarketFeed()) {
+            read(present, fromStart);
             if (isOnce || isFollowing || isJson()) {
                 return printPages();
             }
@@ -83,11 +92,53 @@ public final class BookCommand extends DeskCommand {
         }
     }
 
+    /** A book keeps its last trades. More of the past than those takes every event, and so the role view. */
+    private void read(MarketFeed present, MarketFeed fromStart) {
+        trades = null;
+        feed = present;
+        desk().read(feed, err());
+        int kept = feed.book(symbol).lastTrades().size();
+        if (mostTrades == null || mostTrades <= KEPT_TRADES) {
+            return;
+        }
+        if (kept == KEPT_TRADES && feed.hasWholeMarket()) {
+            present.close();
+            trades = new LinkedList<>();
+            feed = fromStart.tap(tradeKeeper());
+            desk().read(feed, err());
+            return;
+        }
+        if (kept == KEPT_TRADES) {
+            warn("more than the last " + KEPT_TRADES + " trades need a key with the role view");
+        }
+        trades = new LinkedList<>(lastTrades(kept));
+        feed.tap(tradeKeeper());
+    }
+
+    private List<BookPicture.Print> lastTrades(int most) {
+        if (trades != null) {
+            return trades.stream().limit(most).toList();
+        }
+        List<LastTrade> kept = new ArrayList<>(feed.book(symbol).lastTrades());
+        Collections.reverse(kept);
+        return kept.stream()
+                .limit(most)
+                .map(trade -> new BookPicture.Print(
+                        trade.tradeId(),
+                        trade.timeNs(),
+                        trade.price(),
+                        trade.quantity(),
+                        trade.aggressor(),
+                        isOwn(trade.buyAccountId()) || isOwn(trade.sellAccountId()),
+                        trade.isBusted()))
+                .toList();
+    }
+
     private EventHandler tradeKeeper() {
         TradeDecoder trade = new TradeDecoder();
         TradeBustedDecoder bust = new TradeBustedDecoder();
         MessageHeaderDecoder header = new MessageHeaderDecoder();
-        trades.clear();
+
         return (seq, topic, templateId, buffer, offset, length) -> {
             if (templateId == TradeDecoder.TEMPLATE_ID
                     && trade.wrapAndApplyHeader(buffer, offset, header).instrumentId() == instrument.id()) {
@@ -103,7 +154,7 @@ public final class BookCommand extends DeskCommand {
                                 trade.aggressor(),
                                 isOwn,
                                 false));
-                if (trades.size() > (mostTrades == null ? MOST_ON_SCREEN : mostTrades)) {
+                if (trades.size() > mostTrades) {
                     trades.remove(trades.size() - 1);
                 }
             } else if (templateId == TradeBustedDecoder.TEMPLATE_ID) {
@@ -117,14 +168,14 @@ public final class BookCommand extends DeskCommand {
         return feed.names().account(accountId).participantId() == participantId;
     }
 
-    private BookPicture picture(int levels, int lastTrades) {
+    private BookPicture picture(int levels, int room) {
         return BookPicture.of(
                 instrument,
                 feed.book(symbol),
                 feed.ledger().instrument(instrument.id()),
                 levels,
                 this::isOwn,
-                trades.stream().limit(lastTrades).toList());
+                lastTrades(Math.min(room, Objects.requireNonNullElse(mostTrades, MOST_ON_SCREEN))));
     }
 
     private int printPages() {

@@ -62,7 +62,8 @@ public final class WatchCommand extends DeskCommand {
             paramLabel = "TOPIC",
             split = ",",
             description =
-                    "Events instead of reports: orders, trades, books, accounts, sessions, instruments, controls, blocks, money or all.")
+                    "Events instead of reports: orders, trades, books, accounts, sessions, instruments, controls, blocks, money or all."
+                            + " They are those of all participants, so a key needs the role view.")
     private List<String> topics = new ArrayList<>();
 
     @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only what concerns this instrument.")
@@ -111,10 +112,14 @@ public final class WatchCommand extends DeskCommand {
     }
 
     private void watchReports() {
-        try (MarketFeed feed = new MarketFeed()) {
+        // A feed that is to go on must not depend on a feed process if its key can do without.
+        try (MarketFeed feed =
+                isOnce ? desk().past().feed(directory().self().id(), firstSeq) : new MarketFeed().startAt(firstSeq)) {
             Reports reports = new Reports(feed);
             feed.tap(reports).dropCopy().subscribe(desk().participant(), reports);
             feed.connect(desk().exchange().eventStreamConfig());
+            desk().read(feed::poll, feed::seq, () -> feed.seq() > 0);
+            desk().past().requireReports(feed);
             follow(feed::poll, feed::seq, () -> reports.count >= limit);
         }
     }

@@ -188,7 +188,6 @@ final class MoneyCommandsTest {
         assertEquals("114.5", positions.text("/positions/0/liquidationPrice"), positions::toString);
         assertTrue(positions.err().contains("role view"), positions::toString);
         seat.type("account balances" + tom).says("50.00");
-        seat.type("account statement" + tom).fails(FAILED, "role view");
         seat.type("money books" + tom).fails(FAILED, "account balances");
         seat.type("buy 1 OIL at 90 reduce-only" + tom).fails(FAILED, "cannot rest");
         seat.type("close OIL at 100.5" + tom).says("buy 5 OIL at 100.5 ioc reduce-only", "cancelled");

@@ -144,6 +144,25 @@ public final class MarketFeed implements AutoCloseable {
     }
 
     /**
+     * Makes a new feed follow one participant's view at a feed process, although its key may see more. Its listeners then get that
+     * participant's past without the events of the others. It does not work without a feed process.
+     *
+     * @param participantId number of the participant; any other than the key's needs the role {@code view}
+     * @return this
+     * @throws IllegalStateException where the feed has read already
+     */
+    public MarketFeed viewOf(int participantId) {
+        if (participantId < 1) {
+            throw new IllegalArgumentException("no participant has the number " + participantId);
+        }
+        if (state.seq > 0) {
+            throw new IllegalStateException("only a new feed can choose its view");
+        }
+        state.viewer = participantId;
+        return this;
+    }
+
+    /**
      * Tells the books of several exchanges apart. The feed's own calls still take the bare symbol.
      *
      * @param suffix what {@link ReplicaBook#symbol} adds, such as ".XTAL"

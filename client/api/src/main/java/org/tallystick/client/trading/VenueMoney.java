@@ -6,18 +6,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestClient;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.clearing.Statement;
 import org.tallystick.client.clearing.StatementEntry;
+import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -46,7 +50,7 @@ final class VenueMoney {
             StatementReading statement = statements.get(i);
             work += statement.poll();
             if (statement.result.isDone()) {
-                statements.remove(i).reader.close();
+                statements.remove(i).close();
             }
         }
         return work;
@@ -91,6 +95,7 @@ final class VenueMoney {
                         result.complete(fromSeq);
                     } else {
                         statements.add(new StatementReading(
+                                accountId,
                                 new Statement(accountId, ledger.assets(), entries),
                                 fromSeq,
                                 ledger.eventSeq(),
@@ -109,20 +114,26 @@ final class VenueMoney {
         requests.abandon();
         while (!statements.isEmpty()) {
             StatementReading statement = statements.remove(statements.size() - 1);
-            statement.reader.close();
+            statement.close();
             statement.result.completeExceptionally(venue.failure());
         }
     }
 
-    /** A reader of its own, up to an event. */
+    /** A reader of its own, up to an event: of the event stream, or of the participant's view if the key may not read that. */
     private final class StatementReading implements EventHandler {
+        private final int accountId;
         private final Statement statement;
+        private final long fromSeq;
         private final long lastSeq;
         private final CompletableFuture<Long> result;
         private final EventStreamReader reader;
+        private MarketFeed view;
 
-        StatementReading(Statement statement, long fromSeq, long lastSeq, CompletableFuture<Long> result) {
+        StatementReading(
+                int accountId, Statement statement, long fromSeq, long lastSeq, CompletableFuture<Long> result) {
+            this.accountId = accountId;
             this.statement = statement;
+            this.fromSeq = fromSeq;
             this.lastSeq = lastSeq;
             this.result = result;
             reader = new EventStreamReader(endpoint.eventStreamConfig().fromSeq(fromSeq), this);
@@ -131,11 +142,37 @@ final class VenueMoney {
         @SuppressWarnings("PMD.AvoidCatchingGenericException") // What the user's consumer throws belongs to the future.
         int poll() {
             try {
-                return reader.poll();
+                return view == null ? pollEvents() : pollView();
             } catch (RuntimeException e) {
                 result.completeExceptionally(e);
                 return 0;
             }
+        }
+
+        private int pollEvents() {
+            try {
+                return reader.poll();
+            } catch (AccessRefusedException e) {
+                if (e.reason() != RejectReason.MISSING_ROLE) {
+                    throw e;
+                }
+                reader.close();
+                view = new MarketFeed().startAt(fromSeq).tap(this).connect(endpoint.eventStreamConfig());
+                return 1;
+            }
+        }
+
+        private int pollView() {
+            int work = view.poll();
+            if (view.seq() >= lastSeq) {
+                if (view.names().account(accountId) == Name.UNKNOWN) {
+                    throw new TradingException(
+                            "the statement of another participant needs a key with the role view",
+                            RejectReason.MISSING_ROLE);
+                }
+                result.complete(lastSeq + 1);
+            }
+            return work;
         }
 
         @Override
@@ -145,12 +182,16 @@ final class VenueMoney {
 
         @Override
         public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-            if (!result.isDone()) {
+            if (!result.isDone() && seq >= fromSeq && seq <= lastSeq) {
                 statement.onEvent(seq, topic, templateId, buffer, offset, length);
             }
-            if (seq == lastSeq) {
+            if (seq == lastSeq && view == null) {
                 result.complete(lastSeq + 1);
             }
+        }
+
+        void close() {
+            CloseHelper.closeAll(reader, view);
         }
     }
 }
