@@ -40,10 +40,11 @@ import picocli.CommandLine.Option;
             "default is the nodes' key. 'tally cluster start' runs one by itself. See docs/feed.md."
         },
         exitCodeList = {
-            "0:it was told to stop",
+            "0:it belonged to a cluster that has gone",
             "1:its port or folder is taken, its key is refused, or it cannot go on",
             "2:wrong usage",
-            "3:its heap is too small"
+            "3:its heap is too small",
+            "130:stopped by Ctrl-C; 143 after SIGTERM"
         },
         footer = {
             "  tally feed --cluster target/c3 --listen 127.0.0.1:9009 --folder target/feed2",
