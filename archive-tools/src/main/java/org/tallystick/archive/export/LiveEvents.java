@@ -63,7 +63,7 @@ final class LiveEvents implements EventStreamListener {
         }
     }
 
-    /** A feed that rebuilds books reads from the beginning, and would wait for ever in a shorter history. */
+    /** A feed that rebuilds books reads from an earlier place, and would wait for ever in a shorter history. */
     private void checkHistory(EventStreamConfig atEndOfStore, BooleanSupplier isStopped) {
         try (EventStreamReader reader =
                 new EventStreamReader(atEndOfStore, (seq, topic, templateId, buffer, offset, length) -> {}, this)) {

@@ -55,7 +55,9 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
     }
 
     private ExportFeed feed(ExportCheckpoint from, long untilNs, RowSink sink) {
-        return new ExportFeed(options, store.owners(), from, sink, batchEvents).until(untilNs);
+        return new ExportFeed(options, store.owners(), from, sink, batchEvents)
+                .resume(store.books(), progress::onNotice)
+                .until(untilNs);
     }
 
     private void finish() {

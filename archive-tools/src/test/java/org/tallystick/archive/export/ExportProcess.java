@@ -103,8 +103,9 @@ final class ExportProcess implements AutoCloseable {
                     waitForTheEndOfInput();
                 }
             };
-            try (ExportFeed feed =
-                    new ExportFeed(options, store.owners(), from, telling, Integer.parseInt(arguments[3]))) {
+            try (ExportFeed feed = new ExportFeed(
+                            options, store.owners(), from, telling, Integer.parseInt(arguments[3]))
+                    .resume(store.books(), System.err::println)) {
                 new RecordedEvents(NodeFolder.open(Path.of(arguments[0]))).read(feed, JobProgress.NONE, () -> false);
                 feed.finish();
                 store.finish();

@@ -156,6 +156,51 @@ abstract class StoreExportContract {
     }
 
     @Test
+    void shouldResumeBooksWithoutTheEarlierEvents() throws SQLException {
+        List<String> told = new ArrayList<>();
+        exportPart(told, lastSeq / 4);
+        execute("DROP TABLE export_books");
+        exportPart(told, 0);
+        assertEquals("rebuilding the books", told.get(0), "as a store of an earlier release");
+        exportPart(told, lastSeq / 2);
+        execute("UPDATE export_books SET state = 'damaged'");
+        exportPart(told, 3 * lastSeq / 4);
+        assertTrue(told.get(0).startsWith("the saved books are rebuilt"), told::toString);
+        exportPart(told, Long.MAX_VALUE);
+        assertEquals(List.of("exporting"), told.stream().distinct().toList());
+        assertClean(address);
+    }
+
+    /** Stops at an event, and notes the stages and notices of this export. */
+    private void exportPart(List<String> told, long stopSeq) {
+        told.clear();
+        AtomicBoolean isStopped = new AtomicBoolean();
+        JobProgress progress = new JobProgress() {
+            @Override
+            public void onProgress(String stage, String unit, long done, long total) {
+                if (!unit.isEmpty()) {
+                    told.add(stage);
+                    isStopped.set(done >= stopSeq);
+                }
+            }
+
+            @Override
+            public void onNotice(String text) {
+                told.add(text);
+            }
+        };
+        new StoreExport(RowStore.at(address), WITH_BOOKS, progress)
+                .recorded(NodeFolder.open(recorded), Long.MAX_VALUE, isStopped::get);
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection connection = connect(address);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Test
     @Tag("process")
     void shouldSampleTheSameBooksWhenKilled() throws Exception {
         shouldSurviveKills(WITH_BOOKS);

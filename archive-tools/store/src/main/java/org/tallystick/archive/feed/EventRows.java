@@ -10,10 +10,17 @@ import org.tallystick.codecs.schema.Names;
 
 /** Makes the row that an export would store for an event, one at a time. It takes every event from the first one on. */
 public final class EventRows {
-    private final RowMaker rows = new RowMaker(ExportOptions.ALL, new Names());
+    private final Names names = new Names();
+    private final RowMaker rows = new RowMaker(ExportOptions.ALL, names);
 
     public EventRows() {
         rows.batch = new RowBatch(ExportTable.OF_EVENTS);
+    }
+
+    /** Goes on after a state that has these names. */
+    public EventRows(Names known) {
+        this();
+        names.add(known);
     }
 
     public void onBegin(FrameHeaderDecoder frame) {

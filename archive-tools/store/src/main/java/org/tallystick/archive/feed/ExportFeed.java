@@ -1,34 +1,42 @@
 package org.tallystick.archive.feed;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.RowBatch;
 import org.tallystick.archive.table.RowSink;
+import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
 
 /**
  * Makes rows of events while another thread writes the batch before, so that memory is bounded. Batches hold whole
- * transactions. With samples of books it needs the events from the beginning, to rebuild the books.
+ * transactions. With samples of books it first rebuilds the books: from those that the store has saved, else from the first event.
  */
 public final class ExportFeed implements EventHandler, AutoCloseable {
     /** Events of a batch: a row group of DuckDB, about 30 MB. */
     public static final int BATCH_EVENTS = 122_880;
 
+    /** Saved books are written again after an event for so many of their bytes, so large books do not slow an export. */
+    private static final int BOOK_BYTES_AN_EVENT = 16;
+
     private final RowSink sink;
     private final RowMaker rows;
     private final ExportCheckpoint from;
     private final int batchEvents;
+    private final boolean hasBooks;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
         Thread writer = new Thread(task, "export-writer");
         writer.setDaemon(true);
@@ -41,6 +49,10 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     private boolean isRebuilding;
     private long untilNs = Long.MAX_VALUE;
     private boolean isOver;
+    private ExportCheckpoint firstNeeded;
+    private boolean savesBooks;
+    private long savedBooksSeq;
+    private long savedBooksLength;
 
     /** Passes the rows behind a place to a sink; the names are those of the same place. */
     public ExportFeed(ExportOptions options, Names names, ExportCheckpoint from, RowSink sink) {
@@ -53,14 +65,57 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
         this.from = from;
         this.batchEvents = batchEvents;
         this.rows = new RowMaker(options, names);
-        this.isRebuilding = options.hasBooks() && from.lastSeq() > 0;
+        this.hasBooks = options.hasBooks();
+        this.isRebuilding = hasBooks && from.lastSeq() > 0;
+        this.firstNeeded = isRebuilding ? ExportCheckpoint.START : from;
         this.other = new RowBatch(options.tables());
-        begin(new RowBatch(options.tables()), begin());
+        begin(new RowBatch(options.tables()), firstNeeded);
+    }
+
+    /**
+     * Goes on from the books that the store has saved, and saves them with later batches. To be called before {@link #begin()}.
+     *
+     * @param books   null where the store has none
+     * @param notices hears why they are of no use
+     */
+    public ExportFeed resume(byte[] books, Consumer<String> notices) {
+        savesBooks = hasBooks;
+        if (books == null || !isRebuilding) {
+            return this;
+        }
+        try {
+            SavedBooks saved = SavedBooks.of(books);
+            boolean isAtEnd = saved.at().equals(from);
+            if (!isAtEnd
+                    && (saved.at().clusterId() != from.clusterId() || saved.at().lastSeq() >= from.lastSeq())) {
+                throw new IllegalArgumentException("they are of another store");
+            }
+            rows.restore(saved);
+            firstNeeded = saved.at();
+            isRebuilding = !isAtEnd;
+            savedBooksSeq = firstNeeded.lastSeq();
+            savedBooksLength = books.length;
+            begin(batch, firstNeeded);
+        } catch (IllegalArgumentException e) {
+            notices.accept("the saved books are rebuilt from the first event: " + e.getMessage());
+        }
+        return this;
+    }
+
+    /** A batch without rows, which lets a new store begin after a saved {@link MarketFeed} of the whole market. */
+    public static RowBatch firstBatch(ExportOptions options, byte[] savedFeed) {
+        MarketFeed feed = MarketFeed.restore(savedFeed);
+        ExportCheckpoint at =
+                new ExportCheckpoint(feed.names().clusterId(), feed.checkpoint(), feed.logPosition(), feed.timeNs());
+        RowBatch first = new RowBatch(options.tables());
+        first.begin(at);
+        first.books(new SavedBooks(at, TableRows.ABSENT, TableRows.ABSENT, Map.of(), savedFeed).bytes());
+        return first;
     }
 
     /** The place from which this needs events. */
     public ExportCheckpoint begin() {
-        return isRebuilding ? ExportCheckpoint.START : from;
+        return firstNeeded;
     }
 
     /** The place up to which the store was fed before. */
@@ -150,7 +205,8 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
         }
         batch.rollback();
         ExportCheckpoint last = batch.checkpoint();
-        if (batch.nextSeq() > batchBeginSeq) {
+        saveBooksAfter(1);
+        if (batch.nextSeq() > batchBeginSeq || batch.books() != null) {
             handOver();
         }
         awaitWritten();
@@ -175,7 +231,18 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
         rows.batch = batch;
     }
 
+    private void saveBooksAfter(long events) {
+        long seq = batch.checkpoint().lastSeq();
+        if (savesBooks && seq - savedBooksSeq >= events) {
+            byte[] books = rows.saveBooks();
+            batch.books(books);
+            savedBooksSeq = seq;
+            savedBooksLength = books.length;
+        }
+    }
+
     private void handOver() {
+        saveBooksAfter(Math.max(batchEvents, savedBooksLength / BOOK_BYTES_AN_EVENT));
         awaitWritten();
         RowBatch full = batch;
         written = thread.submit(() -> sink.write(full));

@@ -39,6 +39,8 @@ final class RowMaker implements EventHandler {
     private long engineTimeNs;
     private long causeSessionId;
     private long causeClientSeq;
+    private long committedSessionId;
+    private long committedClientSeq;
 
     RowMaker(ExportOptions options, Names names) {
         this.names = names;
@@ -55,7 +57,7 @@ final class RowMaker implements EventHandler {
     @Override
     public void onBegin(FrameHeaderDecoder frame) {
         if (books != null) {
-            books.onBegin(frame.engineTime());
+            books.onBegin(frame);
         }
         logPosition = frame.logPosition();
         engineTimeNs = frame.engineTime();
@@ -69,7 +71,7 @@ final class RowMaker implements EventHandler {
     public void onEvent(long number, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         seq = number;
         if (books != null) {
-            books.onEvent(templateId, buffer, offset);
+            books.onEvent(number, topic, templateId, buffer, offset, length);
         }
         names.follow(templateId, buffer, offset);
         ExportTable table = templateId < TEMPLATES ? tables[templateId] : null;
@@ -90,13 +92,33 @@ final class RowMaker implements EventHandler {
     @Override
     public void onCommit(FrameHeaderDecoder frame) {
         if (books != null) {
-            books.onCommit();
+            books.onCommit(frame);
         }
         isAtCommit = true;
     }
 
     void commit(Checkpoint place) {
         batch.commit(new ExportCheckpoint(names.clusterId(), place, logPosition, engineTimeNs));
+        committedSessionId = causeSessionId;
+        committedClientSeq = causeClientSeq;
+    }
+
+    /** The books at the last place between transactions. */
+    byte[] saveBooks() {
+        return books.save(batch.checkpoint(), committedSessionId, committedClientSeq)
+                .bytes();
+    }
+
+    void restore(SavedBooks saved) {
+        Names known = books.restore(saved);
+        if (names.clusterId() == 0) {
+            names.add(known);
+        }
+        seq = saved.at().lastSeq();
+        logPosition = saved.at().logPosition();
+        engineTimeNs = saved.at().engineTimeNs();
+        causeSessionId = saved.causeSessionId();
+        causeClientSeq = saved.causeClientSeq();
     }
 
     ExportTable tableOf(int templateId) {

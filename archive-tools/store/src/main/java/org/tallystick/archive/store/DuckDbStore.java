@@ -32,6 +32,8 @@ final class DuckDbStore extends RowStore {
     /** Log size before DuckDB works it into the file. With the default, 16 MB, an export takes three times as long. */
     private static final String CHECKPOINT_THRESHOLD = "256MB";
 
+    private static final int EXPORT_MB = 1000;
+
     private static final Path MAPS = Path.of("/proc/self/maps");
 
     /** The name of the file within the connection. */
@@ -42,6 +44,7 @@ final class DuckDbStore extends RowStore {
 
     private final Path file;
     private final boolean isCache;
+    private final int memoryMb;
     private DuckDBConnection connection;
     private Object fileKey;
     private long rowCount;
@@ -49,10 +52,15 @@ final class DuckDbStore extends RowStore {
     private boolean areViewsDue;
     private boolean hasNewInstruments;
 
-    DuckDbStore(Path file, boolean isCache) {
+    DuckDbStore(Path file) {
+        this(file, false, EXPORT_MB);
+    }
+
+    DuckDbStore(Path file, boolean isCache, int memoryMb) {
         super("duckdb:" + file, Dialect.DUCKDB);
         this.file = file;
         this.isCache = isCache;
+        this.memoryMb = memoryMb;
     }
 
     @Override
@@ -172,6 +180,9 @@ final class DuckDbStore extends RowStore {
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
         createRowCount();
+        if (isCache) {
+            Retention.create(this);
+        }
         noteRowCount(at);
         run("SET checkpoint_threshold = '" + (isCache ? "16MB" : CHECKPOINT_THRESHOLD) + "'");
         areViewsDue = true;
@@ -209,7 +220,7 @@ final class DuckDbStore extends RowStore {
     /** Attaches the file to a database in memory, because the driver cuts its own address at a semicolon. */
     private void connect(Path to, boolean isReadOnly) throws SQLException {
         Properties properties = new Properties();
-        properties.setProperty("memory_limit", isCache ? "256MB" : "1GB");
+        properties.setProperty("memory_limit", memoryMb + "MB");
         properties.setProperty("threads", isCache ? "1" : "2");
         properties.setProperty("temp_directory", beside(to, ".tmp").toString());
         connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", properties);
@@ -265,6 +276,12 @@ final class DuckDbStore extends RowStore {
     void update(ExportCheckpoint checkpoint) throws SQLException {
         super.update(checkpoint);
         noteRowCount(checkpoint);
+    }
+
+    /** Keeps the count of rows right, within the transaction that deletes some. */
+    void onDeleted(long rows) throws SQLException {
+        rowCount -= rows;
+        run("UPDATE " + ROW_COUNT + " SET row_count = " + rowCount);
     }
 
     private void noteRowCount(ExportCheckpoint at) throws SQLException {

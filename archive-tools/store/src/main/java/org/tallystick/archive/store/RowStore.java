@@ -26,6 +26,9 @@ import org.tallystick.codecs.schema.Names;
 
 /** A database with the tables of an export and the place up to which they are filled, changed in one transaction. */
 public abstract class RowStore implements RowSink, AutoCloseable {
+    /** Megabytes of memory that a cache may use by default. */
+    public static final int CACHE_MB = 256;
+
     private static final String DUCKDB = "duckdb:";
 
     private final String name;
@@ -51,14 +54,19 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             return new PostgresStore(PostgresAddress.parse(address));
         }
         if (address.startsWith(DUCKDB) && address.length() > DUCKDB.length()) {
-            return new DuckDbStore(Path.of(address.substring(DUCKDB.length())), false);
+            return new DuckDbStore(Path.of(address.substring(DUCKDB.length())));
         }
         throw new ExportException("no store is named so: expected duckdb:FILE or postgres://USER@HOST:PORT/DATABASE");
     }
 
     /** A DuckDB file for a process that has other work: little memory, no thread of its own, and no views. Not yet open. */
     public static RowStore cache(Path file) {
-        return new DuckDbStore(file, true);
+        return cache(file, CACHE_MB);
+    }
+
+    /** The same with so many megabytes of memory. */
+    public static RowStore cache(Path file, int memoryMb) {
+        return new DuckDbStore(file, true, memoryMb);
     }
 
     private static boolean isPostgres(String address) {
@@ -122,6 +130,9 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             }
             if (version < ExportTable.VERSION) {
                 migrate();
+            }
+            if (options.hasBooks()) {
+                new StoredBooks(this).create();
             }
             opened(found[0]);
         });
@@ -293,9 +304,21 @@ public abstract class RowStore implements RowSink, AutoCloseable {
                     append(batch.rows(table));
                 }
             }
+            if (batch.books() != null) {
+                new StoredBooks(this).write(batch.books());
+            }
             update(batch.checkpoint());
             commit();
         });
+    }
+
+    /** The books that an export has saved, at the checkpoint or before it; null if there are none. */
+    public final byte[] books() {
+        byte[][] found = new byte[1][];
+        if (options.hasBooks()) {
+            working(() -> found[0] = new StoredBooks(this).read());
+        }
+        return found[0];
     }
 
     /** Moves the checkpoint within the present transaction. */

@@ -166,6 +166,11 @@ public final class StoreQueries {
                         .map(table -> rows(table, its, all)));
     }
 
+    public boolean isBusted(long tradeId) {
+        return !select("SELECT seq FROM trade_busts WHERE trade_id = " + tradeId, row -> row.getLong(1))
+                .isEmpty();
+    }
+
     /** The events of an order. */
     public List<EventRow> steps(long orderId, RowRange range) {
         String its = "order_id = " + orderId;
@@ -237,6 +242,10 @@ public final class StoreQueries {
             orders.put(entry.number("order_id"), new StoredOrder(entry, entry, entry, entry.seq(), BigInteger.ZERO, 0));
         }
         for (Sums sums : all) {
+            if (!orders.containsKey(sums.orderId)) {
+                // The store began after this order was entered.
+                continue;
+            }
             EventRow entry = orders.get(sums.orderId).entry();
             orders.put(
                     sums.orderId,

@@ -3,13 +3,19 @@ package org.tallystick.archive.table;
 import static org.tallystick.archive.table.TableRows.ABSENT;
 
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** One row of a table, by the names that its columns have in files. The same whether an event or a store gave it. */
 public final class EventRow {
+    private static final List<ExportTable> TABLES = List.of(ExportTable.values());
     private static final Map<ExportTable, Map<String, Integer>> PLACES = new EnumMap<>(ExportTable.class);
 
     static {
@@ -54,6 +60,31 @@ public final class EventRow {
             texts[i++] = rows.text(0, Long.numberOfTrailingZeros(textBits));
         }
         rows.truncate(0);
+    }
+
+    /** Reads what {@link #write} gave, in a release with the same tables. */
+    public EventRow(LongSupplier savedNumbers, Supplier<String> savedTexts) {
+        table = TABLES.get((int) savedNumbers.getAsLong());
+        hasNumber = savedNumbers.getAsLong();
+        hasText = savedNumbers.getAsLong();
+        numbers = new long[Long.bitCount(hasNumber)];
+        Arrays.setAll(numbers, i -> savedNumbers.getAsLong());
+        texts = hasText == 0 ? null : new String[Long.bitCount(hasText)];
+        if (texts != null) {
+            Arrays.setAll(texts, i -> savedTexts.get());
+        }
+    }
+
+    public void write(LongConsumer savedNumbers, Consumer<String> savedTexts) {
+        savedNumbers.accept(table.ordinal());
+        savedNumbers.accept(hasNumber);
+        savedNumbers.accept(hasText);
+        for (long number : numbers) {
+            savedNumbers.accept(number);
+        }
+        for (int i = 0; i < Long.bitCount(hasText); i++) {
+            savedTexts.accept(texts[i]);
+        }
     }
 
     public ExportTable table() {

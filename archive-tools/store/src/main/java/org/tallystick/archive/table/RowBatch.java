@@ -1,5 +1,6 @@
 package org.tallystick.archive.table;
 
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.Set;
 public final class RowBatch {
     private final Map<ExportTable, TableRows> rows = new EnumMap<>(ExportTable.class);
     private ExportCheckpoint checkpoint = ExportCheckpoint.START;
+    private ByteBuffer books;
 
     /** Keeps the rows of these tables only. */
     public RowBatch(Set<ExportTable> tables) {
@@ -27,7 +29,17 @@ public final class RowBatch {
         return checkpoint.place().nextSeq();
     }
 
+    /** The saved books at its checkpoint, which a store keeps for the next export; null if it has none. */
+    public ByteBuffer books() {
+        return books;
+    }
+
+    public void books(byte[] saved) {
+        books = ByteBuffer.wrap(saved);
+    }
+
     public void begin(ExportCheckpoint from) {
+        books = null;
         rows.values().forEach(each -> each.truncate(0));
         commit(from);
     }

@@ -1,0 +1,112 @@
+package org.tallystick.archive.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.tallystick.archive.table.ExportException;
+import org.tallystick.archive.table.ExportTable;
+
+/**
+ * Deletes the old rows of an open {@linkplain RowStore#cache cache}, and knows where its history begins. An order keeps all its
+ * rows until its end is old, too.
+ */
+public final class Retention {
+    private static final String TABLE = "export_start";
+
+    /** Queries wait while rows are deleted. */
+    private static final int EVENTS_A_STEP = 200_000;
+
+    private static final Set<ExportTable> OF_ORDERS =
+            Set.of(ExportTable.ORDERS, ExportTable.ORDER_EVENTS, ExportTable.TRADES, ExportTable.TRADE_BUSTS);
+
+    /** In this order, since each looks at what the ones before have left. */
+    private static final List<String> DELETIONS = List.of(
+            """
+            DELETE FROM orders WHERE seq <= %1$d AND order_id IN (
+              SELECT order_id FROM order_events WHERE seq <= %1$d AND leaves_qty_units = 0
+              UNION ALL SELECT buy_order_id FROM trades WHERE seq <= %1$d AND buy_leaves_qty_units = 0
+              UNION ALL SELECT sell_order_id FROM trades WHERE seq <= %1$d AND sell_leaves_qty_units = 0)""",
+            "DELETE FROM order_events WHERE seq <= %1$d AND order_id NOT IN (SELECT order_id FROM orders WHERE seq <= %1$d)",
+            """
+            DELETE FROM trades WHERE seq <= %1$d AND buy_order_id NOT IN (SELECT order_id FROM orders WHERE seq <= %1$d)
+              AND sell_order_id NOT IN (SELECT order_id FROM orders WHERE seq <= %1$d)""",
+            "DELETE FROM trade_busts WHERE seq <= %1$d AND trade_id NOT IN (SELECT trade_id FROM trades WHERE seq <= %1$d)");
+
+    private final DuckDbStore store;
+    private HistoryStart start;
+
+    public Retention(RowStore cache) {
+        store = (DuckDbStore) cache;
+        try {
+            start = select("SELECT after_seq, after_ns FROM " + TABLE);
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    static void create(RowStore cache) throws SQLException {
+        cache.run("CREATE TABLE IF NOT EXISTS " + TABLE + " AS SELECT 0::BIGINT AS after_seq, 0::BIGINT AS after_ns");
+    }
+
+    public HistoryStart start() {
+        return start;
+    }
+
+    /** Deletes rows from before an engine time. Returns whether more may be left for another call. */
+    public boolean deleteBefore(long timeNs) {
+        long limit = start.afterSeq() + EVENTS_A_STEP;
+        String old = ExportTable.OF_EVENTS.stream()
+                .map(table -> "SELECT seq, engine_time_ns FROM " + table.tableName() + " WHERE seq > "
+                        + start.afterSeq() + " AND seq <= " + limit + " AND engine_time_ns < " + timeNs)
+                .collect(Collectors.joining(" UNION ALL "));
+        HistoryStart next;
+        try {
+            next = select("SELECT max(seq), max(engine_time_ns) FROM (" + old + ")");
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+        if (!next.isWhole()) {
+            beginAt(next);
+        }
+        return next.afterSeq() == limit;
+    }
+
+    /** Notes where the history begins, and deletes the rows before that. */
+    public void beginAt(HistoryStart next) {
+        List<String> deletions = new ArrayList<>(DELETIONS);
+        store.filledTables().stream()
+                .filter(table -> !OF_ORDERS.contains(table) && table != ExportTable.CONTROLS)
+                .forEach(table -> deletions.add("DELETE FROM " + table.tableName() + " WHERE seq <= %d"));
+        try (Statement statement = store.connection().createStatement()) {
+            store.begin();
+            long deleted = 0;
+            for (String deletion : deletions) {
+                deleted += statement.executeUpdate(String.format(Locale.ROOT, deletion, next.afterSeq()));
+            }
+            store.onDeleted(deleted);
+            store.run("UPDATE " + TABLE + " SET after_seq = " + next.afterSeq() + ", after_ns = " + next.afterNs());
+            store.commit();
+            start = next;
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    private HistoryStart select(String sql) throws SQLException {
+        try (Statement statement = store.connection().createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            return row.next() && row.getLong(1) > 0
+                    ? new HistoryStart(row.getLong(1), row.getLong(2))
+                    : HistoryStart.WHOLE;
+        }
+    }
+
+    private ExportException failure(SQLException cause) {
+        return new ExportException(store.name() + ": " + cause.getMessage(), cause);
+    }
+}
