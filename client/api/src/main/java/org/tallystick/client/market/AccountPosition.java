@@ -2,6 +2,9 @@ package org.tallystick.client.market;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.LongBuffer;
+import java.util.Arrays;
+import java.util.stream.Stream;
 
 /**
  * What an account holds of an instrument, and its profit by the average cost method.
@@ -91,6 +94,23 @@ public final class AccountPosition {
         copy.basisCost.set(basisCost);
         copy.basisQty.set(basisQty);
         return copy;
+    }
+
+    /** {@return its figures, for {@link #restore}} */
+    public long[] save() {
+        return Stream.of(quantity, cash, basisCost, basisQty)
+                .flatMapToLong(number -> Arrays.stream(number.words))
+                .toArray();
+    }
+
+    /**
+     * Takes over the figures of another position. Not for the positions of a feed.
+     *
+     * @param saved what {@link #save} returned
+     */
+    public void restore(long... saved) {
+        LongBuffer in = LongBuffer.wrap(saved);
+        Stream.of(quantity, cash, basisCost, basisQty).forEach(number -> in.get(number.words));
     }
 
     /** {@return the number of the account} */

@@ -6,10 +6,14 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.events.AlertCancelledDecoder;
+import org.tallystick.codecs.events.AlertSetDecoder;
+import org.tallystick.codecs.events.AlertTriggeredDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
+import org.tallystick.codecs.events.CalendarSetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.KeyRegisteredDecoder;
@@ -23,26 +27,34 @@ import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.ScheduleSetDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.TraderStatusChangedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.AlertStateDecoder;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.TraderStatus;
 
 /**
- * The past events that still say how things are: definitions, keys, and the last of each setting. A reader that starts from a
- * state gets them as they were, with their numbers and times. Their count follows the live state.
+ * The past events that still say how things are: definitions, keys, alerts, blocks, and the last of each setting. A reader that
+ * starts from a state gets them as they were, with their numbers and times. Their count follows the live state.
  */
 public final class KeptEvents {
-    private static final int FRAME = FrameHeaderDecoder.BLOCK_LENGTH;
+    // Set apart the ids of one template's keys.
+    private static final long OF_FUNDING = 1L << Integer.SIZE;
+    private static final long OF_ACCOUNT = 1L << Integer.SIZE;
+    private static final long OF_SESSION = 2L << Integer.SIZE;
 
     /** An event is replaced by the next one with its key. */
     private record Key(int templateId, long id) {}
 
-    /** The bytes are the block of the frame's header, then the event. */
-    private record Kept(long seq, int topic, byte[] bytes) {}
+    private final Map<Key, KeptEvent> byKey = new LinkedHashMap<>();
+    private final KeptCalendars calendars = KeptCalendars.none();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final AlertStateDecoder alert = new AlertStateDecoder();
+    private KeptOrders orders;
 
-    private final Map<Key, Kept> byKey = new LinkedHashMap<>();
-
-    KeptEvents() {
-        // Only a state of this package keeps events.
+    KeptEvents(FeedState state) {
+        orders = new KeptOrders(state);
     }
 
     static int idOf(String field, int templateId, DirectBuffer buffer, int offset) {
@@ -50,26 +62,6 @@ public final class KeptEvents {
                 .message(templateId)
                 .field(field)
                 .number(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
-    }
-
-    /** Null for an event that is not kept. */
-    private static Key keyOf(long seq, int templateId, DirectBuffer buffer, int offset) {
-        return switch (templateId) {
-            case PhaseChangedDecoder.TEMPLATE_ID,
-                    AuctionIndicativeChangedDecoder.TEMPLATE_ID,
-                    AuctionUncrossedDecoder.TEMPLATE_ID,
-                    ProtectionSetDecoder.TEMPLATE_ID,
-                    NextPhaseSetDecoder.TEMPLATE_ID,
-                    ScheduleSetDecoder.TEMPLATE_ID,
-                    MarkSetDecoder.TEMPLATE_ID,
-                    IndexSetDecoder.TEMPLATE_ID ->
-                new Key(templateId, idOf("instrumentId", templateId, buffer, offset));
-            case SessionCreatedDecoder.TEMPLATE_ID ->
-                new Key(templateId, idOf("sessionId", templateId, buffer, offset));
-            case KeyRegisteredDecoder.TEMPLATE_ID, KeyRevokedDecoder.TEMPLATE_ID, RulesUpgradedDecoder.TEMPLATE_ID ->
-                new Key(templateId, seq);
-            default -> Names.isDefinition(templateId) ? new Key(templateId, seq) : null;
-        };
     }
 
     void onEvent(
@@ -80,18 +72,78 @@ public final class KeptEvents {
             DirectBuffer buffer,
             int offset,
             int length) {
-        if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {
-            byKey.remove(new Key(SessionCreatedDecoder.TEMPLATE_ID, idOf("sessionId", templateId, buffer, offset)));
+        if (orders != null) {
+            orders.onEvent(seq, topic, templateId, buffer, offset, length);
         }
-        Key key = keyOf(seq, templateId, buffer, offset);
+        if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
+            calendars.onSet(new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, header), frame.engineTime());
+        }
+        Key key = take(seq, templateId, buffer, offset);
         if (key != null) {
-            byte[] bytes = new byte[FRAME + length];
-            frame.buffer().getBytes(frame.offset(), bytes, 0, FRAME);
-            buffer.getBytes(offset, bytes, FRAME, length);
             // The map keeps the order of the events' numbers.
             byKey.remove(key);
-            byKey.put(key, new Kept(seq, topic, bytes));
+            byKey.put(key, new KeptEvent(frame, seq, topic, buffer, offset, length));
         }
+    }
+
+    /** Forgets what an event ends, and returns its key; null where it is not kept. */
+    private Key take(long seq, int templateId, DirectBuffer buffer, int offset) {
+        return switch (templateId) {
+            case AuctionIndicativeChangedDecoder.TEMPLATE_ID,
+                    AuctionUncrossedDecoder.TEMPLATE_ID,
+                    ProtectionSetDecoder.TEMPLATE_ID,
+                    NextPhaseSetDecoder.TEMPLATE_ID,
+                    ScheduleSetDecoder.TEMPLATE_ID,
+                    IndexSetDecoder.TEMPLATE_ID ->
+                new Key(templateId, idOf("instrumentId", templateId, buffer, offset));
+            case PhaseChangedDecoder.TEMPLATE_ID ->
+                onPhase(new PhaseChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case MarkSetDecoder.TEMPLATE_ID -> {
+                MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield new Key(templateId, mark.instrumentId() + (mark.markKind() == MarkKind.FUNDING ? OF_FUNDING : 0));
+            }
+            case SessionCreatedDecoder.TEMPLATE_ID, SessionRemovedDecoder.TEMPLATE_ID ->
+                keepIf(
+                        templateId == SessionCreatedDecoder.TEMPLATE_ID,
+                        new Key(SessionCreatedDecoder.TEMPLATE_ID, idOf("sessionId", templateId, buffer, offset)));
+            case AlertSetDecoder.TEMPLATE_ID, AlertCancelledDecoder.TEMPLATE_ID, AlertTriggeredDecoder.TEMPLATE_ID ->
+                onAlert(templateId, buffer, offset);
+            case TraderStatusChangedDecoder.TEMPLATE_ID ->
+                onStatus(new TraderStatusChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case KeyRegisteredDecoder.TEMPLATE_ID, KeyRevokedDecoder.TEMPLATE_ID, RulesUpgradedDecoder.TEMPLATE_ID ->
+                new Key(templateId, seq);
+            default -> Names.isDefinition(templateId) ? new Key(templateId, seq) : null;
+        };
+    }
+
+    private Key keepIf(boolean holds, Key key) {
+        if (holds) {
+            return key;
+        }
+        byKey.remove(key);
+        return null;
+    }
+
+    private Key onPhase(PhaseChangedDecoder event) {
+        if (!CallPhases.include(event.phase())) {
+            byKey.remove(new Key(AuctionIndicativeChangedDecoder.TEMPLATE_ID, event.instrumentId()));
+        }
+        return new Key(PhaseChangedDecoder.TEMPLATE_ID, event.instrumentId());
+    }
+
+    private Key onAlert(int templateId, DirectBuffer buffer, int offset) {
+        alert.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
+        if (orders != null) {
+            orders.count(alert.accountId());
+        }
+        return keepIf(templateId == AlertSetDecoder.TEMPLATE_ID, new Key(AlertSetDecoder.TEMPLATE_ID, alert.alertId()));
+    }
+
+    private Key onStatus(TraderStatusChangedDecoder event) {
+        long owner = event.targetSessionId() > 0
+                ? OF_SESSION + event.targetSessionId()
+                : event.accountId() > 0 ? OF_ACCOUNT + event.accountId() : event.participantId();
+        return keepIf(event.status() != TraderStatus.ACTIVE, new Key(TraderStatusChangedDecoder.TEMPLATE_ID, owner));
     }
 
     /**
@@ -100,34 +152,49 @@ public final class KeptEvents {
      * @param handler takes them; it hears no commit
      */
     public void replay(EventHandler handler) {
-        FrameHeaderDecoder frame = new FrameHeaderDecoder();
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
-        for (Kept event : byKey.values()) {
-            DirectBuffer bytes = new UnsafeBuffer(event.bytes);
-            handler.onBegin(frame.wrap(bytes, 0, FRAME, FrameHeaderDecoder.SCHEMA_VERSION));
-            int templateId = header.wrap(bytes, FRAME).templateId();
-            handler.onEvent(event.seq, event.topic, templateId, bytes, FRAME, bytes.capacity() - FRAME);
-        }
+        byKey.values().forEach(event -> event.tell(handler));
+    }
+
+    /** {@return the calendars, which follow the state} */
+    public KeptCalendars calendars() {
+        return calendars;
+    }
+
+    /**
+     * Hands over the events of the live orders, and keeps none from now on. This spares the work and the memory where nobody
+     * else will start from this state.
+     *
+     * @return them, valid until the state takes an event; null where they were taken before
+     */
+    public KeptOrders takeOrders() {
+        KeptOrders taken = orders;
+        orders = null;
+        return taken;
     }
 
     void write(DataOutput out) throws IOException {
         out.writeInt(byKey.size());
-        for (Map.Entry<Key, Kept> each : byKey.entrySet()) {
+        for (Map.Entry<Key, KeptEvent> each : byKey.entrySet()) {
             out.writeInt(each.getKey().templateId);
             out.writeLong(each.getKey().id);
-            out.writeLong(each.getValue().seq);
-            out.writeByte(each.getValue().topic);
-            out.writeInt(each.getValue().bytes.length);
-            out.write(each.getValue().bytes);
+            each.getValue().write(out);
+        }
+        calendars.write(out);
+        out.writeBoolean(orders != null);
+        if (orders != null) {
+            orders.write(out);
         }
     }
 
     void read(ByteBuffer in) {
         for (int left = in.getInt(); left > 0; left--) {
-            Key key = new Key(in.getInt(), in.getLong());
-            Kept event = new Kept(in.getLong(), in.get(), new byte[in.getInt()]);
-            in.get(event.bytes);
-            byKey.put(key, event);
+            byKey.put(new Key(in.getInt(), in.getLong()), new KeptEvent(in));
+        }
+        calendars.read(in);
+        if (in.get() == 0) {
+            orders = null;
+        } else {
+            orders.read(in);
         }
     }
 }

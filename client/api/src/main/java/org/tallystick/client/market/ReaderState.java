@@ -28,7 +28,7 @@ public final class ReaderState {
     final FeedState state;
     final PublicPackets packets;
     private final MarketFeed feed;
-    private final KeptEvents kept = new KeptEvents();
+    private final KeptEvents kept;
 
     /** A state before the first event. */
     public ReaderState() {
@@ -38,6 +38,7 @@ public final class ReaderState {
     private ReaderState(MarketFeed feed) {
         this.feed = feed;
         state = feed.state();
+        kept = new KeptEvents(state);
         packets = new PublicPackets(state);
         state.changes.entryListener = packets;
         feed.tap(packets);

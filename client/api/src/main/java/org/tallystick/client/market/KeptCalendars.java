@@ -1,0 +1,90 @@
+package org.tallystick.client.market;
+
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.events.CalendarSetDecoder;
+import org.tallystick.codecs.types.TradingPhase;
+
+/** The steps that the exchange's calendars have ahead. */
+public final class KeptCalendars {
+    private final NavigableMap<String, NavigableMap<Long, ScheduledStep>> byName = new TreeMap<>();
+
+    private KeptCalendars() {}
+
+    /** {@return no calendars} */
+    public static KeptCalendars none() {
+        return new KeptCalendars();
+    }
+
+    /**
+     * Takes an event.
+     *
+     * @param event replaces the steps of a calendar from a time on
+     * @param nowNs its engine time
+     */
+    public void onSet(CalendarSetDecoder event, long nowNs) {
+        NavigableMap<Long, ScheduledStep> steps = byName.computeIfAbsent(event.calendar(), name -> new TreeMap<>());
+        steps.tailMap(event.fromTime()).clear();
+        for (CalendarSetDecoder.StepsDecoder step : event.steps()) {
+            steps.put(
+                    step.stepTime(),
+                    new ScheduledStep(step.stepTime(), step.phase(), Math.max(0, step.randomEndSeconds())));
+        }
+        // The last step that is past stays, as in the exchange: a calendar that has run out still exists.
+        steps.headMap(Objects.requireNonNullElse(steps.floorKey(nowNs), Long.MIN_VALUE))
+                .clear();
+        if (steps.isEmpty()) {
+            byName.remove(event.calendar());
+        }
+    }
+
+    /** {@return a view of the calendars' names, in order} */
+    public Set<String> names() {
+        return Collections.unmodifiableSet(byName.keySet());
+    }
+
+    /**
+     * {@return a view of a calendar's steps, by their times}
+     *
+     * @param name one of {@link #names}
+     */
+    public NavigableMap<Long, ScheduledStep> steps(String name) {
+        return Collections.unmodifiableNavigableMap(byName.get(name));
+    }
+
+    void write(DataOutput out) throws IOException {
+        out.writeInt(byName.size());
+        for (Map.Entry<String, NavigableMap<Long, ScheduledStep>> calendar : byName.entrySet()) {
+            out.writeInt(calendar.getKey().length());
+            out.writeBytes(calendar.getKey());
+            out.writeInt(calendar.getValue().size());
+            for (ScheduledStep step : calendar.getValue().values()) {
+                out.writeLong(step.timeNs());
+                out.writeShort(step.phase().value());
+                out.writeInt(step.randomEndSeconds());
+            }
+        }
+    }
+
+    void read(ByteBuffer in) {
+        for (int calendars = in.getInt(); calendars > 0; calendars--) {
+            byte[] name = new byte[in.getInt()];
+            in.get(name);
+            NavigableMap<Long, ScheduledStep> steps = new TreeMap<>();
+            for (int left = in.getInt(); left > 0; left--) {
+                ScheduledStep step = new ScheduledStep(in.getLong(), TradingPhase.get(in.getShort()), in.getInt());
+                steps.put(step.timeNs(), step);
+            }
+            byName.put(new String(name, StandardCharsets.US_ASCII), steps);
+        }
+    }
+}

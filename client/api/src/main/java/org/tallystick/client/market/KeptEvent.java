@@ -1,0 +1,55 @@
+package org.tallystick.client.market;
+
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+
+/** A past event as it was, with the header of its transaction. */
+public final class KeptEvent {
+    private static final int FRAME = FrameHeaderDecoder.BLOCK_LENGTH;
+
+    private final long seq;
+    private final int topic;
+
+    /** The block of the frame's header, then the event. */
+    private final byte[] bytes;
+
+    KeptEvent(FrameHeaderDecoder frame, long seq, int topic, DirectBuffer buffer, int offset, int length) {
+        this.seq = seq;
+        this.topic = topic;
+        bytes = new byte[FRAME + length];
+        frame.buffer().getBytes(frame.offset(), bytes, 0, FRAME);
+        buffer.getBytes(offset, bytes, FRAME, length);
+    }
+
+    KeptEvent(ByteBuffer in) {
+        seq = in.getLong();
+        topic = in.get();
+        bytes = new byte[in.getInt()];
+        in.get(bytes);
+    }
+
+    void write(DataOutput out) throws IOException {
+        out.writeLong(seq);
+        out.writeByte(topic);
+        out.writeInt(bytes.length);
+        out.write(bytes);
+    }
+
+    /**
+     * Tells the event behind an {@code onBegin} with the header of its transaction.
+     *
+     * @param handler takes it, and hears no commit
+     */
+    public void tell(EventHandler handler) {
+        DirectBuffer buffer = new UnsafeBuffer(bytes);
+        handler.onBegin(new FrameHeaderDecoder().wrap(buffer, 0, FRAME, FrameHeaderDecoder.SCHEMA_VERSION));
+        int templateId = new MessageHeaderDecoder().wrap(buffer, FRAME).templateId();
+        handler.onEvent(seq, topic, templateId, buffer, FRAME, bytes.length - FRAME);
+    }
+}
