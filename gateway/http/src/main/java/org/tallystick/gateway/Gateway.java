@@ -41,7 +41,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * {@return a gateway that has read all events up to now, and takes requests}
+     * {@return a gateway that has the present market, and takes requests} It may still be reading the past.
      *
      * @throws IllegalStateException where the port is taken, or the exchange does not answer
      */
@@ -92,6 +92,7 @@ public final class Gateway implements AutoCloseable {
                 rebuild();
             } else {
                 service.savePlace();
+                service.tellProgress();
                 LockSupport.parkNanos(PAUSE_NS);
             }
         }
@@ -99,8 +100,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Tries until it succeeds: the cluster may have no leader yet, or no genesis. */
     private void rebuild() {
-        config.log()
-                .accept(service.otherHistory.join() + ". The gateway drops what it has, and reads all events again");
+        config.log().accept(service.otherHistory.join() + ". The gateway drops what it has, and starts anew");
         HistoryLoss loss = service.abandon();
         CloseHelper.quietClose(service);
         // The heap need not hold two markets.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.tallystick.archive.store.RowStore;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
@@ -37,6 +38,8 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param log            takes what an operator should know
  * @param window         trades and reports that stay in memory
  * @param socketLimits   bounds of the WebSocket
+ * @param keepHistory    how long the store keeps rows, in engine time; null for ever
+ * @param historyMemoryMb megabytes of memory that the store may use
  */
 public record GatewayConfig(
         ExchangeEndpoint exchange,
@@ -58,10 +61,20 @@ public record GatewayConfig(
         Clock clock,
         Consumer<String> log,
         int window,
-        SocketLimits socketLimits) {
+        SocketLimits socketLimits,
+        Duration keepHistory,
+        int historyMemoryMb) {
+    private static final int MIN_HISTORY_MB = 128;
+
     /** Refuses what would open the exchange wider than was asked for. */
     public GatewayConfig {
         require(port >= 0 && port <= 65_535, "--port " + port + ": expected 0 to 65535");
+        require(
+                keepHistory == null || keepHistory.toSeconds() > 0 && keepHistory.toDays() <= 36_500,
+                "--keep-history: expected 1s to 36500d");
+        require(
+                historyMemoryMb >= MIN_HISTORY_MB,
+                "--history-memory " + historyMemoryMb + ": expected " + MIN_HISTORY_MB + " or more");
         require(rateLimit > 0, "--rate-limit " + rateLimit + ": expected 1 or more");
         require(maxConnections > 0, "--max-connections " + maxConnections + ": expected 1 or more");
         require(timeout.toMillis() > 0 && timeout.toSeconds() <= 60, "--answer-timeout: expected 1ms to 60s");
@@ -78,6 +91,53 @@ public record GatewayConfig(
         require(
                 cookieDomain == null || url != null && ("." + url.getHost()).endsWith("." + cookieDomain),
                 "--cookie-domain " + cookieDomain + " must be the end of the host in --url");
+    }
+
+    /** A gateway that keeps all history, with the default memory for it. */
+    public GatewayConfig(
+            ExchangeEndpoint exchange,
+            String principal,
+            Path recorded,
+            Path folder,
+            String host,
+            int port,
+            URI url,
+            List<URI> peers,
+            String cookieDomain,
+            SSLContext tls,
+            boolean allowPlain,
+            TrustedProxies proxies,
+            int rateLimit,
+            int maxConnections,
+            Duration timeout,
+            Map<String, List<String>> demoUsers,
+            Clock clock,
+            Consumer<String> log,
+            int window,
+            SocketLimits socketLimits) {
+        this(
+                exchange,
+                principal,
+                recorded,
+                folder,
+                host,
+                port,
+                url,
+                peers,
+                cookieDomain,
+                tls,
+                allowPlain,
+                proxies,
+                rateLimit,
+                maxConnections,
+                timeout,
+                demoUsers,
+                clock,
+                log,
+                window,
+                socketLimits,
+                null,
+                RowStore.CACHE_MB);
     }
 
     public static Builder of(ExchangeEndpoint exchange, String principal, Path folder) {
@@ -117,6 +177,8 @@ public record GatewayConfig(
         private Consumer<String> log = System.err::println;
         private int window = MarketState.WINDOW;
         private SocketLimits socketLimits = SocketLimits.DEFAULT;
+        private Duration keepHistory;
+        private int historyMemoryMb = RowStore.CACHE_MB;
 
         private Builder(ExchangeEndpoint exchange, String principal, Path recorded, Path folder) {
             this.exchange = exchange;
@@ -205,6 +267,16 @@ public record GatewayConfig(
             return this;
         }
 
+        public Builder keepHistory(Duration value) {
+            keepHistory = value;
+            return this;
+        }
+
+        public Builder historyMemoryMb(int value) {
+            historyMemoryMb = value;
+            return this;
+        }
+
         public GatewayConfig build() {
             return new GatewayConfig(
                     exchange,
@@ -226,7 +298,9 @@ public record GatewayConfig(
                     clock,
                     log,
                     window,
-                    socketLimits);
+                    socketLimits,
+                    keepHistory,
+                    historyMemoryMb);
         }
     }
 }

@@ -1,18 +1,19 @@
 package org.tallystick.gateway;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.feed.RecordedStream;
+import org.tallystick.archive.table.ExportException;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.gateway.door.Identities;
@@ -33,9 +34,13 @@ import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.LiveMarket;
+import org.tallystick.gateway.market.MarketKeeper;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.RecordedDay;
+import org.tallystick.gateway.market.SavedMarket;
+import org.tallystick.gateway.market.Sparse;
+import org.tallystick.gateway.market.StreamProbe;
 import org.tallystick.gateway.socket.SocketHub;
 
 /** All that a gateway makes of one history of the exchange: market, keys, store, sessions, sockets and routes. */
@@ -59,6 +64,14 @@ final class MarketService implements AutoCloseable {
     private ExchangeLink link;
     private RecordedDay day;
     private SocketHub sockets;
+    private MarketKeeper keeper;
+    private HistoryStore store;
+
+    /** The market's last event when the gateway began to serve. */
+    private long firstSeq;
+
+    private long toldNs = System.nanoTime();
+    private boolean isProgressTold;
 
     /** {@code ended} is the gateway's: it ends the start, and takes the failures that no rebuild mends. */
     MarketService(GatewayConfig config, CompletableFuture<Void> ended) {
@@ -68,17 +81,20 @@ final class MarketService implements AutoCloseable {
     }
 
     /**
-     * Reads all events up to now, and returns what answers requests.
+     * Brings the market up to now, and returns what answers requests.
      *
      * @param before the loss that has ended the service before this one, or null
      */
     Dispatcher start(Sites sites, HistoryLoss before) throws IOException {
         Identities identities = new Identities(config, market, keys);
-        HistoryStore store = own(
-                new HistoryStore(config.folder(), config.exchange() == null ? play() : follow(before), config.log()));
+        HistoryStore.Limits limits = new HistoryStore.Limits(config.keepHistory(), config.historyMemoryMb());
+        store = own(new HistoryStore(
+                config.folder(), config.exchange() == null ? play() : follow(before), limits, config.log()));
+        firstSeq = market.seq();
+        store.want(firstSeq);
         routes.get("/openapi.json", RouteRole.PUBLIC, call -> OpenApi.describe(routes))
                 .local();
-        routes.get("/health", RouteRole.PUBLIC, call -> Map.of("seq", market.seq()));
+        routes.get("/health", RouteRole.PUBLIC, call -> health());
         new SessionRoutes(config, market, identities, sites).addTo(routes);
         new OrderRequests(link, trail, market, new History(market, store)).addTo(routes);
         MarketRoutes.add(routes, market);
@@ -92,22 +108,49 @@ final class MarketService implements AutoCloseable {
                 config.log());
     }
 
-    private Function<EventHandler, EventSource> follow(HistoryLoss before) {
+    private HistoryStore.Origin follow(HistoryLoss before) {
         served = new ServedHistory(config.folder(), trail, config.log());
         link = own(new ExchangeLink(config, market, trail, otherHistory::complete, this::onFailure));
-        own(LiveMarket.follow(market, config.exchange()::events, served, this::onFailure));
-        CompletableFuture<Long> asked = newestEvent(ATTEMPTS_AT_START);
-        await(asked, () -> {});
-        long newest = asked.join();
+        StreamProbe probe = new StreamProbe(config.exchange(), () -> ended.isDone() || otherHistory.isDone());
+        keeper = own(new MarketKeeper(
+                market, new SavedMarket(config.folder(), config.log()), probe, config.log(), this::onMarketFailure));
+        otherHistory.thenRun(keeper::distrust);
+        keeper.restore(this::awaitNewest);
+        Checkpoint state = market.checkpoint();
+        market.replayKept(trail);
+        trail.beginAt(market.timeNs());
+        served.beginAt(state, probe);
+        own(LiveMarket.follow(market, handler -> reader(state, handler), served, this::onMarketFailure));
+        long newest = awaitNewest();
         await(
                 market.reached(newest),
                 () -> config.log().accept("reading the event stream: " + market.seq() + " of " + newest + " events"));
         loss = served.check(before);
-        return handler -> {
-            EventStreamReader reader = config.exchange().events(handler);
-            // The end of a node that lags is not the end of the stream.
-            return new EventSource(reader::poll, () -> reader.nextSeq() > market.seq(), reader::close);
-        };
+        keeper.start();
+        return new HistoryStore.Origin(
+                this::eventsForStore, true, market::savedFeed, keeper.filled(), keeper::filledSeq);
+    }
+
+    private EventStreamReader reader(Checkpoint place, EventHandler handler) {
+        return place.nextSeq() == 1
+                ? config.exchange().events(handler)
+                : new EventStreamReader(config.exchange().eventStreamConfig().checkpoint(place), handler);
+    }
+
+    private EventSource eventsForStore(Checkpoint place, EventHandler handler) {
+        if (place.nextSeq() - 1 > market.seq()) {
+            throw new ExportException("it has " + (place.nextSeq() - 1) + " events, more than the stream");
+        }
+        EventStreamReader reader = reader(place, handler);
+        // The end of a node that lags is not the end of the stream.
+        return new EventSource(
+                reader::poll, () -> reader.isCaughtUp() && reader.nextSeq() > market.seq(), reader::close);
+    }
+
+    private long awaitNewest() {
+        CompletableFuture<Long> asked = newestEvent(ATTEMPTS_AT_START);
+        await(asked, () -> {});
+        return asked.join();
     }
 
     private void await(CompletableFuture<?> step, Runnable onProgress) {
@@ -138,10 +181,51 @@ final class MarketService implements AutoCloseable {
         });
     }
 
-    private Function<EventHandler, EventSource> play() {
+    private HistoryStore.Origin play() {
         RecordedStream stream = RecordedStream.open(config.recorded());
         day = own(new RecordedDay(market, stream, config.recorded(), this::onFailure));
-        return handler -> EventSource.of(stream, handler);
+        return HistoryStore.Origin.fromFirstEvent(handler -> EventSource.of(stream, handler));
+    }
+
+    /** The last event up to which history routes answer. */
+    private long historySeq() {
+        return Math.min(store.storedSeq(), keeper == null ? Long.MAX_VALUE : keeper.filledSeq());
+    }
+
+    private boolean isFilling() {
+        return store.storedSeq() < firstSeq
+                || keeper != null && !keeper.filled().isDone();
+    }
+
+    private ObjectNode health() {
+        ObjectNode json = Sparse.object().put("seq", market.seq());
+        return json.set(
+                "history",
+                Sparse.object()
+                        .put("filling", isFilling())
+                        .put("seq", historySeq())
+                        .set("keptFrom", Sparse.keptFrom(store.start())));
+    }
+
+    /** Logs how far the past is read, every few seconds until it is done. */
+    void tellProgress() {
+        if (System.nanoTime() - toldNs >= TimeUnit.SECONDS.toNanos(PROGRESS_SECONDS)) {
+            toldNs = System.nanoTime();
+            boolean isFilling = isFilling();
+            if (isFilling || isProgressTold) {
+                config.log()
+                        .accept(
+                                isFilling
+                                        ? "reading the past: " + historySeq() + " of " + market.seq() + " events"
+                                        : "the past is read");
+            }
+            isProgressTold = isFilling;
+        }
+    }
+
+    private void onMarketFailure(RuntimeException failure) {
+        keeper.distrust();
+        onFailure(failure);
     }
 
     private void onFailure(RuntimeException failure) {

@@ -8,8 +8,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.gateway.market.HistoryLoss;
+import org.tallystick.gateway.market.StreamProbe;
 
 /**
  * Notes in the gateways' folder how far they have served the event stream, and the last loss of events. So a gateway
@@ -53,6 +55,19 @@ final class ServedHistory implements EventHandler {
         seq = header.firstSeq() + header.count() - 1;
         runningHash = header.runningHash();
         hasServedPlace |= seq == served[0] && runningHash == served[1];
+    }
+
+    /** Takes the place of the state that the gateway starts from. It will not read what was served before that. */
+    void beginAt(Checkpoint state, StreamProbe probe) {
+        long lastSeq = state.nextSeq() - 1;
+        boolean isSame = served[0] == lastSeq
+                ? served[1] == state.runningHash()
+                : served[0] > 0 && served[0] < lastSeq && probe.mayHave(served[0], served[1]);
+        synchronized (this) {
+            seq = lastSeq;
+            runningHash = state.runningHash();
+            hasServedPlace = isSame;
+        }
     }
 
     /**

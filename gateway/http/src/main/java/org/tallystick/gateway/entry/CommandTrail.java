@@ -53,6 +53,11 @@ public final class CommandTrail implements EventHandler {
         return engineTimeNs;
     }
 
+    /** Takes the engine time of the state that the gateway starts from. */
+    public void beginAt(long timeNs) {
+        engineTimeNs = timeNs;
+    }
+
     private synchronized void add(long position, long seq) {
         positions[(int) (count % LENGTH)] = position;
         seqs[(int) (count++ % LENGTH)] = seq;

@@ -6,7 +6,7 @@ import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 
-/** A reader of the event stream from its first event on, live or from a folder. Polling returns the work done. */
+/** A reader of the event stream, live or from a folder. Polling returns the work done. */
 public record EventSource(IntSupplier poll, BooleanSupplier isIdleAtEnd, Runnable closing) implements AutoCloseable {
     public static EventSource of(EventStreamReader reader) {
         return new EventSource(reader::poll, reader::isCaughtUp, reader::close);

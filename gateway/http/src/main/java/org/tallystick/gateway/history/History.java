@@ -5,15 +5,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.OrderInfo;
 import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
+import org.tallystick.gateway.market.Sparse;
 
 /** Finds a participant's orders however old: in memory, else in the store, for which it may wait. */
 public final class History {
@@ -35,7 +39,7 @@ public final class History {
             order = store.ask(
                     seq, queries -> orders(queries, Set.of(orderId), seq).get(orderId));
         }
-        return order != null && order.participantId() == participantId ? order : null;
+        return order != null && order.participantId() == participantId ? order : missing("orderID");
     }
 
     /** {@return the live or else the last order with a text id, else its last rejection, else null; account 0 is any} */
@@ -43,18 +47,35 @@ public final class History {
 
         OrderInfo recent = market.orderNamed(participantId, accountId, name);
         long seq = lastSeq(ChannelKind.REPORTS, null, participantId);
-        return recent != null || seq == 0 || !market.mayHaveUsed(name)
-                ? recent
-                : store.ask(seq, queries -> {
-                    EventRow row = queries.naming(participantId, accountId, name, seq);
-                    if (row == null) {
-                        return null;
-                    }
-                    long orderId = row.number("order_id");
-                    return OrderInfo.isRejection(row)
-                            ? OrderInfo.entered(market.assetOf(row), row)
-                            : orders(queries, Set.of(orderId), seq).get(orderId);
-                });
+        if (recent != null || seq == 0 || !market.mayHaveUsed(name)) {
+            return recent;
+        }
+        OrderInfo stored = store.ask(seq, queries -> {
+            EventRow row = queries.naming(participantId, accountId, name, seq);
+            if (row == null) {
+                return null;
+            }
+            long orderId = row.number("order_id");
+            return OrderInfo.isRejection(row)
+                    ? OrderInfo.entered(market.assetOf(row), row)
+                    : orders(queries, Set.of(orderId), seq).get(orderId);
+        });
+        return stored == null ? missing("clientOrderID") : stored;
+    }
+
+    /** Returns null, unless the order may be older than what is kept. Another's order gets the same answer. */
+    private OrderInfo missing(String field) {
+        HistoryStart start = store.start();
+        if (start.isWhole()) {
+            return null;
+        }
+        ApiException error = new ApiException(
+                404,
+                RejectReason.UNKNOWN_ORDER.name(),
+                "you have no such order, or it is too old: " + HistoryPage.describe(start),
+                field);
+        error.body().set("keptFrom", Sparse.keptFrom(start));
+        throw error;
     }
 
     /** {@return the fills that an order had, oldest first; at most 100,000} */
@@ -79,6 +100,9 @@ public final class History {
                 ? recent
                 : store.ask(eventSeq, queries -> {
                     List<EventRow> rows = queries.transaction(eventSeq, MAX_ROWS);
+                    if (rows.isEmpty() || rows.get(0).timeNs() <= store.start().afterNs()) {
+                        throw HistoryPage.notKept(store.start(), null);
+                    }
                     return OwnTransaction.of(
                             participantId,
                             rows,
@@ -90,7 +114,9 @@ public final class History {
 
     /** The last event that a question about a channel depends on; the store need not have later ones. */
     long lastSeq(ChannelKind kind, Asset asset, int participantId) {
-        return market.read(() -> kind.of(market, asset, null, participantId).seq());
+        return market.read(() -> Math.max(
+                market.start().afterSeq(),
+                kind.of(market, asset, null, participantId).seq()));
     }
 
     Map<Long, OrderInfo> orders(StoreQueries queries, Collection<Long> ids, long seq) {

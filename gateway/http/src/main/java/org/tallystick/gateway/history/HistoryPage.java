@@ -6,8 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.codecs.EngineTime;
+import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.Sparse;
@@ -33,6 +36,46 @@ record HistoryPage(RowRange range) {
     static HistoryPage ofIntervals(Call call, long seq) {
         long untilNs = Math.min(time(call, "until", Long.MAX_VALUE), time(call, "before", Long.MAX_VALUE));
         return new HistoryPage(new RowRange(0, seq, time(call, "from", Long.MIN_VALUE), untilNs, false, limit(call)));
+    }
+
+    /** Refuses a request whose whole span lies before what is kept. */
+    static void requireKept(Call call, HistoryStart start, boolean isOfIntervals) {
+        if (time(call, "until", Long.MAX_VALUE) <= start.afterNs() + 1) {
+            throw notKept(start, "until");
+        }
+        boolean isBefore = isOfIntervals
+                ? time(call, "before", Long.MAX_VALUE) <= start.afterNs() + 1
+                : call.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE) <= start.afterSeq() + 1;
+        if (isBefore) {
+            throw notKept(start, "before");
+        }
+    }
+
+    static ApiException notKept(HistoryStart start, String field) {
+        ApiException error = new ApiException(410, "HISTORY_NOT_KEPT", "this is too old: " + describe(start), field);
+        error.body().set("keptFrom", Sparse.keptFrom(start));
+        return error;
+    }
+
+    static String describe(HistoryStart start) {
+        return "this gateway's history begins with event " + (start.afterSeq() + 1) + ", after "
+                + EngineTime.text(start.afterNs());
+    }
+
+    /** Its range without what is not kept whole. Live orders keep older rows, which no list may show. */
+    RowRange kept(HistoryStart start) {
+        return range.after(start.afterSeq());
+    }
+
+    /** The same for intervals. One that began before the history would lack trades. */
+    RowRange keptIntervals(HistoryStart start) {
+        return new RowRange(
+                start.afterSeq(),
+                range.lastSeq(),
+                Math.max(range.fromNs(), start.isWhole() ? Long.MIN_VALUE : start.afterNs() + 1),
+                range.untilNs(),
+                false,
+                range.limit());
     }
 
     private static int limit(Call call) {

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.archive.store.Candle;
+import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
@@ -20,6 +21,7 @@ import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.Asset;
@@ -45,21 +47,37 @@ public final class HistoryRoutes {
     public static void add(Routes routes, MarketState market, HistoryStore store) {
         HistoryRoutes past = new HistoryRoutes(market, store);
         for (String method : List.of("GET", "POST")) {
-            routes.add(method, "/assets/{assetID}/data/priceHistory", RouteRole.PUBLIC, past::candles);
-            routes.add(method, "/assets/{assetID}/data/LOBHistory", RouteRole.PUBLIC, past::books);
+            routes.add(method, "/assets/{assetID}/data/priceHistory", RouteRole.PUBLIC, past.list(past::candles, true));
+            routes.add(method, "/assets/{assetID}/data/LOBHistory", RouteRole.PUBLIC, past.list(past::books, true));
         }
-        routes.get("/assets/{assetID}/data/trades", RouteRole.PUBLIC, past::trades);
-        new MoneyHistory(market, store).addTo(routes);
-        routes.get("/fills", RouteRole.VIEW, past::fills);
-        routes.get("/orders/ended", RouteRole.VIEW, past::ended);
+        routes.get("/assets/{assetID}/data/trades", RouteRole.PUBLIC, past.list(past::trades, false));
+        new MoneyHistory(market, store).addTo(routes, action -> past.list(action, false));
+        market.askForOldBusts(tradeId -> store.ask(market.seq(), queries -> queries.isBusted(tradeId)));
+        routes.get("/fills", RouteRole.VIEW, past.list(past::fills, false));
+        routes.get("/orders/ended", RouteRole.VIEW, past.list(past::ended, false));
         routes.get("/orders/{orderID}/why", RouteRole.VIEW, past::why);
+    }
+
+    /** A list waits until the market has its past, and says where the history begins unless it has all. */
+    private Route.Action list(Function<Call, ObjectNode> action, boolean isOfIntervals) {
+        return call -> {
+            store.awaitFilled(market.seq());
+            ObjectNode answer = action.apply(call);
+            HistoryStart start = store.start();
+            if (!start.isWhole()) {
+                HistoryPage.requireKept(call, start, isOfIntervals);
+                answer.set("keptFrom", Sparse.keptFrom(start));
+            }
+            return answer;
+        };
     }
 
     private ObjectNode candles(Call call) {
         Asset asset = MarketRoutes.asset(market, call.path("assetID"));
         Timescale scale = timescale(call);
         HistoryPage page = HistoryPage.ofIntervals(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
-        List<Candle> candles = ask(page, queries -> queries.candles(asset.id(), scale, page.range()));
+        List<Candle> candles =
+                ask(page, queries -> queries.candles(asset.id(), scale, page.keptIntervals(store.start())));
         return page.put(
                 asset.named().put("timescale", scale.text()),
                 "candles",
@@ -108,7 +126,7 @@ public final class HistoryRoutes {
     private ObjectNode trades(Call call) {
         Asset asset = MarketRoutes.asset(market, call.path("assetID"));
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
-        List<EventRow> trades = ask(page, queries -> queries.trades(asset.id(), page.range()));
+        List<EventRow> trades = ask(page, queries -> queries.trades(asset.id(), page.kept(store.start())));
         Predicate<EventRow> isListed = listed(call);
         return page.put(
                 asset.named(),
@@ -124,7 +142,10 @@ public final class HistoryRoutes {
         long orderId = call.number("orderID", 1, Long.MAX_VALUE, 0);
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.FILLS, null, owner));
         Predicate<EventRow> isListed = listed(call);
-        List<EventRow> trades = ask(page, queries -> queries.tradesOf(owner, assetId, orderId, page.range()));
+        List<EventRow> trades = ask(
+                page,
+                queries -> queries.tradesOf(
+                        owner, assetId, orderId, orderId == 0 ? page.kept(store.start()) : page.range()));
         return page.put(
                 Sparse.object(),
                 "fills",
@@ -147,7 +168,7 @@ public final class HistoryRoutes {
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.REPORTS, null, owner));
         Map<Long, OrderInfo> orders = new HashMap<>();
         List<EventRow> ends = ask(page, queries -> {
-            List<EventRow> rows = queries.ends(owner, assetId, page.range());
+            List<EventRow> rows = queries.ends(owner, assetId, page.kept(store.start()));
             orders.putAll(history.orders(
                     queries,
                     rows.stream().flatMap(row -> endedBy(owner, row)).toList(),
@@ -161,7 +182,17 @@ public final class HistoryRoutes {
                 ends,
                 row -> OrderInfo.isRejection(row)
                         ? Stream.of(OrderInfo.entered(market.assetOf(row), row).json())
-                        : endedBy(owner, row).map(id -> orders.get(id).json()));
+                        : endedBy(owner, row)
+                                .map(id ->
+                                        orders.containsKey(id) ? orders.get(id).json() : endedWithoutRows(id, row)));
+    }
+
+    /** An order that was entered before the first events that the exchange still held. */
+    private ObjectNode endedWithoutRows(long orderId, EventRow end) {
+        OrderInfo known = market.order(orderId);
+        return known == null
+                ? market.assetOf(end).named().put("orderID", Sparse.id(orderId)).setAll(Sparse.at(end))
+                : known.json();
     }
 
     private Stream<Long> endedBy(int owner, EventRow row) {

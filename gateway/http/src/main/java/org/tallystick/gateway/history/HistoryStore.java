@@ -7,27 +7,38 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.archive.feed.ExportFeed;
+import org.tallystick.archive.store.HistoryStart;
+import org.tallystick.archive.store.Retention;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.archive.table.RowBatch;
 import org.tallystick.archive.table.RowSink;
+import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.EventsPurgedException;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.market.Worker;
@@ -46,10 +57,13 @@ public final class HistoryStore implements AutoCloseable {
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long FLUSH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final long FILL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_SURPLUS_NS = TimeUnit.HOURS.toNanos(1);
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_DELAY_NS = TimeUnit.MINUTES.toNanos(5);
 
-    private final Function<EventHandler, EventSource> sources;
+    private final Origin origin;
+    private final Limits limits;
     private final Consumer<String> log;
     private final Worker worker;
     private final Semaphore admitted = new Semaphore(MAX_QUERIES);
@@ -64,10 +78,55 @@ public final class HistoryStore implements AutoCloseable {
     private StoreQueries queries;
     private volatile long storedSeq = -1;
     private volatile ExportException damage;
+    private volatile HistoryStart start = HistoryStart.WHOLE;
+
+    /** Rows from before this engine time are deleted. */
+    private long deletedNs = Long.MIN_VALUE;
+
+    /**
+     * How much a store keeps.
+     *
+     * @param keep how long, in engine time; null for ever
+     */
+    public record Limits(Duration keep, int memoryMb) {
+        public static final Limits DEFAULT = new Limits(null, RowStore.CACHE_MB);
+    }
+
+    /**
+     * What a store is fed from.
+     *
+     * @param events    makes a reader that begins at a place
+     * @param canSeek   whether that place may be any other than the first
+     * @param savedFeed gives the present books, with which a store begins where the events that it needs were purged
+     * @param filled    completes when the market has its past, which the answers also depend on
+     * @param filledSeq how far that past is read
+     */
+    public record Origin(
+            BiFunction<Checkpoint, EventHandler, EventSource> events,
+            boolean canSeek,
+            Supplier<byte[]> savedFeed,
+            CompletableFuture<Void> filled,
+            LongSupplier filledSeq) {
+        /** For readers that always begin with the first event. */
+        public static Origin fromFirstEvent(Function<EventHandler, EventSource> sources) {
+            return new Origin(
+                    (place, handler) -> sources.apply(handler),
+                    false,
+                    null,
+                    CompletableFuture.completedFuture(null),
+                    () -> 0);
+        }
+    }
 
     /** Starts to feed the first store in the folder that no other gateway uses. */
     public HistoryStore(Path folder, Function<EventHandler, EventSource> sources, Consumer<String> log) {
-        this.sources = sources;
+        this(folder, Origin.fromFirstEvent(sources), Limits.DEFAULT, log);
+    }
+
+    /** The same from any origin, within limits. */
+    public HistoryStore(Path folder, Origin origin, Limits limits, Consumer<String> log) {
+        this.origin = origin;
+        this.limits = limits;
         this.log = log;
         try {
             claim(Files.createDirectories(folder).toRealPath());
@@ -101,14 +160,47 @@ public final class HistoryStore implements AutoCloseable {
         return file.resolveSibling(file.getFileName() + suffix);
     }
 
+    /** Has the rows up to an event written as soon as they are read. */
+    public void want(long seq) {
+        wantedSeq.accumulateAndGet(seq, Math::max);
+        worker.wake();
+    }
+
+    /** {@return the last event that it has} */
+    public long storedSeq() {
+        return Math.max(0, storedSeq);
+    }
+
+    /** {@return where its rows begin; within a question this does not change} */
+    public HistoryStart start() {
+        return start;
+    }
+
+    /** Waits until the market, which has so many events, has its past, too. */
+    void awaitFilled(long seq) {
+        if (origin.filled.isDone()) {
+            return;
+        }
+        if (admitted.tryAcquire()) {
+            origin.filled
+                    .copy()
+                    .completeOnTimeout(null, FILL_WAIT_NS, TimeUnit.NANOSECONDS)
+                    .join();
+            admitted.release();
+        }
+        if (!origin.filled.isDone()) {
+            throw unavailable("the history is being filled, and has "
+                    + Math.min(storedSeq(), origin.filledSeq.getAsLong()) + " of " + seq + " events");
+        }
+    }
+
     /** Asks the store once it has an event; an {@link ApiException} where it cannot answer in time. */
     <T> T ask(long seq, Function<StoreQueries, T> question) {
         if (!admitted.tryAcquire()) {
             throw unavailable(MAX_QUERIES + " queries are waiting for the history");
         }
         try {
-            wantedSeq.accumulateAndGet(seq, Math::max);
-            worker.wake();
+            want(seq);
             long deadlineNs = System.nanoTime() + WAIT_NS;
             boolean isInTime = turn.tryLock(WAIT_NS, TimeUnit.NANOSECONDS);
             while (isInTime && storedSeq < seq) {
@@ -138,11 +230,13 @@ public final class HistoryStore implements AutoCloseable {
     }
 
     private void run() {
+        boolean isPurged = false;
         for (long delayNs = PARK_NS; !worker.isClosed(); delayNs = Math.min(MAX_DELAY_NS, 8 * delayNs)) {
-            try (RowStore store = RowStore.cache(file)) {
-                feed(store);
+            try (RowStore store = RowStore.cache(file, limits.memoryMb)) {
+                feed(store, isPurged);
             } catch (RuntimeException e) {
-                boolean isOfStore = e instanceof ExportException;
+                isPurged = e instanceof EventsPurgedException && origin.savedFeed != null;
+                boolean isOfStore = isPurged || e instanceof ExportException;
                 log.accept("the history in " + file + (isOfStore ? " is rebuilt: " : " is opened again: ")
                         + e.getMessage());
                 if (isOfStore) {
@@ -156,14 +250,24 @@ public final class HistoryStore implements AutoCloseable {
         }
     }
 
-    private void feed(RowStore store) {
-        ExportCheckpoint from = store.open(OPTIONS);
+    private void feed(RowStore store, boolean isPurged) {
+        ExportCheckpoint opened = store.open(OPTIONS);
+        Retention retention = new Retention(store);
+        ExportCheckpoint from = isPurged ? beginAtPresent(store, retention) : opened;
+        start = retention.start();
+        deletedNs = Long.MIN_VALUE;
         queries = new StoreQueries(store);
         damage = null;
-        RowSink sink = batch -> publish(batch.checkpoint().lastSeq(), () -> store.write(batch));
-        try (ExportFeed feed = new ExportFeed(OPTIONS, new Names(), from, sink, BATCH_EVENTS);
-                EventSource source = sources.apply(feed)) {
-            verify(feed, source, from);
+        RowSink sink = batch -> publish(batch.checkpoint().lastSeq(), () -> {
+            store.write(batch);
+            deleteOld(retention, batch.checkpoint().engineTimeNs());
+        });
+        try (ExportFeed feed = new ExportFeed(OPTIONS, new Names(), from, sink, BATCH_EVENTS)
+                        .resume(origin.canSeek ? store.books() : null, log);
+                EventSource source = origin.events.apply(feed.begin().place(), feed)) {
+            if (!verify(feed, source, from)) {
+                return;
+            }
             long flushedNs = System.nanoTime();
             while (!worker.isClosed()) {
                 if (damage != null) {
@@ -180,35 +284,64 @@ public final class HistoryStore implements AutoCloseable {
                     LockSupport.parkNanos(isWanted ? PARK_NS / 10 : PARK_NS);
                 }
             }
+            feed.finish();
+        } catch (ContradictingNodesException e) {
+            throw new ExportException("it is of another history: " + e.getMessage(), e);
         } finally {
             publish(-1, () -> {});
         }
     }
 
-    /** Reads up to the end of the store, where the feed compares cluster and running hash. */
-    private void verify(ExportFeed feed, EventSource source, ExportCheckpoint end) {
+    private ExportCheckpoint beginAtPresent(RowStore store, Retention retention) {
+        RowBatch first = ExportFeed.firstBatch(OPTIONS, origin.savedFeed.get());
+        retention.beginAt(new HistoryStart(
+                first.checkpoint().lastSeq(), first.checkpoint().engineTimeNs()));
+        store.write(first);
+        log.accept("the history begins with event " + first.nextSeq());
+        return first.checkpoint();
+    }
 
-        while (feed.isRebuilding()) {
+    /** Rows may stay a tenth of their time longer, so that it need not search after every write. */
+    private void deleteOld(Retention retention, long nowNs) {
+        if (limits.keep == null) {
+            return;
+        }
+        long beforeNs = nowNs - limits.keep.toNanos();
+        if (beforeNs - Math.min(MAX_SURPLUS_NS, limits.keep.toNanos() / 10) > deletedNs) {
+            deletedNs = retention.deleteBefore(beforeNs) ? deletedNs : beforeNs;
+            start = retention.start();
+        }
+    }
+
+    /**
+     * Reads up to the end of the store, where the feed compares cluster and running hash. A reader that begins there compares them
+     * itself, by its first frame or at the end of the stream. Returns false where the gateway stops first.
+     */
+    private boolean verify(ExportFeed feed, EventSource source, ExportCheckpoint end) {
+        boolean isCheckedByReader = end.lastSeq() > 0 && !feed.isRebuilding();
+        while (isCheckedByReader ? feed.reached().lastSeq() == end.lastSeq() : feed.isRebuilding()) {
             if (worker.isClosed()) {
-                return;
+                return false;
             }
             if (source.poll().getAsInt() > 0) {
-
                 end.checkCluster(feed.reached().clusterId());
-            } else if (source.isIdleAtEnd().getAsBoolean()) {
-                throw new ExportException("it has " + end.lastSeq() + " events, more than the stream");
-            } else {
+            } else if (!source.isIdleAtEnd().getAsBoolean()) {
                 LockSupport.parkNanos(PARK_NS / 10);
+            } else if (isCheckedByReader) {
+                break;
+            } else {
+                throw new ExportException("it has " + end.lastSeq() + " events, more than the stream");
             }
         }
         publish(end.lastSeq(), () -> {});
+        return true;
     }
 
     private void publish(long seq, Runnable writing) {
         turn.lock();
         try {
             writing.run();
-            storedSeq = seq;
+            storedSeq = seq < 0 ? seq : Math.max(storedSeq, seq);
             grown.signalAll();
         } catch (ExportException e) {
             damage = e;

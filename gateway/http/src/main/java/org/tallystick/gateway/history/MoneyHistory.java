@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.AskedAccounts;
@@ -26,11 +28,13 @@ import org.tallystick.gateway.market.Sparse;
 record MoneyHistory(MarketState market, HistoryStore store) {
     private static final long EVENTS_A_PAGE = 1 << 24;
 
-    void addTo(Routes routes) {
-        routes.get("/statement", AskedAccounts.ROLES, this::statement).reads();
-        routes.get("/margin/events", AskedAccounts.ROLES, this::marginEvents).reads();
-        routes.get("/assets/{assetID}/data/marks", RouteRole.PUBLIC, call -> marks(call, false));
-        routes.get("/assets/{assetID}/data/funding", RouteRole.PUBLIC, call -> marks(call, true));
+    void addTo(Routes routes, Function<Function<Call, ObjectNode>, Route.Action> list) {
+        routes.get("/statement", AskedAccounts.ROLES, list.apply(this::statement))
+                .reads();
+        routes.get("/margin/events", AskedAccounts.ROLES, list.apply(this::marginEvents))
+                .reads();
+        routes.get("/assets/{assetID}/data/marks", RouteRole.PUBLIC, list.apply(call -> marks(call, false)));
+        routes.get("/assets/{assetID}/data/funding", RouteRole.PUBLIC, list.apply(call -> marks(call, true)));
     }
 
     private ObjectNode statement(Call call) {
@@ -105,8 +109,10 @@ record MoneyHistory(MarketState market, HistoryStore store) {
             Span span,
             BiFunction<StoreQueries, RowRange, List<EventRow>> question,
             Function<EventRow, Stream<ObjectNode>> json) {
-        HistoryPage whole = HistoryPage.ofEvents(call, span.lastSeq());
-        return new HistoryPage(whole.range().after(span.firstSeq() - 1))
+        // A market that lacks its past does not know where the older rows lie.
+        HistoryStart known = market.start();
+        HistoryPage whole = HistoryPage.ofEvents(call, Math.max(span.lastSeq(), known.afterSeq()));
+        return new HistoryPage(whole.kept(store.start()).after(known.isWhole() ? span.firstSeq() - 1 : 0))
                 .search(
                         EVENTS_A_PAGE,
                         field,

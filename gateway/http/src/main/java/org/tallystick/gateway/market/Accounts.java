@@ -35,6 +35,24 @@ final class Accounts {
         return byId.computeIfAbsent(accountId, id -> new Holdings(id, this, replica));
     }
 
+    void save(Capture out) {
+        out.numbers(balancesSeq, positionsSeq, computedRows, byId.size());
+        byId.forEach((id, holdings) -> holdings.save(out.numbers(id)));
+        transfers.save(out);
+        marginEvents.save(out);
+    }
+
+    void load(StateInput in) {
+        balancesSeq = in.number();
+        positionsSeq = in.number();
+        computedRows = in.integer();
+        for (int left = in.integer(); left > 0; left--) {
+            of(in.integer()).load(in);
+        }
+        transfers.load(in);
+        marginEvents.load(in);
+    }
+
     View balances(int accountId) {
         return accountId == ALL ? allBalances : new View(false, accountId);
     }

@@ -8,6 +8,8 @@ import java.util.Objects;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.TableRows;
+import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -15,18 +17,23 @@ import org.tallystick.codecs.types.TradingPhase;
 /** The public data of one asset. */
 final class AssetMarket {
 
-    /** A line of the watch list; the candles are those of the last two days with trades, or null. */
-    record Ticker(Asset asset, String phase, long bid, long ask, long mark, Candle day, Candle dayBefore) {
+    /** A line of the watch list; the candles are those of the last two days with trades, or null. The last price stands in for a day that is not known whole. */
+    record Ticker(Asset asset, String phase, long bid, long ask, long mark, long last, Candle day, Candle dayBefore) {
+        /** It follows from the rest of the market. */
+        static final Format<Ticker> FORMAT = new Format<>(
+                (out, ticker) -> out.number(ticker.asset.id()),
+                in -> in.market(in.integer()).ticker());
+
         ObjectNode json() {
             ObjectNode json = asset.named()
                     .put("phase", phase)
                     .put("bid", asset.price(bid))
                     .put("ask", asset.price(ask))
-                    .put("mark", asset.price(mark));
+                    .put("mark", asset.price(mark))
+                    .put("last", asset.price(last));
             return day == null
                     ? json
-                    : json.put("last", asset.price(day.close()))
-                            .put("open", asset.price(day.open()))
+                    : json.put("open", asset.price(day.open()))
                             .put("high", asset.price(day.high()))
                             .put("low", asset.price(day.low()))
                             .put("volume", asset.quantity(day.volume()))
@@ -46,6 +53,9 @@ final class AssetMarket {
     private EventRow indicative;
     private EventRow uncross;
     private long auctionSeq;
+
+    /** Absent unless trades are lacking, so that there may be no candle of the last one. */
+    private long lastPrice = TableRows.ABSENT;
 
     AssetMarket(Asset asset, PublicBook book, Recent.Room room, RecentTrades recent) {
         this.asset = asset;
@@ -71,6 +81,9 @@ final class AssetMarket {
 
     void onTrade(EventRow trade) {
         trades.items.add(trade);
+        if (lastPrice != TableRows.ABSENT) {
+            lastPrice = trade.number("price");
+        }
         candles.values().forEach(channel -> channel.onTrade(trade));
     }
 
@@ -88,6 +101,39 @@ final class AssetMarket {
         phase = phaseOf(row);
         indicative = isCall() ? indicative : null;
         auctionSeq = row.seq();
+    }
+
+    /** Says that it lacks the trades up to a time, of which the last had this price. */
+    void beginAfter(long timeNs, long price) {
+        lastPrice = price;
+        candles.values().forEach(channel -> channel.beginAfter(timeNs));
+    }
+
+    void save(Capture out) {
+        out.one(phase, Format.TEXT)
+                .one(indicative, Format.ROW)
+                .one(uncross, Format.ROW)
+                .numbers(auctionSeq, lastPrice);
+        book.save(out);
+        trades.save(out, Format.ROW);
+        protection.save(out);
+        marks.save(out);
+        phases.items.save(out, Format.ROW);
+        candles.values().forEach(channel -> channel.save(out));
+    }
+
+    void load(StateInput in, ReplicaBook replica) {
+        phase = in.text();
+        indicative = in.one(Format.ROW);
+        uncross = in.one(Format.ROW);
+        auctionSeq = in.number();
+        lastPrice = in.number();
+        book.load(in);
+        trades.load(in, Format.ROW);
+        protection.load(in, replica);
+        marks.load(in);
+        phases.items.load(in, Format.ROW);
+        candles.values().forEach(channel -> channel.load(in));
     }
 
     boolean isCall() {
@@ -112,6 +158,7 @@ final class AssetMarket {
                 book.bestPrice(Side.BUY),
                 book.bestPrice(Side.SELL),
                 marks.state().price(),
+                day == null ? lastPrice : day.close(),
                 day,
                 day == null ? null : days.before(day.startNs()));
     }

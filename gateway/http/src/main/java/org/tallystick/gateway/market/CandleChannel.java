@@ -17,6 +17,9 @@ final class CandleChannel extends ValueChannel<Candle> {
 
     private long bustSeq;
 
+    /** Trades up to this time are not known, so there is no candle that begins by then. */
+    private long afterNs = Long.MIN_VALUE;
+
     CandleChannel(Asset asset, Timescale scale) {
         super("candles", KEPT, asset::candle);
         this.scale = scale;
@@ -24,7 +27,9 @@ final class CandleChannel extends ValueChannel<Candle> {
 
     void onTrade(EventRow trade) {
         long startNs = scale.startNs(trade.timeNs());
-        put(startNs, trade.seq(), after(get(startNs), trade));
+        if (startNs > afterNs) {
+            put(startNs, trade.seq(), after(get(startNs), trade));
+        }
     }
 
     void onFinal(EventRow trade) {
@@ -59,5 +64,20 @@ final class CandleChannel extends ValueChannel<Candle> {
     @Override
     public String gap(long afterSeq) {
         return afterSeq < bustSeq ? "BUST" : super.gap(afterSeq);
+    }
+
+    void beginAfter(long timeNs) {
+        afterNs = timeNs;
+    }
+
+    void save(Capture out) {
+        save(out.numbers(bustSeq, afterNs).one(settled, Format.CANDLE), Format.CANDLE);
+    }
+
+    void load(StateInput in) {
+        bustSeq = in.number();
+        afterNs = in.number();
+        settled = in.one(Format.CANDLE);
+        load(in, Format.CANDLE);
     }
 }

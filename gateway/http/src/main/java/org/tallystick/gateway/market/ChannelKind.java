@@ -34,6 +34,17 @@ public enum ChannelKind {
         return this == POSITIONS || this == BALANCES;
     }
 
+    /** {@return whether its snapshots show events of the past, and not only how things are} */
+    public boolean showsPast() {
+        return this == TRADES
+                || this == CANDLES
+                || this == TICKER
+                || this == FILLS
+                || this == POSITIONS
+                || this == BALANCES
+                || this == MARGIN;
+    }
+
     public boolean isPrivate() {
         return compareTo(TICKER) > 0;
     }

@@ -21,6 +21,23 @@ import org.tallystick.client.market.MarketReplica;
 final class Holdings {
     private static final String ACCOUNT_ID = "accountID";
 
+    /** {@link #position} reads it, which needs the account. */
+    private static final Format<AccountPosition> POSITION =
+            new Format<>((out, position) -> out.one(position.save(), Format.NUMBERS), null);
+
+    private static final Format<Margined> MARGINED = new Format<>(
+            (out, each) -> out.one(each.asset, Format.ASSET)
+                    .one(each.cost, Format.WIDE)
+                    .text(each.realized.toString()),
+            in -> new Margined(in.one(Format.ASSET), in.one(Format.WIDE), new BigDecimal(in.text())));
+
+    private static final Format<Currency> CURRENCY = Format.shared(
+            Currency.class,
+            (out, currency) -> out.numbers(currency.id())
+                    .one(currency.symbol(), Format.TEXT)
+                    .number(currency.decimals()),
+            in -> new Currency(in.integer(), in.text(), in.integer()));
+
     /** A position outside derivatives, made of fills. {@code settled} has only those that can no longer be busted. */
     private record Traded(Asset asset, AccountPosition position, AccountPosition settled, long seq) {}
 
@@ -111,6 +128,30 @@ final class Holdings {
                 .filter(fill -> fill.accountId() == accountId)
                 .forEach(fill -> fill.addTo(position));
         put(new Traded(asset, position, settled, bust.seq()));
+    }
+
+    /** Takes out a fill from before the market's history, of which only the bust is known. */
+    void onBustOfSettled(OwnFill bust) {
+        long quantity = bust.trade().number("qty");
+        traded.get(bust.asset().id()).settled.bust(bust.trade().number("price"), bust.isBuy() ? quantity : -quantity);
+    }
+
+    /** Begins with a position of a feed's state. */
+    void beginWith(Asset asset, AccountPosition position, long seq) {
+        if (!asset.isDerivative()) {
+            put(new Traded(asset, position.copy(), position.copy(), seq));
+            return;
+        }
+        Position open = replica.ledger().position(accountId, asset.id());
+        BigDecimal cost = open == null ? BigDecimal.ZERO : open.cost();
+        BigDecimal realized =
+                cost.add(position.cash().multiply(asset.clearing().terms().multiplier()));
+        margined.put(
+                asset.id(),
+                new Margined(
+                        asset, cost.movePointRight(asset.currency().decimals()).toBigIntegerExact(), realized));
+        all.computedRows++;
+        hasDerivatives = true;
     }
 
     void onTransfer(Currency currency, long seq) {
@@ -216,5 +257,45 @@ final class Holdings {
 
     private static String plain(BigDecimal number) {
         return number == null ? null : number.toPlainString();
+    }
+
+    void save(Capture out) {
+        out.numbers(moneySeq, tradedSeq, marginedSeq, traded.size(), margined.size());
+        for (Traded each : traded.values()) {
+            out.one(each.asset, Format.ASSET)
+                    .one(each.position.copy(), POSITION)
+                    .one(each.settled.copy(), POSITION)
+                    .numbers(each.seq);
+        }
+        margined.values().forEach(each -> out.one(each, MARGINED));
+        out.all(currencies.values(), CURRENCY);
+        transfers.save(out);
+        marginEvents.save(out);
+    }
+
+    void load(StateInput in) {
+        moneySeq = in.number();
+        tradedSeq = in.number();
+        marginedSeq = in.number();
+        int tradedCount = in.integer();
+        int marginedCount = in.integer();
+        while (traded.size() < tradedCount) {
+            Asset asset = in.one(Format.ASSET);
+            traded.put(asset.id(), new Traded(asset, position(in, asset), position(in, asset), in.number()));
+        }
+        while (margined.size() < marginedCount) {
+            Margined each = in.one(MARGINED);
+            margined.put(each.asset.id(), each);
+        }
+        hasDerivatives = marginedCount > 0;
+        in.all(CURRENCY).forEach(currency -> currencies.put(currency.symbol(), currency));
+        transfers.load(in);
+        marginEvents.load(in);
+    }
+
+    private AccountPosition position(StateInput in, Asset asset) {
+        AccountPosition position = flat(asset);
+        position.restore(in.one(Format.NUMBERS));
+        return position;
     }
 }

@@ -3,17 +3,22 @@ package org.tallystick.gateway.market;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.market.KeptOrders;
 
 /** The live orders and a window of ended ones, by the exchange's ids and the clients'. */
 final class KnownOrders {
     /** An order with more fills has them in the store only. */
-    private static final int FILLS_KEPT = 64;
+    private static final int FILLS_KEPT = KeptOrders.FIRST_TRADES;
+
+    /** An order that was renamed more often has its older text ids in the store only. */
+    private static final int NAMES_KEPT = 16;
 
     private static final int NAME_HASH_BITS = 25;
 
@@ -23,6 +28,20 @@ final class KnownOrders {
         PublicBook.Entry displayed;
         final List<OwnFill> fills = new ArrayList<>(0);
         private final List<ClientName> names = new ArrayList<>(0);
+    }
+
+    /** A {@link Known} at one moment, with the text ids that still lead to it. */
+    private record Saved(OrderInfo order, List<PublicBook.Entry> displayed, List<OwnFill> fills, List<String> names) {
+        static final Format<Saved> FORMAT = new Format<>(
+                (out, saved) -> out.one(saved.order, Format.ORDER)
+                        .all(saved.displayed, PublicBook.Entry.FORMAT)
+                        .all(saved.fills, Format.FILL)
+                        .all(saved.names, Format.TEXT),
+                in -> new Saved(
+                        in.one(Format.ORDER),
+                        in.all(PublicBook.Entry.FORMAT),
+                        in.all(Format.FILL),
+                        in.all(Format.TEXT)));
     }
 
     private record ClientName(int accountId, String name) implements Comparable<ClientName> {
@@ -75,11 +94,16 @@ final class KnownOrders {
     }
 
     Known onAccepted(OrderInfo order) {
+        Known known = add(order);
+        name(known);
+        return known;
+    }
+
+    private Known add(OrderInfo order) {
         Known known = new Known();
         known.order = order;
         known.orderId = order.orderId();
         byId.put(known.orderId, known);
-        name(known);
         return known;
     }
 
@@ -108,6 +132,52 @@ final class KnownOrders {
         ClientName name = new ClientName(known.order.accountId(), id);
         if (id != null && byName.put(name, known) != known) {
             known.names.add(name);
+            if (known.names.size() > NAMES_KEPT) {
+                byName.remove(known.names.remove(0), known);
+            }
         }
+    }
+
+    void save(Capture out) {
+        List<Saved> all = new ArrayList<>(byId.size());
+        ended.forEach(known -> all.add(saved(known)));
+        byId.values().forEach(known -> {
+            if (known.order.isLive()) {
+                all.add(saved(known));
+            }
+        });
+        out.one(usedNames.toLongArray(), Format.NUMBERS).all(all, Saved.FORMAT);
+    }
+
+    private Saved saved(Known known) {
+        List<String> names = known.names.isEmpty()
+                ? List.of()
+                : known.names.stream()
+                        .filter(name -> known.equals(byName.get(name)))
+                        .map(ClientName::name)
+                        .toList();
+        return new Saved(
+                known.order,
+                known.displayed == null ? List.of() : List.of(known.displayed),
+                List.copyOf(known.fills),
+                names);
+    }
+
+    /** Returns the live orders, by their ids. */
+    List<OrderInfo> load(StateInput in) {
+        usedNames.or(BitSet.valueOf(in.one(Format.NUMBERS)));
+        List<Known> live = new ArrayList<>();
+        for (Saved saved : in.all(Saved.FORMAT)) {
+            Known known = add(saved.order);
+            saved.displayed.forEach(entry -> known.displayed = entry);
+            known.fills.addAll(saved.fills);
+            saved.names.forEach(name -> known.names.add(new ClientName(saved.order.accountId(), name)));
+            known.names.forEach(name -> byName.put(name, known));
+            (saved.order.isLive() ? live : ended).add(known);
+        }
+        return live.stream()
+                .sorted(Comparator.comparingLong(known -> known.orderId))
+                .map(known -> known.order)
+                .toList();
     }
 }

@@ -22,7 +22,7 @@ public final class LiveMarket implements AutoCloseable {
     /**
      * Starts to follow.
      *
-     * @param readers   makes a reader that begins with the first event
+     * @param readers   makes a reader that begins after the market's last event
      * @param tap       sees every event before the market does
      * @param onFailure hears why the market stands still for good
      */

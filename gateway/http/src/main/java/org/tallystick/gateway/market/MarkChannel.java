@@ -79,4 +79,20 @@ final class MarkChannel implements Channel {
         message.setAll(state().json());
         return changedSeq;
     }
+
+    void save(Capture out) {
+        out.one(mark, Format.ROW).one(funding, Format.ROW).numbers(index, pool, changedSeq);
+        marks.save(out);
+        fundings.save(out);
+    }
+
+    void load(StateInput in) {
+        mark = in.one(Format.ROW);
+        funding = in.one(Format.ROW);
+        index = in.number();
+        pool = in.number();
+        changedSeq = in.number();
+        marks.load(in);
+        fundings.load(in);
+    }
 }

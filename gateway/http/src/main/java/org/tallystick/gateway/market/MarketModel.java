@@ -6,9 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
+import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.TableRows;
+import org.tallystick.client.market.KeptCalendars;
+import org.tallystick.client.market.KeptEvent;
+import org.tallystick.client.market.KeptOrders;
 import org.tallystick.client.market.MarketReplica;
+import org.tallystick.client.market.ReaderState;
+import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
@@ -28,7 +35,16 @@ import org.tallystick.codecs.types.Standing;
 /** All that follows from the events up to one. It is the same at every gateway, its windows included. */
 final class MarketModel {
     /** An event of a recent transaction, with an order as it left it, or null. */
-    record Step(EventRow event, OrderInfo order, long firstSeq) {}
+    record Step(EventRow event, OrderInfo order, long firstSeq) {
+        static final Format<Step> FORMAT = new Format<>(
+                (out, step) -> out.one(step.event, Format.ROW)
+                        .one(step.order, Format.ORDER)
+                        .number(step.firstSeq),
+                in -> new Step(in.one(Format.ROW), in.one(Format.ORDER), in.number()));
+    }
+
+    /** Takes each transaction before the rest of the model does. Null for a recorded day, which is never saved. */
+    final ReaderState state;
 
     final TreeMap<Integer, AssetMarket> assets = new TreeMap<>();
     final Map<String, AssetMarket> byTicker = new HashMap<>();
@@ -38,7 +54,7 @@ final class MarketModel {
             new ValueChannel<>("tickers", Integer.MAX_VALUE, AssetMarket.Ticker::json);
     final KnownOrders orders;
     final RecentTrades recentTrades = new RecentTrades();
-    final Calendars calendars = new Calendars();
+    final Calendars calendars;
     final MoneyModel money;
     EventRow genesis;
     int rulesVersion;
@@ -46,25 +62,34 @@ final class MarketModel {
     long logPosition;
     long timeNs;
 
-    private final MarketReplica replica = new MarketReplica(true);
+    /** Where its past begins: candles, windows and ended orders. */
+    HistoryStart start = HistoryStart.WHOLE;
+
+    private final MarketReplica replica;
 
     private final Recent.Room bookRoom;
     private final Recent.Room tradeRoom;
     private final Recent.Room reportRoom;
     private final Recent.Room fillRoom;
     private final Recent.Room marginRoom;
+    private final Recent.Room stepRoom;
     private final Recent<Step> steps;
     private final List<KnownOrders.Known> touchedOrders = new ArrayList<>();
     private final List<AssetMarket> touchedAssets = new ArrayList<>();
     private long definedSeq;
 
-    MarketModel(int window) {
+    MarketModel(int window, ReaderState state) {
+        this.state = state;
+        replica = state == null ? new MarketReplica(true) : state.feed().market();
+        calendars = new Calendars(
+                state == null ? KeptCalendars.none() : state.kept().calendars());
         bookRoom = new Recent.Room(2 * window);
         tradeRoom = new Recent.Room(window);
         reportRoom = new Recent.Room(window);
         fillRoom = new Recent.Room(window);
         marginRoom = new Recent.Room(window);
-        steps = new Recent<>(new Recent.Room(window), 0, step -> step.event.seq());
+        stepRoom = new Recent.Room(window);
+        steps = new Recent<>(stepRoom, 0, step -> step.event.seq());
         orders = new KnownOrders(window / 2);
         money = new MoneyModel(this, replica.ledger());
         replica.ledger().subscribe(money);
@@ -76,7 +101,9 @@ final class MarketModel {
             return;
         }
         definedSeq = row.seq();
-        replica.onEvent(templateId, buffer, offset);
+        if (state == null) {
+            replica.onEvent(templateId, buffer, offset);
+        }
         switch (templateId) {
             case InstrumentDefinedDecoder.TEMPLATE_ID -> open(Asset.of(row));
             case ClearingSetDecoder.TEMPLATE_ID -> open(assetOf(row).with(money.clearing(row.id("instrument_id"))));
@@ -109,7 +136,7 @@ final class MarketModel {
 
     /** Takes an event after the definitions of its transaction. */
     void onEvent(EventRow row, int templateId, DirectBuffer buffer, int offset) {
-        if (!Names.isDefinition(templateId)) {
+        if (state == null && !Names.isDefinition(templateId)) {
             replica.onEvent(templateId, buffer, offset);
         }
         if (StoreQueries.OF_ACCOUNTS.contains(row.table())) {
@@ -170,9 +197,11 @@ final class MarketModel {
 
     private void onSchedule(EventRow row, int templateId, DirectBuffer buffer, int offset) {
         if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
-            calendars.onSet(
-                    new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()),
-                    row.timeNs());
+            if (state == null) {
+                calendars.kept.onSet(
+                        new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()),
+                        row.timeNs());
+            }
         } else if (templateId == ScheduleSetDecoder.TEMPLATE_ID) {
             touch(row).protection.follow(row.text("calendar"));
         } else {
@@ -181,7 +210,9 @@ final class MarketModel {
     }
 
     private void onBust(EventRow bust) {
-        EventRow trade = recentTrades.bust(RecentTrades.idOf(bust));
+        EventRow recent = recentTrades.bust(RecentTrades.idOf(bust));
+        // A trade from before the model's history is known only by its bust.
+        EventRow trade = recent == null && !start.isWhole() ? bust : recent;
         if (trade != null) {
             AssetMarket market = touch(trade);
             List<EventRow> standing = recentTrades.standing(market.asset);
@@ -210,9 +241,16 @@ final class MarketModel {
     /** Books are published between transactions only, when no aggressor is on its way. */
     void onCommit(EventRow last) {
         seq = last.seq();
-        replica.onCommit();
         logPosition = last.number("log_position");
         timeNs = last.timeNs();
+        if (state == null) {
+            replica.onCommit();
+        }
+        publish();
+    }
+
+    private void publish() {
+        money.onCommit();
         for (KnownOrders.Known known : touchedOrders) {
             ReplicaOrder live = replica.order(known.order.orderId());
             PublicBook.Entry displayed = live == null || live.standing() != Standing.ACTIVE
@@ -231,6 +269,110 @@ final class MarketModel {
         }
         touchedOrders.clear();
         touchedAssets.clear();
+    }
+
+    /** A model that has the definitions of a state, and stands at its event. */
+    private static MarketModel defined(int window, ReaderState state) {
+        MarketModel model = new MarketModel(window, state);
+        model.replayKept(model::define);
+        model.seq = state.feed().seq();
+        model.logPosition = state.feed().logPosition();
+        model.timeNs = state.feed().timeNs();
+        return model;
+    }
+
+    private void replayKept(PendingEvents.Taker taker) {
+        PendingEvents kept = new PendingEvents(state.feed().names());
+        state.kept().replay(kept);
+        kept.forEach(taker);
+    }
+
+    /** The present of a feed process's state, without any past. A state before the first event gives a whole model. */
+    static MarketModel of(int window, ReaderState state) {
+        KeptOrders live = state.kept().takeOrders();
+        if (live == null) {
+            throw new IllegalArgumentException("it lacks the events of the live orders");
+        }
+        MarketModel model = defined(window, state);
+        if (model.seq > 0) {
+            model.beginWith(live);
+        }
+        return model;
+    }
+
+    private void beginWith(KeptOrders live) {
+        start = new HistoryStart(seq, timeNs);
+        replayKept(this::onEvent);
+        PendingEvents rows = new PendingEvents(state.feed().names());
+        live.forEach(kept -> {
+            EventRow entry = rows.rowOf(kept.entry());
+            EventRow change = kept.change().equals(kept.entry()) ? entry : rows.rowOf(kept.change());
+            EventRow last = kept.last().equals(kept.change()) ? change : rows.rowOf(kept.last());
+            OrderInfo order = new OrderInfo(
+                    assetOf(entry), entry, change, last, kept.placedSeq(), kept.notional(), kept.trades());
+            KnownOrders.Known known = orders.onAccepted(order);
+            for (KeptEvent event : kept.firstTrades()) {
+                EventRow trade = rows.rowOf(event);
+                known.fills.add(new OwnFill(order.asset(), trade, order.isBuy()));
+                recentTrades.beginWith(trade, kept.bustedIds().contains(RecentTrades.idOf(trade)));
+            }
+            touchedOrders.add(known);
+            reopen(order);
+        });
+        portfolios.forEach((id, portfolio) -> portfolio.beginAfter(live.events(id)));
+        money.beginWith(state.feed().positions());
+        for (AssetMarket market : assets.values()) {
+            ReplicaBook book = replica.book(market.asset.id());
+            book.lastTrades().forEach(trade -> recentTrades.forgetUpTo(trade.tradeId()));
+            if (book.lastPrice() != TableRows.ABSENT) {
+                market.beginAfter(timeNs, book.lastPrice());
+            }
+            touchedAssets.add(market);
+        }
+        publish();
+        steps.beginAfter(seq);
+        assets.values().forEach(market -> market.book.beginAfter(seq));
+    }
+
+    private void reopen(OrderInfo order) {
+        if (order.accountId() != Contract.HOUSE) {
+            portfolios.get(order.participantId()).open.put(order.orderId(), order);
+        }
+    }
+
+    /** Takes time in proportion to the live state, and copies the references of the windows. */
+    Capture save() {
+        Capture out =
+                new Capture().one(state.save(), Format.BYTES).numbers(start.afterSeq(), start.afterNs(), rulesVersion);
+        recentTrades.save(out);
+        orders.save(out);
+        assets.values().forEach(market -> market.save(out));
+        portfolios.values().forEach(portfolio -> portfolio.save(out));
+        tickers.save(out, AssetMarket.Ticker.FORMAT);
+        money.save(out);
+        steps.save(out, Step.FORMAT);
+        rooms().forEach(room -> room.save(out));
+        return out;
+    }
+
+    static MarketModel load(int window, StateInput in) {
+        MarketModel model = defined(window, ReaderState.restore(in.bytes()));
+        in.into(model);
+        model.start = new HistoryStart(in.number(), in.number());
+        model.rulesVersion = in.integer();
+        model.recentTrades.load(in);
+        model.orders.load(in).forEach(model::reopen);
+        model.assets.forEach((id, market) -> market.load(in, model.replica.book(id)));
+        model.portfolios.values().forEach(portfolio -> portfolio.load(in));
+        model.tickers.load(in, AssetMarket.Ticker.FORMAT);
+        model.money.load(in);
+        model.steps.load(in, Step.FORMAT);
+        model.rooms().forEach(room -> room.load(in));
+        return model;
+    }
+
+    private List<Recent.Room> rooms() {
+        return List.of(bookRoom, tradeRoom, reportRoom, fillRoom, marginRoom, stepRoom);
     }
 
     Asset assetOf(EventRow row) {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.store.Timescale;
+import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.protection.Protection;
 import org.tallystick.codecs.EngineTime;
@@ -173,14 +173,18 @@ public final class MarketRoutes {
     }
 
     private static ObjectNode price(AssetMarket data) {
-        Candle day = data.ticker().day();
-        return day == null
+        AssetMarket.Ticker ticker = data.ticker();
+        return ticker.last() == TableRows.ABSENT
                 ? ofBook(data).put("source", "MID").set("price", spread(data).get("mid"))
                 : data.asset
                         .named()
-                        .put("seq", day.seq())
+                        .put(
+                                "seq",
+                                ticker.day() == null
+                                        ? Math.max(data.trades.seq(), data.book.byLevel.seq())
+                                        : ticker.day().seq())
                         .put("source", "LAST_TRADE")
-                        .put("price", data.asset.price(day.close()));
+                        .put("price", data.asset.price(ticker.last()));
     }
 
     private static ObjectNode spread(AssetMarket data) {

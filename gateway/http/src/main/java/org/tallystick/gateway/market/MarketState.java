@@ -12,13 +12,18 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.clearing.LedgerView;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.types.Side;
@@ -30,6 +35,7 @@ public final class MarketState {
 
     private static final long LIVE_FOR_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int WAITERS_BEFORE_SWEEP = 1024;
+    private static final int MAX_PLACE_WAITS = 100;
 
     private record Waiter(long place, CompletableFuture<Void> future) {}
 
@@ -39,23 +45,39 @@ public final class MarketState {
     private MarketModel model;
     private long jumps;
     private long appliedNs;
+    private boolean isPlaced = true;
+    private volatile LongPredicate storedBusts = tradeId -> false;
 
     public MarketState() {
         this(WINDOW);
     }
 
     public MarketState(int window) {
+        this(window, new ReaderState());
+    }
+
+    /** A market that begins with a feed process's state, and lacks the past before it. */
+    public MarketState(int window, ReaderState state) {
+        this(window, MarketModel.of(window, state));
+    }
+
+    MarketState(int window, MarketModel model) {
         this.window = window;
-        this.model = newModel();
+        this.model = model;
     }
 
+    /** For a recorded day. */
     MarketModel newModel() {
-        return new MarketModel(window);
+        return new MarketModel(window, null);
     }
 
-    /** {@return what takes all events from the first on; the tap sees each before the market does} */
+    int window() {
+        return window;
+    }
+
+    /** {@return what takes all events after its last one; the tap sees each before the market does} */
     public EventHandler input(EventHandler tap) {
-        PendingEvents pending = new PendingEvents();
+        PendingEvents pending = read(() -> new PendingEvents(feed().names()));
         return new EventHandler() {
             @Override
             public void onBegin(FrameHeaderDecoder header) {
@@ -72,14 +94,82 @@ public final class MarketState {
             @Override
             public void onCommit(FrameHeaderDecoder header) {
                 tap.onCommit(header);
-                apply(pending);
+                apply(pending, header);
+            }
+
+            @Override
+            public void onCheckpointAt(long position, long nextSeq, long runningHash) {
+                notePlace(position, nextSeq, runningHash);
+            }
+
+            @Override
+            public void onCheckpoint(Checkpoint place) {
+                notePlace(place.position(), place.nextSeq(), place.runningHash());
             }
         };
     }
 
+    private MarketFeed feed() {
+        return model.state.feed();
+    }
+
+    private synchronized void notePlace(long position, long nextSeq, long runningHash) {
+        feed().input().onCheckpointAt(position, nextSeq, runningHash);
+        isPlaced = true;
+        notifyAll();
+    }
+
+    /** Reads at a moment when the market knows its place in the stream, which comes just after each transaction. */
+    synchronized <T> T readPlaced(Supplier<T> reading) {
+        try {
+            for (int waits = 0; !isPlaced && waits < MAX_PLACE_WAITS; waits++) {
+                wait(1);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        // With an earlier position, a reader searches for the event.
+        return reading.get();
+    }
+
+    /** {@return where a reader goes on after its last event} */
+    public Checkpoint checkpoint() {
+        return readPlaced(() -> feed().checkpoint());
+    }
+
+    /** {@return a saved {@link MarketFeed} of its last event} */
+    public byte[] savedFeed() {
+        return readPlaced(() -> feed().save());
+    }
+
+    /** Tells the past events that still hold, such as those of keys and sessions. */
+    public synchronized void replayKept(EventHandler handler) {
+        model.state.kept().replay(handler);
+    }
+
+    /** {@return where its candles, recent trades and ended orders begin} */
+    public synchronized HistoryStart start() {
+        return model.start;
+    }
+
+    /** Becomes another market, which is not used again. Either this one has no event yet, or both have the same last one. */
+    public synchronized void adopt(MarketState other) {
+        jumpTo(other.read(other::model));
+        appliedNs = System.nanoTime();
+    }
+
     void apply(PendingEvents transaction) {
+        apply(transaction, null);
+    }
+
+    /** The header is null for a recorded day. */
+    private void apply(PendingEvents transaction, FrameHeaderDecoder commit) {
         List<Waiter> due = new ArrayList<>();
         synchronized (this) {
+            if (commit != null) {
+                transaction.tell(feed().input(), commit);
+                isPlaced = false;
+            }
             transaction.moveTo(model);
             appliedNs = System.nanoTime();
             takeDue(forSeq, model.seq, due);
@@ -246,8 +336,20 @@ public final class MarketState {
         return model.portfolios.get(owner.participantId()).named(owner);
     }
 
-    public synchronized boolean isBusted(EventRow trade) {
-        return model.recentTrades.isBusted(trade);
+    /** {@return whether a trade was busted; for an old one it may ask the store} */
+    public boolean isBusted(EventRow trade) {
+        synchronized (this) {
+            boolean isKnown = model.recentTrades.isBusted(trade);
+            if (isKnown || !model.recentTrades.mayBeBusted(trade)) {
+                return isKnown;
+            }
+        }
+        return storedBusts.test(RecentTrades.idOf(trade));
+    }
+
+    /** Names who knows the busts that memory lacks, by the ids of their trades. */
+    public void askForOldBusts(LongPredicate store) {
+        storedBusts = store;
     }
 
     /** {@return the JSON of a trade or fill, with a mark if the trade was busted} */
@@ -288,12 +390,12 @@ public final class MarketState {
 
     /** {@return whether the store may have orders that memory lacks} */
     public synchronized boolean hasForgottenOrders() {
-        return model.orders.hasForgotten();
+        return !model.start.isWhole() || model.orders.hasForgotten();
     }
 
     /** {@return false only where no order, accepted or rejected, ever had this text id} */
     public synchronized boolean mayHaveUsed(String name) {
-        return model.orders.mayHaveUsed(name);
+        return !model.start.isWhole() || model.orders.mayHaveUsed(name);
     }
 
     /** {@return the live or else the newest recent order with a text id; account 0 is any} */

@@ -10,11 +10,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntArrayQueue;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.LedgerListener;
 import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.client.market.AccountPosition;
+import org.tallystick.client.market.Positions;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.LedgerAccount;
@@ -26,6 +29,8 @@ final class MoneyModel implements LedgerListener {
     final LedgerReplica ledger;
 
     private final MarketModel model;
+    private final IntArrayQueue changedAccounts = new IntArrayQueue();
+    private final IntArrayQueue changedAssets = new IntArrayQueue();
     private final Int2ObjectHashMap<Portfolio> owners = new Int2ObjectHashMap<>();
 
     /** By currency: what came in, less what went out. */
@@ -95,16 +100,57 @@ final class MoneyModel implements LedgerListener {
     @Override
     public void onAccount(int accountId) {
         if (accountId != Contract.HOUSE) {
-            holdings(accountId).onCommit(model.seq);
+            changedAccounts.addInt(accountId);
         }
     }
 
     @Override
     public void onInstrument(int instrumentId) {
-        model.assets
-                .get(instrumentId)
-                .marks
-                .onPool(ledger.instrument(instrumentId).pool().unscaledValue().longValueExact(), model.seq);
+        changedAssets.addInt(instrumentId);
+    }
+
+    /** The ledger may tell of a transaction before the model has its definitions, so the changes wait until here. */
+    void onCommit() {
+        while (!changedAssets.isEmpty()) {
+            int id = changedAssets.pollInt();
+            model.assets
+                    .get(id)
+                    .marks
+                    .onPool(ledger.instrument(id).pool().unscaledValue().longValueExact(), model.seq);
+        }
+        while (!changedAccounts.isEmpty()) {
+            holdings(changedAccounts.pollInt()).onCommit(model.seq);
+        }
+    }
+
+    /** Begins with the money and the positions of a feed's state. */
+    void beginWith(Positions positions) {
+        for (AccountPosition position : positions.all()) {
+            if (position.accountId() != Contract.HOUSE) {
+                holdings(position.accountId())
+                        .beginWith(model.assets.get(position.book().instrumentId()).asset, position, model.seq);
+                onAccount(position.accountId());
+            }
+        }
+        for (Balance balance : ledger.balances()) {
+            Currency currency = byId.get(balance.asset().id());
+            totals.merge(currency.id(), balance.balance().unscaledValue().longValueExact(), Long::sum);
+            if (balance.kind() == LedgerAccount.CASH && balance.accountId() != Contract.HOUSE) {
+                holdings(balance.accountId()).onTransfer(currency, model.seq);
+                onAccount(balance.accountId());
+            }
+        }
+        model.assets.values().stream()
+                .filter(market -> market.asset.isDerivative())
+                .forEach(market -> onInstrument(market.asset.id()));
+    }
+
+    void save(Capture out) {
+        bySymbol.values().forEach(currency -> out.numbers(totals.getOrDefault(currency.id(), 0L)));
+    }
+
+    void load(StateInput in) {
+        bySymbol.values().forEach(currency -> totals.put(currency.id(), in.number()));
     }
 
     /** The exchange's own money and the positions of the house. */

@@ -3,6 +3,7 @@ package org.tallystick.gateway.market;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.AccountPosition;
 
@@ -40,7 +41,8 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
     public ObjectNode json() {
         String side = isBuy ? "BUY" : "SELL";
         String aggressor = trade.text("aggressor");
-        Currency currency = asset.currency();
+        // The bust of a trade from before the gateway's history stands in for it, and has no fee.
+        Currency currency = trade.table() == ExportTable.TRADES ? asset.currency() : null;
         long fee = trade.number(isBuy ? "buy_fee" : "sell_fee");
         return asset.trade(trade)
                 .<ObjectNode>without("aggressor")
@@ -51,7 +53,11 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
                 .put("ticker", asset.ticker())
                 .put("accountID", accountId())
                 .put("side", side)
-                .put("liquidity", aggressor.equals("NONE") ? "AUCTION" : aggressor.equals(side) ? "TAKER" : "MAKER")
+                .put(
+                        "liquidity",
+                        aggressor == null
+                                ? null
+                                : aggressor.equals("NONE") ? "AUCTION" : aggressor.equals(side) ? "TAKER" : "MAKER")
                 .put("openQty", asset.quantity(openQty()))
                 .put("filledQty", asset.quantity(filledQty()))
                 .put("fee", currency == null ? null : currency.amount(fee == TableRows.ABSENT ? 0 : fee))

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.archive.table.EventRow;
@@ -56,7 +57,7 @@ public record OwnTransaction(
                 }
             }
         }
-        ids.stream().map(states.apply(ids)::get).forEach(own.orders::add);
+        ids.stream().map(states.apply(ids)::get).filter(Objects::nonNull).forEach(own.orders::add);
         own.orders.addAll(rejected);
         return own;
     }

@@ -17,6 +17,17 @@ import org.tallystick.codecs.types.TraderStatus;
 final class Portfolio {
     private static final int MAX_IN_SNAPSHOT = 50_000;
 
+    private static final Format<Report> REPORT = new Format<>(
+            (out, report) -> out.numbers(report.channelSeq)
+                    .one(report.event, Format.ROW)
+                    .one(report.order, Format.ORDER)
+                    .one(report.alert, Format.ALERT),
+            in -> new Report(in.number(), in.one(Format.ROW), in.one(Format.ORDER), in.one(Format.ALERT)));
+
+    private static final Format<MarginEvent> MARGIN_EVENT = new Format<>(
+            (out, event) -> out.one(event.asset(), Format.ASSET).one(event.row(), Format.ROW),
+            in -> new MarginEvent(in.one(Format.ASSET), in.one(Format.ROW)));
+
     /** An event of an order or of an alert; the other is null. */
     private record Report(long channelSeq, EventRow event, OrderInfo order, AlertInfo alert) {
         ObjectNode json() {
@@ -114,6 +125,9 @@ final class Portfolio {
     void onBust(EventRow bust, OwnFill busted, List<EventRow> standing) {
         fills.onBust(bust, busted);
         if (!busted.asset().isDerivative()) {
+            if (busted.trade().equals(bust)) {
+                holdings.of(busted.accountId()).onBustOfSettled(busted);
+            }
             holdings.of(busted.accountId()).onBust(bust, busted.asset(), standing);
         }
     }
@@ -128,6 +142,38 @@ final class Portfolio {
                 .filter(account -> account.id() == owner.accountId())
                 .forEach(account -> json.put("account", account.name()).put("accountID", account.id()));
         return json;
+    }
+
+    /** Says how many reports it has had before the market's history. */
+    void beginAfter(long reportSeq) {
+        channelSeq = reportSeq;
+    }
+
+    /** Saves all but its definitions and its open orders. */
+    void save(Capture out) {
+        out.numbers(channelSeq, blocks.changedSeq)
+                .all(alerts.values(), Format.ALERT)
+                .numbers(blocks.statuses.size());
+        blocks.statuses.forEach(
+                (owner, status) -> out.numbers(owner.participantId(), owner.accountId(), owner.sessionId())
+                        .one(status.name(), Format.TEXT));
+        reports.items.save(out, REPORT);
+        fills.save(out, Format.FILL);
+        marginEvents.items.save(out, MARGIN_EVENT);
+        holdings.save(out);
+    }
+
+    void load(StateInput in) {
+        channelSeq = in.number();
+        blocks.changedSeq = in.number();
+        in.all(Format.ALERT).forEach(alert -> alerts.put(alert.alertId(), alert));
+        for (int left = in.integer(); left > 0; left--) {
+            blocks.statuses.put(new Owner(in.integer(), in.integer(), in.integer()), TraderStatus.valueOf(in.text()));
+        }
+        reports.items.load(in, REPORT);
+        fills.load(in, Format.FILL);
+        marginEvents.items.load(in, MARGIN_EVENT);
+        holdings.load(in);
     }
 
     void onAlert(AlertInfo alert) {

@@ -98,4 +98,14 @@ final class ProtectionChannel implements Channel {
         }
         return json.put("calendar", state.calendar().isEmpty() ? null : state.calendar());
     }
+
+    void save(Capture out) {
+        out.one(calendar, Format.TEXT).numbers(changedSeq);
+    }
+
+    void load(StateInput in, ReplicaBook book) {
+        calendar = in.text();
+        onCommit(0, book);
+        changedSeq = in.number();
+    }
 }

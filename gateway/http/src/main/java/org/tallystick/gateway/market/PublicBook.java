@@ -25,7 +25,11 @@ final class PublicBook {
     private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
 
     /** What an order displays after the transaction that ended with {@code seq}. */
-    record Entry(long seq, long id, Side side, long price, long quantity) {}
+    record Entry(long seq, long id, Side side, long price, long quantity) {
+        static final Format<Entry> FORMAT = new Format<>(
+                (out, entry) -> out.numbers(entry.seq, entry.id, entry.side.value(), entry.price, entry.quantity),
+                in -> new Entry(in.number(), in.number(), Side.get((byte) in.number()), in.number(), in.number()));
+    }
 
     final Channel byLevel = new ByLevel();
     final Channel byOrder = new ByOrder();
@@ -56,6 +60,21 @@ final class PublicBook {
             changedNs = timeNs;
             entries += isSame ? 0 : 1;
         }
+    }
+
+    /** Says that it lacks the changes up to an event. */
+    void beginAfter(long seq) {
+        changes.beginAfter(seq);
+    }
+
+    void save(Capture out) {
+        changes.save(out.numbers(entries, changedNs), Entry.FORMAT);
+    }
+
+    void load(StateInput in) {
+        entries = in.number();
+        changedNs = in.number();
+        changes.load(in, Entry.FORMAT);
     }
 
     long changedNs() {

@@ -10,11 +10,22 @@ import java.util.function.ToLongFunction;
 final class Recent<T> {
     /** Room for so many items; the oldest item of all goes first. */
     static final class Room {
+        private static final Format<Object> OWNER = Format.known(Object.class);
+
         private final ArrayDeque<Recent<?>> owners = new ArrayDeque<>();
         private final int capacity;
 
         Room(int capacity) {
             this.capacity = capacity;
+        }
+
+        /** To be called after all its lists are saved. */
+        void save(Capture out) {
+            out.all(new ArrayList<>(owners), OWNER);
+        }
+
+        void load(StateInput in) {
+            in.all(OWNER).forEach(owner -> owners.add((Recent<?>) owner));
         }
     }
 
@@ -60,6 +71,25 @@ final class Recent<T> {
             items = new ArrayList<>(items.subList(first, items.size()));
             first = 0;
         }
+    }
+
+    /** Says that it lacks the items up to an event. */
+    void beginAfter(long seq) {
+        droppedSeq = seq;
+        lastSeq = seq;
+    }
+
+    void save(Capture out, Format<T> format) {
+        out.name(this).numbers(inRoom, droppedSeq, lastSeq).all(items.subList(first, items.size()), format);
+    }
+
+    void load(StateInput in, Format<T> format) {
+        in.name(this);
+        inRoom = in.integer();
+        droppedSeq = in.number();
+        lastSeq = in.number();
+        items = in.all(format);
+        seqs = items.stream().mapToLong(seqOf).toArray();
     }
 
     long lastSeq() {

@@ -3,7 +3,9 @@ package org.tallystick.gateway.market;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import org.agrona.collections.LongHashSet;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.codecs.MessageLimits;
 
@@ -13,7 +15,13 @@ import org.tallystick.codecs.MessageLimits;
  */
 final class RecentTrades {
     private final Deque<EventRow> trades = new ArrayDeque<>();
-    private final LongHashSet busted = new LongHashSet();
+    private final NavigableSet<Long> busted = new TreeSet<>();
+
+    /** Only the store knows all busts of the trades up to this one. */
+    private long forgottenId;
+
+    /** But for these trades, which a feed process's state has told with its live orders. */
+    private final Set<Long> toldIds = new TreeSet<>();
 
     static long idOf(EventRow trade) {
         return trade.number("trade_id");
@@ -29,6 +37,10 @@ final class RecentTrades {
     /** Returns the trade; null where it is not recent. */
     EventRow bust(long tradeId) {
         busted.add(tradeId);
+        toldIds.remove(tradeId);
+        if (busted.size() > MessageLimits.MAX_RECENT_TRADES) {
+            forgetUpTo(busted.pollFirst());
+        }
         return trades.stream()
                 .filter(trade -> idOf(trade) == tradeId)
                 .findFirst()
@@ -44,5 +56,32 @@ final class RecentTrades {
         return trades.stream()
                 .filter(trade -> trade.id("instrument_id") == asset.id() && !isBusted(trade))
                 .toList();
+    }
+
+    void forgetUpTo(long tradeId) {
+        forgottenId = Math.max(forgottenId, tradeId);
+    }
+
+    boolean mayBeBusted(EventRow trade) {
+        return idOf(trade) <= forgottenId && !toldIds.contains(idOf(trade)) || isBusted(trade);
+    }
+
+    /** Takes a trade from before the market's history. */
+    void beginWith(EventRow trade, boolean isBusted) {
+        (isBusted ? busted : toldIds).add(idOf(trade));
+    }
+
+    void save(Capture out) {
+        out.numbers(forgottenId)
+                .all(busted, Format.NUMBER)
+                .all(toldIds, Format.NUMBER)
+                .all(trades, Format.ROW);
+    }
+
+    void load(StateInput in) {
+        forgottenId = in.number();
+        busted.addAll(in.all(Format.NUMBER));
+        toldIds.addAll(in.all(Format.NUMBER));
+        trades.addAll(in.all(Format.ROW));
     }
 }

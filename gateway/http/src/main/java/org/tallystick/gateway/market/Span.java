@@ -25,4 +25,13 @@ public final class Span {
     public long lastSeq() {
         return lastSeq;
     }
+
+    void save(Capture out) {
+        out.numbers(firstSeq, lastSeq);
+    }
+
+    void load(StateInput in) {
+        firstSeq = in.number();
+        lastSeq = in.number();
+    }
 }

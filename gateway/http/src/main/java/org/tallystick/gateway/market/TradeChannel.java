@@ -23,7 +23,7 @@ final class TradeChannel<T> extends ItemChannel<T> {
         super(field, new Recent<>(room, IN_SNAPSHOT, item -> trade.apply(item).seq()), json);
         this.json = json;
         busts = new Recent<>(room, IN_SNAPSHOT, bust -> bust.event.seq());
-        isBusted = item -> recent.isBusted(trade.apply(item));
+        isBusted = item -> recent.mayBeBusted(trade.apply(item));
     }
 
     void onBust(EventRow event, T item) {
@@ -61,5 +61,21 @@ final class TradeChannel<T> extends ItemChannel<T> {
     @Override
     public boolean canContinue(long afterSeq) {
         return super.canContinue(afterSeq) && busts.hasAllAfter(afterSeq);
+    }
+
+    void save(Capture out, Format<T> format) {
+        items.save(out, format);
+        busts.save(out, bust(format));
+    }
+
+    void load(StateInput in, Format<T> format) {
+        items.load(in, format);
+        busts.load(in, bust(format));
+    }
+
+    private Format<Bust<T>> bust(Format<T> item) {
+        return new Format<>(
+                (out, bust) -> out.one(bust.event, Format.ROW).one(bust.item, item),
+                in -> new Bust<>(in.one(Format.ROW), in.one(item)));
     }
 }

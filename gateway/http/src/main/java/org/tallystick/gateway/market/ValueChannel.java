@@ -2,6 +2,7 @@ package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Iterator;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -66,5 +67,22 @@ class ValueChannel<T> implements Channel {
     @Override
     public boolean canContinue(long afterSeq) {
         return afterSeq >= droppedSeq;
+    }
+
+    final void save(Capture out, Format<T> format) {
+        out.numbers(seq, droppedSeq).all(values.keySet(), Format.NUMBER).all(values.values(), changed(format));
+    }
+
+    final void load(StateInput in, Format<T> format) {
+        seq = in.number();
+        droppedSeq = in.number();
+        Iterator<Long> keys = in.all(Format.NUMBER).iterator();
+        in.all(changed(format)).forEach(each -> values.put(keys.next(), each));
+    }
+
+    private Format<Changed<T>> changed(Format<T> format) {
+        return new Format<>(
+                (out, each) -> out.numbers(each.seq).one(each.value, format),
+                in -> new Changed<>(in.number(), in.one(format)));
     }
 }

@@ -36,13 +36,20 @@ final class ChannelCursor {
     Tick.Encoded next(Tick tick) {
         if (jumps != tick.jumps) {
             open(tick);
-            restart("SEEK");
-        } else if (seq > tick.seq) {
+            if (tick.day != null) {
+                restart("SEEK");
+            } else if (seq != Tick.SNAPSHOT && name.kind().showsPast()) {
+                restart("FILLED");
+            }
+        }
+        if (seq > tick.seq) {
             if (tick.day == null
                     && tick.nowNs - subscribedNs < tick.limits.resumeTimeout().toNanos()) {
                 return null;
             }
             restart("AHEAD");
+        } else if (seq != Tick.SNAPSHOT && seq < tick.start.afterSeq()) {
+            restart("TOO_OLD");
         } else if (seq != Tick.SNAPSHOT && !channel.canContinue(seq)) {
             restart(channel.gap(seq));
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.market.Channel;
@@ -38,6 +39,7 @@ final class Tick {
     long nowNs = System.nanoTime();
     long seq;
     long jumps;
+    HistoryStart start = HistoryStart.WHOLE;
     long beats;
     long pendingBytes;
     private final Map<Wanted, Encoded> messages = new HashMap<>();
@@ -59,6 +61,7 @@ final class Tick {
         beats = (timeNs - startNs) / HEARTBEAT_NS;
         seq = market.seq();
         jumps = market.jumps();
+        start = market.start();
         pendingBytes = pending;
         messages.clear();
         heartbeats.clear();
@@ -85,7 +88,7 @@ final class Tick {
         return encoded;
     }
 
-    private static Encoded snapshot(ChannelName name, Channel channel, String gap) {
+    private Encoded snapshot(ChannelName name, Channel channel, String gap) {
         if (channel.isTooLarge()) {
             return new Encoded(
                     ApiJson.bytes(name.message("error")
@@ -98,7 +101,12 @@ final class Tick {
         }
         ObjectNode message = name.message("snapshot").put("gap", gap);
         channel.snapshot(message);
-        return new Encoded(ApiJson.bytes(message.put("seq", channel.seq())), channel.seq());
+        if (name.kind().showsPast()) {
+            message.set("keptFrom", Sparse.keptFrom(start));
+        }
+        // The channel's last change may lie before the market's history.
+        long reached = Math.max(channel.seq(), start.afterSeq());
+        return new Encoded(ApiJson.bytes(message.put("seq", reached)), reached);
     }
 
     private static Encoded update(ChannelName name, Channel channel, long afterSeq) {

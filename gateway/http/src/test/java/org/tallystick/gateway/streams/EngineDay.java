@@ -183,8 +183,14 @@ final class EngineDay {
     }
 
     EventSource source(EventHandler handler) {
+        return source(Checkpoint.START, handler);
+    }
+
+    /** A position is the number of frames before it. */
+    EventSource source(Checkpoint place, EventHandler handler) {
         FrameReader reader = new FrameReader(handler);
-        AtomicInteger read = new AtomicInteger();
+        AtomicInteger read = new AtomicInteger((int) place.position());
+        reader.continueAt(place.nextSeq(), place.runningHash());
         return new EventSource(
                 () -> {
                     if (read.get() == frames.size()) {

@@ -50,9 +50,14 @@ final class StreamServer implements AutoCloseable, Entrance {
     }
 
     StreamServer(EngineDay day, int window, SocketLimits limits) throws Exception {
+        this(day, new MarketState(window), limits);
+    }
+
+    /** Goes on after the last event of a market. */
+    StreamServer(EngineDay day, MarketState market, SocketLimits limits) throws Exception {
         this.day = day;
-        market = new MarketState(window);
-        events = day.source(market.input((seq, topic, templateId, buffer, offset, length) -> {}));
+        this.market = market;
+        events = day.source(market.checkpoint(), market.input((seq, topic, templateId, buffer, offset, length) -> {}));
         catchUp();
         hub = new SocketHub(market, null, limits, System.err::println, failures::add);
         MarketRoutes.add(routes, market);
@@ -62,7 +67,11 @@ final class StreamServer implements AutoCloseable, Entrance {
     }
 
     StreamServer withHistory(Path folder) {
-        store = new HistoryStore(folder, day::source, log::add);
+        return withHistory(new HistoryStore(folder, day::source, log::add));
+    }
+
+    StreamServer withHistory(HistoryStore own) {
+        store = own;
         history = new History(market, store);
         HistoryRoutes.add(routes, market, store);
         return this;

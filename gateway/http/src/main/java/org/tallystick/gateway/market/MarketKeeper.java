@@ -1,0 +1,217 @@
+package org.tallystick.gateway.market;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.tallystick.client.ContradictingNodesException;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.EventStreamException;
+import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.market.ReaderState;
+
+/**
+ * Starts a market from a state, and saves it while it runs. A market that starts from a feed process's state lacks its past. A
+ * second market then reads the past events aside, and replaces the first when both are at the same event.
+ */
+public final class MarketKeeper implements AutoCloseable {
+    private static final Duration STEP = Duration.ofMillis(20);
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long SAVE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
+
+    /** The market is saved after so many windows of events. A saved one may be twice as far behind, and is still used. */
+    private static final int WINDOWS_A_SAVE = 4;
+
+    /** Saving takes at most one part in so many of the time. */
+    private static final int SAVE_SHARE = 20;
+
+    /** The served market waits while the other one reads so many last events. */
+    private static final int LAST_EVENTS = 1_000;
+
+    private final MarketState market;
+    private final SavedMarket file;
+    private final StreamProbe probe;
+    private final Consumer<String> log;
+    private final Worker worker;
+    private final CompletableFuture<Void> filled = new CompletableFuture<>();
+
+    /** The market that reads the past; null where none does. */
+    private volatile MarketState aside;
+
+    private volatile boolean isSound = true;
+    private long savedSeq;
+    private long savedNs = System.nanoTime();
+    private long saveDueNs = savedNs;
+
+    /** {@code onFailure} hears why the past cannot be read. */
+    public MarketKeeper(
+            MarketState market,
+            SavedMarket file,
+            StreamProbe probe,
+            Consumer<String> log,
+            Consumer<RuntimeException> onFailure) {
+        this.market = market;
+        this.file = file;
+        this.probe = probe;
+        this.log = log;
+        worker = new Worker("gateway-state", this::run, onFailure);
+    }
+
+    /**
+     * Gives the market, which has no event yet, the best state that the exchange confirms. Without any, it stays empty.
+     *
+     * @param newest asks the exchange for the number of its newest event
+     */
+    public void restore(LongSupplier newest) {
+        MarketState saved = confirmed(file.load(market.window()), newest, file::refuse);
+        savedSeq = saved == null ? 0 : saved.seq();
+        long nearEvents = (saved == null ? 1L : 2L * WINDOWS_A_SAVE) * market.window();
+        boolean isFar = !probe.exchange().eventStreamConfig().feeds().isEmpty()
+                && (newest.getAsLong() - savedSeq > nearEvents
+                        || saved == null && probe.check(Checkpoint.START) != null);
+        MarketState present = isFar ? confirmed(fetch(), newest, this::refuseFetched) : null;
+        if (present != null && present.seq() > savedSeq) {
+            log.accept("starting from a feed process's state at event " + present.seq());
+            market.adopt(present);
+            aside = saved == null ? new MarketState(market.window()) : saved;
+        } else if (saved != null) {
+            log.accept("going on from the saved state at event " + savedSeq);
+            market.adopt(saved);
+            aside = market.start().isWhole() ? null : new MarketState(market.window());
+        }
+        if (aside == null) {
+            filled.complete(null);
+        }
+    }
+
+    private MarketState fetch() {
+        byte[] state = ReaderState.fetch(probe.exchange().eventStreamConfig(), log);
+        try {
+            return state == null ? null : new MarketState(market.window(), ReaderState.restore(state));
+        } catch (IllegalArgumentException e) {
+            refuseFetched(e.getMessage());
+            return null;
+        }
+    }
+
+    private void refuseFetched(String why) {
+        log.accept("the state of the feed process is refused: " + why);
+    }
+
+    private MarketState confirmed(MarketState state, LongSupplier newest, Consumer<String> refusal) {
+        if (state == null) {
+            return null;
+        }
+        if (state.seq() > newest.getAsLong()) {
+            refusal.accept("it has " + state.seq() + " events, more than the exchange");
+            return null;
+        }
+        EventStreamException failure = probe.check(state.checkpoint());
+        if (failure != null) {
+            refusal.accept(failure.getMessage());
+        }
+        return failure == null ? state : null;
+    }
+
+    /** To be called once the market follows the exchange. */
+    public void start() {
+        worker.start();
+    }
+
+    /** {@return what completes when the market has all of its past that the exchange still holds} */
+    public CompletableFuture<Void> filled() {
+        return filled.copy();
+    }
+
+    /** {@return the last event up to which the past is read} */
+    public long filledSeq() {
+        MarketState behind = aside;
+        return (behind == null ? market : behind).seq();
+    }
+
+    private void run() {
+        if (aside != null) {
+            fill();
+        }
+        while (!worker.isClosed()) {
+            saveIfDue();
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+        if (filledSeq() > savedSeq) {
+            save();
+        }
+    }
+
+    private void fill() {
+        MarketState behind = aside;
+        EventHandler input = behind.input((seq, topic, templateId, buffer, offset, length) -> {});
+        try (EventStreamReader reader =
+                new EventStreamReader(probe.exchange().eventStreamConfig().checkpoint(behind.checkpoint()), input)) {
+            while (!worker.isClosed() && aside != null) {
+                reader.pollUntil(market.seq(), STEP);
+                if (market.seq() - behind.seq() > LAST_EVENTS) {
+                    saveIfDue();
+                } else if (reader.replays() > 0 && market.readPlaced(() -> replace(reader, behind))) {
+                    aside = null;
+                } else {
+                    LockSupport.parkNanos(STEP.toNanos());
+                }
+            }
+        } catch (EventsPurgedException e) {
+            log.accept("candles and recent trades begin with event "
+                    + (market.start().afterSeq() + 1) + ": " + e.getMessage());
+            aside = null;
+        }
+        if (aside == null) {
+            filled.complete(null);
+        }
+    }
+
+    /** Runs while the served market stands still. */
+    private boolean replace(EventStreamReader reader, MarketState behind) {
+        if (!reader.pollUntil(market.seq(), STEP)) {
+            return false;
+        }
+        if (behind.checkpoint().runningHash()
+                != market.model().state.feed().checkpoint().runningHash()) {
+            throw new ContradictingNodesException("the past events do not lead to the market at event " + market.seq());
+        }
+        market.adopt(behind);
+        return true;
+    }
+
+    private void saveIfDue() {
+        long nowNs = System.nanoTime();
+        long events = filledSeq() - savedSeq;
+        if (events > 0
+                && nowNs - saveDueNs >= 0
+                && (events >= (long) WINDOWS_A_SAVE * market.window() || nowNs - savedNs >= SAVE_INTERVAL_NS)) {
+            save();
+            savedNs = nowNs;
+            saveDueNs = nowNs + SAVE_SHARE * (System.nanoTime() - nowNs);
+        }
+    }
+
+    /** While the past is read, that work is saved: a feed process gives the present again. */
+    private void save() {
+        savedSeq = filledSeq();
+        if (isSound) {
+            file.save(aside == null ? market : aside, aside != null);
+        }
+    }
+
+    /** Says that the market is of a lost history, or has failed within a transaction. It is not saved again. */
+    public void distrust() {
+        isSound = false;
+    }
+
+    /** Saves the market, and stops. */
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

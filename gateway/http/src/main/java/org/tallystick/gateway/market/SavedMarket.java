@@ -1,0 +1,187 @@
+package org.tallystick.gateway.market;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedOutputStream;
+import org.agrona.IoUtil;
+import org.tallystick.archive.table.Column;
+import org.tallystick.archive.table.ExportTable;
+
+/**
+ * The file from which gateways start. All gateways of a cluster have the same market after the same event, so those of one folder
+ * share it. It is replaced whole, and ends with a CRC-32.
+ */
+public final class SavedMarket {
+    /** {@code TSGATE01} in ASCII. */
+    private static final long MARK = 0x5453_4741_5445_3031L;
+
+    private static final String NAME = "market.state";
+    private static final String DRAFT = ".draft";
+    private static final Duration OLDEST_DRAFT = Duration.ofHours(1);
+
+    private final Path file;
+    private final Consumer<String> log;
+    private boolean hasFailed;
+
+    /** The settings stand for the size of the windows and the columns of the rows. */
+    private record Head(long settings, long seq, long afterSeq) {
+        static final int LENGTH = 4 * Long.BYTES;
+
+        /** Null where it is none. */
+        static Head of(ByteBuffer in) {
+            return in.remaining() >= LENGTH && in.getLong() == MARK
+                    ? new Head(in.getLong(), in.getLong(), in.getLong())
+                    : null;
+        }
+
+        byte[] bytes() {
+            return ByteBuffer.allocate(LENGTH)
+                    .putLong(MARK)
+                    .putLong(settings)
+                    .putLong(seq)
+                    .putLong(afterSeq)
+                    .array();
+        }
+    }
+
+    private record Taken(Head head, Capture market) {}
+
+    public SavedMarket(Path folder, Consumer<String> log) {
+        this.file = folder.resolve(NAME);
+        this.log = log;
+    }
+
+    private static long settings(int window) {
+        long hash = window;
+        for (ExportTable table : ExportTable.values()) {
+            for (Column column : table.columns()) {
+                hash = 31 * hash + (table.tableName() + column.name() + column.words()).hashCode();
+            }
+        }
+        return hash;
+    }
+
+    /** {@return the saved market, which the exchange has yet to confirm; null where there is none that can be read} */
+    public MarketState load(int window) {
+        try {
+            return read(window, Files.readAllBytes(file));
+        } catch (NoSuchFileException e) {
+            return null;
+        } catch (IOException e) {
+            log.accept("cannot read " + file + ": " + e);
+        } catch (IllegalArgumentException e) {
+            refuse(e.getMessage());
+        } catch (RuntimeException e) {
+            refuse("it cannot be understood: " + e);
+        }
+        return null;
+    }
+
+    private static MarketState read(int window, byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        Head head = Head.of(in);
+        if (head == null) {
+            throw new IllegalArgumentException("it is damaged, or of another release");
+        }
+        CRC32 crc = new CRC32();
+        crc.update(bytes, 0, bytes.length - Long.BYTES);
+        if (crc.getValue() != in.getLong(bytes.length - Long.BYTES)) {
+            throw new IllegalArgumentException("it does not match its checksum");
+        }
+        if (head.settings != settings(window)) {
+            throw new IllegalArgumentException("it is of another release, or has windows of another size");
+        }
+        return new MarketState(window, MarketModel.load(window, new StateInput(in)));
+    }
+
+    /** Deletes the file, and says why. */
+    void refuse(String why) {
+        log.accept("the saved state in " + file + " is refused and rebuilt: " + why);
+        IoUtil.delete(file.toFile(), true);
+    }
+
+    /** Saves a market that follows the exchange. A failure is only logged, since the gateway serves without the file. */
+    public void save(MarketState market) {
+        save(market, false);
+    }
+
+    /** Leaves a peer's file that has more of the past, or is further than a market that is still catching up. */
+    void save(MarketState market, boolean isBehind) {
+        long settings = settings(market.window());
+        try {
+            Head present = head();
+            if (present != null
+                    && present.settings == settings
+                    && (present.afterSeq < market.start().afterSeq()
+                            || isBehind
+                                    && present.afterSeq == market.start().afterSeq()
+                                    && present.seq >= market.seq())) {
+                return;
+            }
+            write(market.readPlaced(() -> new Taken(
+                    new Head(settings, market.seq(), market.start().afterSeq()),
+                    market.model().save())));
+            hasFailed = false;
+        } catch (IOException | UncheckedIOException e) {
+            if (!hasFailed) {
+                log.accept("cannot write " + file + ", so the next start takes longer: " + e);
+            }
+            hasFailed = true;
+        }
+    }
+
+    private Head head() throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Head.of(ByteBuffer.wrap(in.readNBytes(Head.LENGTH)));
+        } catch (NoSuchFileException e) {
+            return null;
+        }
+    }
+
+    /** Only the owner can read a temporary file, and the state has everybody's orders. */
+    private void write(Taken taken) throws IOException {
+        deleteOldDrafts();
+        Path draft = Files.createTempFile(file.getParent(), NAME, DRAFT);
+        try {
+            try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE);
+                    CheckedOutputStream checked =
+                            new CheckedOutputStream(Channels.newOutputStream(channel), new CRC32())) {
+                checked.write(taken.head.bytes());
+                StateOutput out = new StateOutput(checked);
+                taken.market.write(out);
+                out.flush();
+                checked.write(ByteBuffer.allocate(Long.BYTES)
+                        .putLong(checked.getChecksum().getValue())
+                        .array());
+                channel.force(true);
+            }
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** A killed gateway leaves its draft. */
+    private void deleteOldDrafts() throws IOException {
+        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(file.getParent(), NAME + "*" + DRAFT)) {
+            for (Path draft : drafts) {
+                if (System.currentTimeMillis() - draft.toFile().lastModified() > OLDEST_DRAFT.toMillis()) {
+                    Files.deleteIfExists(draft);
+                }
+            }
+        }
+    }
+}
