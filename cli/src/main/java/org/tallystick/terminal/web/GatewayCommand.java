@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
+import org.tallystick.archive.store.RowStore;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "1:it could not start, or could not go on",
-            "3:it ran out of memory; -J-Xmx gives it more",
+            "3:it ran out of its heap, by default 1 GB; -J-Xmx gives it more",
             "130:stopped by Ctrl-C"
         })
 public final class GatewayCommand extends TallyCommand {
@@ -126,6 +127,19 @@ public final class GatewayCommand extends TallyCommand {
             description = "How long a request waits for the exchange; default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
+    @Option(
+            names = "--keep-history",
+            paramLabel = "TIME",
+            description =
+                    "Deletes older trades, orders and statements from the gateway's database, such as 30d; default: keeps all.")
+    private Duration keepHistory;
+
+    @Option(
+            names = "--history-memory",
+            paramLabel = "MB",
+            description = "Memory of that database, beside the heap; default: ${DEFAULT-VALUE}.")
+    private int historyMemoryMb = RowStore.CACHE_MB;
+
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private SSLContext tls;
 
@@ -201,6 +215,8 @@ public final class GatewayCommand extends TallyCommand {
                 .rateLimit(rateLimit)
                 .maxConnections(maxConnections)
                 .timeout(timeout)
+                .keepHistory(keepHistory)
+                .historyMemoryMb(historyMemoryMb)
                 .log(news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news));
         return checked("", config::build);
     }
