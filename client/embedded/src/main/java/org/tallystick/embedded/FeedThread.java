@@ -27,6 +27,8 @@ final class FeedThread {
 
     private void run() {
         ReaderState state = new ReaderState();
+        // Nobody starts from this state, so it need not keep the events of live orders.
+        state.kept().takeOrders();
         try (MarketFeed feed = state.feed().connect(events);
                 PublicFeedPublisher publisher =
                         new PublicFeedPublisher(state, events.aeronFolder(), CHANNEL, events.idle())) {
