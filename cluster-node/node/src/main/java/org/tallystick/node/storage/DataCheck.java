@@ -156,7 +156,7 @@ public final class DataCheck {
         for (LogEntries.Snapshot other : entries.snapshots()) {
             isOlder |= other.logPosition() < damaged.logPosition() && other.logPosition() >= log.startPosition();
         }
-        return isOlder || log.startPosition() == 0;
+        return isOlder || log.startPosition() == 0 && (eventRecording == null || eventRecording.startPosition() == 0);
     }
 
     private void checkLogAndEvents() {

@@ -32,6 +32,11 @@ public final class EventChain {
         runningHash = after.runningHash();
     }
 
+    /** Begins with the first frame of a recording. That frame is believed where those before it were purged. */
+    public static EventChain atStartOf(Recording recording) {
+        return recording.startPosition() == 0 ? new EventChain(EventStreamPoint.BEGINNING) : new EventChain();
+    }
+
     /** Takes the next frame; answers what is wrong with it, null where it continues the stream. */
     public String accept(DirectBuffer buffer, int offset, int length, byte flags) {
         if ((flags & FrameDescriptor.UNFRAGMENTED) != FrameDescriptor.UNFRAGMENTED) {

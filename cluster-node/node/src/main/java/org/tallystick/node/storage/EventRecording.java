@@ -39,7 +39,7 @@ public final class EventRecording {
                     + "; a node has one. Put the folder back as it was, or reseed the node: tally cluster reseed");
         }
         Recording recording = found.get(0);
-        require(recording, "begins at", recording.startPosition(), 0);
+        require(recording, "begins in a term at", recording.termOffset(recording.startPosition()), 0);
         require(recording, "has the initial term id", recording.initialTermId(), EventStreamFormat.INITIAL_TERM_ID);
         require(recording, "has terms of", recording.termLength(), EventStreamFormat.TERM_LENGTH);
         require(recording, "has frames of up to", recording.mtuLength(), EventStreamFormat.MTU_LENGTH);
@@ -54,7 +54,12 @@ public final class EventRecording {
         if (position == 0) {
             return EventStreamPoint.BEGINNING;
         }
-        // The stream begins at 0, so every term begins with a frame.
+        if (position <= recording.startPosition()) {
+            throw new StorageException("the recorded event stream (recording " + recording.id() + ") was purged up to "
+                    + recording.startPosition() + ", but is needed from " + position
+                    + ". Reseed this node from its peers: tally cluster reseed");
+        }
+        // The stream begins with a term, and every term begins with a frame.
         long from = position - 1 & -recording.termLength();
         EventChain chain = new EventChain();
         try (RecordingFrames frames = new RecordingFrames(recording, from, position)) {

@@ -59,6 +59,7 @@ public final class RecordsComparison {
         long frames = 0;
         long position = 0;
         boolean isSame = true;
+        skipToCommonStart();
         while (isSame && !streams.isEmpty() && allNext()) {
             Stream first = streams.get(0);
             for (Stream other : streams) {
@@ -87,6 +88,13 @@ public final class RecordsComparison {
         return new Result(nodes, frames, position, List.copyOf(doubts));
     }
 
+    /** Nodes may have purged different amounts. What only some of them have is checked by itself. */
+    private void skipToCommonStart() {
+        long start =
+                streams.stream().mapToLong(stream -> stream.frames.end()).max().orElse(0);
+        streams.forEach(stream -> stream.skipTo(start));
+    }
+
     private boolean allNext() {
         boolean have = true;
         for (Stream stream : streams) {
@@ -98,18 +106,32 @@ public final class RecordsComparison {
     private static final class Stream {
         private final Path folder;
         private final RecordingFrames frames;
-        private final EventChain chain = new EventChain(EventStreamPoint.BEGINNING);
+        private final EventChain chain;
         private String stateHash;
         private String marketHash;
         private String wrong;
         private boolean hasEnded;
+        /** Whether the frame that was read last has yet to be compared. */
+        private boolean isPending;
 
         private Stream(Path folder, Recording recording) {
             this.folder = folder;
-            this.frames = new RecordingFrames(recording, 0, Long.MAX_VALUE);
+            this.frames = new RecordingFrames(recording, recording.startPosition(), Long.MAX_VALUE);
+            this.chain = EventChain.atStartOf(recording);
+        }
+
+        private void skipTo(long start) {
+            while (frames.end() < start && next()) {
+                // Padding may lie between the last frame and the start.
+                isPending = frames.position() >= start;
+            }
         }
 
         private boolean next() {
+            if (isPending) {
+                isPending = false;
+                return true;
+            }
             if (hasEnded || !frames.next()) {
                 wrong = wrong == null ? frames.damage() : wrong;
                 hasEnded = true;

@@ -63,9 +63,9 @@ public final class StoredEvents {
         return chain.logPosition();
     }
 
-    /** Id that the genesis gave the cluster, 0 where the stream has none yet. */
+    /** Id that the genesis gave the cluster, 0 where the stream has none yet, or its genesis was purged. */
     public long clusterId() {
-        if (recording == null) {
+        if (recording == null || recording.startPosition() > 0) {
             return 0;
         }
         long[] clusterId = new long[1];
@@ -85,8 +85,8 @@ public final class StoredEvents {
 
     private void onFrame(RecordingFrames frames) {
         if (frames.position() == recording.startPosition()) {
-            chain = new EventChain(EventStreamPoint.BEGINNING);
-            lastFrameEnd = 0;
+            chain = EventChain.atStartOf(recording);
+            lastFrameEnd = recording.startPosition();
         }
         if (logLimit == Long.MAX_VALUE || EventChain.logPosition(frames) <= logLimit) {
             EventRecording.check(recording, chain, frames);
