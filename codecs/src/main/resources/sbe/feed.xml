@@ -27,6 +27,7 @@
             <validValue name="READER_STATE" description="A saved ReaderState; needs the role view">2</validValue>
             <validValue name="FOLLOW" description="The market as a participant sees it: a state, its past, then transactions">3</validValue>
             <validValue name="ORDER" description="The reports of one order">4</validValue>
+            <validValue name="OLDEST_STATE" description="A STATE frame with one int64: the last event of the oldest saved state; needs the role view">5</validValue>
         </enum>
     </types>
 

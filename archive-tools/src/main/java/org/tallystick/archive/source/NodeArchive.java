@@ -3,6 +3,7 @@ package org.tallystick.archive.source;
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
@@ -28,6 +29,7 @@ import org.tallystick.node.storage.EventRecording;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.StorageException;
 
 /**
  * The archive of a running node, over UDP, with what was recorded and committed when a reading began. It knows recordings only:
@@ -222,6 +224,25 @@ public final class NodeArchive implements NodeSource {
         } catch (AeronException e) {
             String reason = (failure == null ? e : failure).getMessage();
             throw new NodeLostException("the connection to " + address + " was lost: " + reason, e);
+        }
+    }
+
+    /** Has the node delete the files of a recording before a position; a {@link StorageException} if it refuses. */
+    public void purge(Recording recording, long position) {
+        try {
+            archive.purgeSegments(recording.id(), position);
+        } catch (ArchiveException e) {
+            String why = e.getMessage();
+            if (e.errorCode() == ArchiveException.UNAUTHORISED_ACTION) {
+                why = "purging needs an operator's key with the roles admin and view, and a node of this release";
+            } else if (why.contains("replay in progress")) {
+                why = "a reader is still reading that part. Try again later";
+            } else if (why.contains("newStartPosition=" + Aeron.NULL_VALUE)) {
+                why = "it needs that part for its last two snapshots";
+            }
+            throw new StorageException("the node at " + address + " does not purge: " + why);
+        } catch (AeronException e) {
+            throw new NodeLostException("the connection to " + address + " was lost: " + e.getMessage(), e);
         }
     }
 

@@ -1,11 +1,17 @@
 package org.tallystick.client.market;
 
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
@@ -88,6 +94,39 @@ public final class ReaderState {
      */
     public static long seqOf(byte[] savedFeed) {
         return ByteBuffer.wrap(savedFeed).getLong(Long.BYTES);
+    }
+
+    /**
+     * Reads only the head of a saved state, and checks nothing.
+     *
+     * @param saved begins with what {@link #save} returned
+     * @return the number of its last event
+     * @throws IOException where it cannot be read, or is too short
+     */
+    public static long peekSeq(InputStream saved) throws IOException {
+        saved.skipNBytes(FEED_OFFSET + Long.BYTES);
+        return new DataInputStream(saved).readLong();
+    }
+
+    /**
+     * Asks each feed process of an exchange for its oldest saved state. The events after that state must stay.
+     *
+     * @param config names the feed processes, and has a key with the role {@code view}
+     * @return the last event of the oldest state of all; empty where no feed process answers
+     */
+    public static OptionalLong oldestSeq(EventStreamConfig config) {
+        return config.feeds().stream()
+                .map(feed -> askForOldest(config.feeds(List.of(feed))))
+                .filter(Objects::nonNull)
+                .mapToLong(answer ->
+                        ByteBuffer.wrap(answer).order(ByteOrder.LITTLE_ENDIAN).getLong())
+                .min();
+    }
+
+    private static byte[] askForOldest(EventStreamConfig config) {
+        try (FeedQuestion question = new FeedQuestion(config, ReaderLink.request(ReaderRequestKind.OLDEST_STATE))) {
+            return question.await();
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import io.aeron.archive.codecs.ListRecordingRequestDecoder;
 import io.aeron.archive.codecs.ListRecordingsForUriRequestDecoder;
 import io.aeron.archive.codecs.ListRecordingsRequestDecoder;
 import io.aeron.archive.codecs.MaxRecordedPositionRequestDecoder;
+import io.aeron.archive.codecs.PurgeSegmentsRequestDecoder;
 import io.aeron.archive.codecs.RecordingPositionRequestDecoder;
 import io.aeron.archive.codecs.ReplayRequestDecoder;
 import io.aeron.archive.codecs.ReplayTokenRequestDecoder;
@@ -26,7 +27,7 @@ import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Lets only the node's own parts change its archive. All others, the other nodes too, may list and replay: with a key
- * where keys are required.
+ * where keys are required. An administrator's key may also purge, as far as {@link ArchiveGuard} allows.
  */
 public final class ArchiveAuthenticator extends KeyAuthenticator implements AuthorisationService {
     private static final Set<Integer> READING = Set.of(
@@ -82,8 +83,9 @@ public final class ArchiveAuthenticator extends KeyAuthenticator implements Auth
         if (MessageDigest.isEqual(secret, principal)) {
             return true;
         }
-        RejectReason reason =
-                principal != null && READING.contains(actionId) ? RejectReason.NONE : RejectReason.NOT_AUTHORIZED;
+        RejectReason reason = principal != null && (READING.contains(actionId) || mayPurge(actionId, principal))
+                ? RejectReason.NONE
+                : RejectReason.NOT_AUTHORIZED;
         if (reason == RejectReason.NONE && gate.areKeysRequired()) {
             reason = gate.admitReader(new String(principal, StandardCharsets.US_ASCII));
         }
@@ -91,5 +93,10 @@ public final class ArchiveAuthenticator extends KeyAuthenticator implements Auth
             gate.onRefused("request " + actionId + " to the archive", reason, System.currentTimeMillis());
         }
         return reason == RejectReason.NONE;
+    }
+
+    private boolean mayPurge(int actionId, byte[] principal) {
+        return actionId == PurgeSegmentsRequestDecoder.TEMPLATE_ID
+                && gate.isAdministrator(new String(principal, StandardCharsets.US_ASCII));
     }
 }

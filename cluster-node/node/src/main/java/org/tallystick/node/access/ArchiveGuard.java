@@ -11,11 +11,13 @@ import io.aeron.archive.codecs.AuthConnectRequestDecoder;
 import io.aeron.archive.codecs.BoundedReplayRequestDecoder;
 import io.aeron.archive.codecs.ConnectRequestDecoder;
 import io.aeron.archive.codecs.MessageHeaderDecoder;
+import io.aeron.archive.codecs.PurgeSegmentsRequestDecoder;
 import io.aeron.archive.codecs.ReplayRequestDecoder;
 import io.aeron.archive.codecs.StopReplayRequestDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import java.lang.reflect.Field;
+import java.nio.file.Path;
 import java.util.function.IntPredicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -24,16 +26,18 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.driver.AeronFields;
+import org.tallystick.node.storage.LogPurge;
 
 /**
  * Keeps a client of the archive from acting as another, or as the node. Aeron numbers control sessions and replays in
- * sequence, and believes the number in a request. The guard runs on the archive's thread, and has three rules:
+ * sequence, and believes the number in a request. The guard runs on the archive's thread, and has four rules:
  *
  * <ol>
  *   <li>A request counts only from the transport, an Aeron image, that opened its control session.
  *   <li>While a control session lasts, no other stops its replays.
  *   <li>A client on the network cannot have answers or replays written to the streams in shared memory on which the node's
  *       parts talk to each other. They believe whatever arrives there.
+ *   <li>No purge removes what the node needs to start from its last two snapshots.
  * </ol>
  */
 public final class ArchiveGuard implements FragmentHandler {
@@ -52,11 +56,13 @@ public final class ArchiveGuard implements FragmentHandler {
     private final UnsafeBuffer request = new UnsafeBuffer(0, 0);
     private final Gate gate;
     private final IntPredicate isOwnStream;
+    private final Path folder;
     private final FragmentHandler next;
     private final Long2ObjectHashMap<?> sessions;
     private final Long2ObjectHashMap<?> replays;
 
-    private ArchiveGuard(Agent conductor, Gate gate, IntPredicate isOwnStream) {
+    private ArchiveGuard(Agent conductor, Path folder, Gate gate, IntPredicate isOwnStream) {
+        this.folder = folder;
         this.gate = gate;
         this.isOwnStream = isOwnStream;
         next = AeronFields.get(AeronFields.of("archive.ArchiveConductor", "controlSessionAdapter"), conductor);
@@ -70,12 +76,13 @@ public final class ArchiveGuard implements FragmentHandler {
 
     /** Launches an archive with one thread or none that is guarded from its first round on. */
     public static Archive launch(Archive.Context context, Gate gate, IntPredicate isOwnStream) {
-        context.threadFactory(
-                AeronFields.beforeStart(context.threadFactory(), agent -> new ArchiveGuard(agent, gate, isOwnStream)));
+        Path folder = context.archiveDir().toPath().toAbsolutePath().getParent();
+        context.threadFactory(AeronFields.beforeStart(
+                context.threadFactory(), agent -> new ArchiveGuard(agent, folder, gate, isOwnStream)));
         Archive archive = Archive.launch(context);
         try {
             if (archive.invoker() != null) {
-                new ArchiveGuard(archive.invoker().agent(), gate, isOwnStream);
+                new ArchiveGuard(archive.invoker().agent(), folder, gate, isOwnStream);
             }
             return archive;
         } catch (RuntimeException e) {
@@ -111,6 +118,7 @@ public final class ArchiveGuard implements FragmentHandler {
                 mayWriteTo(BoundedReplayRequestDecoder.replayStreamIdEncodingOffset(), image)
                         && mayReplay(BoundedReplayRequestDecoder.replayTokenEncodingOffset(), image);
             case StopReplayRequestDecoder.TEMPLATE_ID -> isSender(image) && mayStop(image);
+            case PurgeSegmentsRequestDecoder.TEMPLATE_ID -> isSender(image) && limitPurge();
             default -> isSender(image);
         };
     }
@@ -138,6 +146,18 @@ public final class ArchiveGuard implements FragmentHandler {
             request.putLong(SESSION, Aeron.NULL_VALUE, LITTLE_ENDIAN);
         }
         return isSender(image);
+    }
+
+    /** Lets every request pass, so that it gets an answer. Aeron refuses the position that one which goes too far is given. */
+    private boolean limitPurge() {
+        long recordingId =
+                request.getLong(BODY + PurgeSegmentsRequestDecoder.recordingIdEncodingOffset(), LITTLE_ENDIAN);
+        int position = BODY + PurgeSegmentsRequestDecoder.newStartPositionEncodingOffset();
+        if (!sessions.containsKey(sessionId())
+                || !LogPurge.isAllowed(folder, recordingId, request.getLong(position, LITTLE_ENDIAN))) {
+            request.putLong(position, Aeron.NULL_VALUE, LITTLE_ENDIAN);
+        }
+        return true;
     }
 
     private boolean mayStop(Image image) {

@@ -135,6 +135,11 @@ public final class Gate {
         return (key.roles() & KeyRole.VIEW.bit()) == 0 ? RejectReason.MISSING_ROLE : RejectReason.NONE;
     }
 
+    boolean isAdministrator(String publicKey) {
+        RegisteredKey key = keys.get(publicKey);
+        return key == null ? bootstrapKeys.contains(publicKey) : key.isOperatorAdmin();
+    }
+
     /** Counts every refusal, and logs one a second. */
     void onRefused(String who, RejectReason reason, long nowMs) {
         refusals.incrementAndGet(reason.ordinal());

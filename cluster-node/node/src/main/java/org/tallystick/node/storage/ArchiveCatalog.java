@@ -1,8 +1,10 @@
 package org.tallystick.node.storage;
 
+import io.aeron.archive.ArchiveMarkFile;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.aeron.archive.codecs.CatalogHeaderEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
@@ -30,6 +32,9 @@ public final class ArchiveCatalog {
 
     private static final int HEADER_LENGTH = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
     private static final int MIN_ENTRY_LENGTH = HEADER_LENGTH + RecordingDescriptorDecoder.BLOCK_LENGTH;
+
+    /** Room for two channels of any length that a node uses. */
+    private static final int NEW_ENTRY_LENGTH = 4096;
 
     private final Path folder;
     private final Path file;
@@ -75,6 +80,54 @@ public final class ArchiveCatalog {
             // Something else stands there now.
             return null;
         }
+    }
+
+    /** Writes the catalog of a new archive, forced to the disk. Its recordings have stopped, and their ids rise from 0. */
+    public static void write(Path archiveFolder, List<Recording> recordings) throws IOException {
+        UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect((recordings.size() + 1) * NEW_ENTRY_LENGTH));
+        new CatalogHeaderEncoder()
+                .wrap(buffer, 0)
+                .version(ArchiveMarkFile.SEMANTIC_VERSION)
+                .length(CatalogHeaderEncoder.BLOCK_LENGTH)
+                .nextRecordingId(recordings.size())
+                .alignment(BitUtil.CACHE_LINE_LENGTH);
+        int at = CatalogHeaderEncoder.BLOCK_LENGTH;
+        for (Recording recording : recordings) {
+            writeEntry(new UnsafeBuffer(buffer, at, NEW_ENTRY_LENGTH), recording);
+            at += NEW_ENTRY_LENGTH;
+        }
+        try (FileChannel channel = FileChannel.open(
+                archiveFolder.resolve(FILE_NAME), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            while (buffer.byteBuffer().hasRemaining()) {
+                channel.write(buffer.byteBuffer());
+            }
+            channel.force(true);
+        }
+    }
+
+    private static void writeEntry(UnsafeBuffer entry, Recording recording) {
+        long nowMs = System.currentTimeMillis();
+        new RecordingDescriptorEncoder()
+                .wrap(entry, HEADER_LENGTH)
+                .recordingId(recording.id())
+                .startTimestamp(nowMs)
+                .stopTimestamp(nowMs)
+                .startPosition(recording.startPosition())
+                .stopPosition(recording.stopPosition())
+                .initialTermId(recording.initialTermId())
+                .segmentFileLength(recording.segmentLength())
+                .termBufferLength(recording.termLength())
+                .mtuLength(recording.mtuLength())
+                .sessionId(recording.sessionId())
+                .streamId(recording.streamId())
+                .strippedChannel(recording.channel())
+                .originalChannel(recording.channel())
+                .sourceIdentity("copy");
+        new RecordingDescriptorHeaderEncoder()
+                .wrap(entry, 0)
+                .length(NEW_ENTRY_LENGTH - HEADER_LENGTH)
+                .state(RecordingState.VALID)
+                .checksum(checksum(entry));
     }
 
     /** The valid recordings, in order of id. */

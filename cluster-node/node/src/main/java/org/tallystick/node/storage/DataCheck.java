@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import org.agrona.IoUtil;
 import org.tallystick.codecs.HighWaterMark;
 
 /**
@@ -43,6 +45,7 @@ public final class DataCheck {
      * Checks and mends; answers what an operator should know. A {@link StorageException} says why the node must not start.
      */
     public List<String> run() {
+        CopyNote.refuseUnfinished(folder.path());
         checkMark();
         checkVote();
         if (entries.hasUnfinished()) {
@@ -52,6 +55,8 @@ public final class DataCheck {
         open();
         checkLogAndEvents();
         mendOthers();
+        finishPurge(log);
+        finishPurge(eventRecording);
         return notes;
     }
 
@@ -311,6 +316,22 @@ public final class DataCheck {
                     mark.notedAtNs()));
         } catch (IOException e) {
             throw new StorageException("cannot write " + markFile.path() + ": " + e.getMessage());
+        }
+    }
+
+    /** A purge moves the start first, and then deletes the files one by one. */
+    private void finishPurge(Recording recording) {
+        if (recording == null) {
+            return;
+        }
+        Collection<Path> left = recording
+                .files()
+                .headMap(recording.segmentBegin(recording.startPosition()))
+                .values();
+        left.forEach(file -> IoUtil.delete(file.toFile(), true));
+        if (!left.isEmpty()) {
+            notes.add("a purge of recording " + recording.id() + " was cut off: its last " + left.size()
+                    + " files are deleted");
         }
     }
 

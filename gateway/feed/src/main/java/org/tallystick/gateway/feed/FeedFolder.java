@@ -1,6 +1,7 @@
 package org.tallystick.gateway.feed;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -14,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -101,6 +103,18 @@ final class FeedFolder implements AutoCloseable {
             }
         }
         return null;
+    }
+
+    /** The last event of the older saved state; empty where none is saved. For any thread. */
+    OptionalLong oldestSeq() {
+        for (Path file : List.of(older, newer)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                return OptionalLong.of(ReaderState.peekSeq(in));
+            } catch (IOException e) {
+                // The other one counts.
+            }
+        }
+        return OptionalLong.empty();
     }
 
     void beginHistory(long firstSeq) {

@@ -103,12 +103,11 @@ final class ReaderSession implements Runnable {
         byte[] bytes = receive(ReaderFrame.REQUEST);
         int kind =
                 bytes.length < ReaderRequestDecoder.BLOCK_LENGTH ? 0 : bytes[ReaderRequestDecoder.kindEncodingOffset()];
-        if (kind < ReaderRequestKind.MARKET_STATE.value() || kind > ReaderRequestKind.ORDER.value()) {
+        if (kind < ReaderRequestKind.MARKET_STATE.value() || kind > ReaderRequestKind.OLDEST_STATE.value()) {
             throw new UnavailableException("it does not know this request");
         }
         request.wrap(new UnsafeBuffer(bytes), 0, ReaderRequestDecoder.BLOCK_LENGTH, 0);
-        boolean wantsAll =
-                request.kind() == ReaderRequestKind.MARKET_STATE || request.kind() == ReaderRequestKind.READER_STATE;
+        boolean wantsAll = request.kind() != ReaderRequestKind.FOLLOW && request.kind() != ReaderRequestKind.ORDER;
         await(wantsAll ? NEW_KEY_NS : PATIENCE_NS, () -> {
             market = readers.market();
             return market != null && market.checkedSeq() > 0;
@@ -178,6 +177,10 @@ final class ReaderSession implements Runnable {
     }
 
     private void answer(boolean wantsAll) throws IOException {
+        if (request.kind() == ReaderRequestKind.OLDEST_STATE) {
+            send(ReaderFrame.STATE, bytesOf(market.oldestStateSeq()));
+            return;
+        }
         if (wantsAll) {
             sendWholeState();
             return;
@@ -226,12 +229,14 @@ final class ReaderSession implements Runnable {
     }
 
     private void sendGone(HistorySearch search) throws IOException {
-        send(
-                ReaderFrame.GONE,
-                ByteBuffer.allocate(Long.BYTES)
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .putLong(search.firstSeq())
-                        .array());
+        send(ReaderFrame.GONE, bytesOf(search.firstSeq()));
+    }
+
+    private static byte[] bytesOf(long seq) {
+        return ByteBuffer.allocate(Long.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(seq)
+                .array();
     }
 
     private void follow() throws IOException {

@@ -172,6 +172,11 @@ final class ServedMarket implements AutoCloseable {
         return request.result;
     }
 
+    /** The last event of the oldest state that readers, or the feed's next start, may go on from. For any thread. */
+    long oldestStateSeq() {
+        return folder.oldestSeq().orElse(firstSeq);
+    }
+
     /** For any thread. */
     long checkedSeq() {
         return checkedSeq;
