@@ -174,10 +174,7 @@ public final class NodeLister {
             return new SnapshotLine(snapshot.logPosition(), NodeListing.UNKNOWN, bytes, "not read, --check does");
         }
         try {
-            StoredSnapshot stored = StoredSnapshot.read(
-                    node::recording,
-                    recording -> node.frames(recording, recording.startPosition(), Long.MAX_VALUE),
-                    snapshot);
+            StoredSnapshot stored = node.read(snapshot);
             return new SnapshotLine(snapshot.logPosition(), stored.eventStream().eventSeq(), bytes, "reads well");
         } catch (StorageException e) {
             problems.add("the snapshot at log position " + snapshot.logPosition() + " is damaged: " + e.getMessage());

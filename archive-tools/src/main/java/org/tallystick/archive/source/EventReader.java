@@ -40,6 +40,9 @@ public final class EventReader implements RecordedStream.Reader {
         }
         this.reader = new FrameReader(handler);
         this.frames = node.frames(recording, recording.startPosition(), Long.MAX_VALUE);
+        if (recording.startPosition() > 0) {
+            reader.continueUnchecked(firstSeq());
+        }
     }
 
     /** Is asked for places of the event stream, and hands over nothing. */
@@ -47,8 +50,11 @@ public final class EventReader implements RecordedStream.Reader {
         this(node, (seq, topic, templateId, buffer, offset, length) -> {});
     }
 
-    /** Id of a node's cluster; 0 if its recording does not begin with the genesis, which only connections precede. */
+    /** Id of a node's cluster; 0 before the genesis, which only connections precede. */
     public static long clusterId(NodeSource node) {
+        if (node.events() != null && node.events().startPosition() > 0) {
+            return clusterIdAfterPurge(node);
+        }
         Names names = new Names();
         try (EventReader reader = new EventReader(
                 node, (seq, topic, templateId, buffer, offset, length) -> names.learn(templateId, buffer, offset))) {
@@ -57,6 +63,25 @@ public final class EventReader implements RecordedStream.Reader {
             }
         }
         return names.clusterId();
+    }
+
+    private static long clusterIdAfterPurge(NodeSource node) {
+        if (node.mark() != null) {
+            return node.mark().clusterId();
+        }
+        return node.snapshots().isEmpty()
+                ? 0
+                : node.read(node.snapshots().get(0)).clusterId();
+    }
+
+    /** Whether two records have the same events before a log position. The running hash covers those that were purged, too. */
+    public static boolean haveSameHistory(NodeSource one, NodeSource other, long logPosition) {
+        try (EventReader first = new EventReader(one);
+                EventReader second = new EventReader(other)) {
+            first.seekLogPosition(logPosition);
+            second.seekLogPosition(logPosition);
+            return first.place().equals(second.place()) && first.logTimeNs == second.logTimeNs;
+        }
     }
 
     /** Hands over only events of some topics, given as bits {@code 1 << topic}. */
@@ -216,7 +241,11 @@ public final class EventReader implements RecordedStream.Reader {
         }
         frames.close();
         frames = node.frames(recording, at, Long.MAX_VALUE);
-        reader.continueAt(nextSeq, hash);
+        if (at == recording.startPosition() && at > 0) {
+            reader.continueUnchecked(firstSeq());
+        } else {
+            reader.continueAt(nextSeq, hash);
+        }
         damage = null;
     }
 

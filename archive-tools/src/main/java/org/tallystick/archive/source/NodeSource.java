@@ -5,6 +5,8 @@ import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.StorageException;
+import org.tallystick.node.storage.StoredSnapshot;
 
 /** What one node recorded, which is never written to. Positions mean the same on every node of a cluster. */
 public interface NodeSource extends AutoCloseable {
@@ -47,6 +49,12 @@ public interface NodeSource extends AutoCloseable {
 
     /** Reads a recording from the begin of a frame up to a position, {@link Long#MAX_VALUE} for its end. */
     Frames frames(Recording recording, long from, long limit);
+
+    /** Reads all of a snapshot; a {@link StorageException} says how it is damaged. */
+    default StoredSnapshot read(LogEntries.Snapshot snapshot) {
+        return StoredSnapshot.read(
+                this::recording, part -> frames(part, part.startPosition(), Long.MAX_VALUE), snapshot);
+    }
 
     /**
      * Position up to which this node proves that the log is committed; a later leader may discard what follows. It lies inside

@@ -80,8 +80,12 @@ public final class FrameReader {
         return this;
     }
 
-    /** Continues with an event where the running hash before it is not known: the next frame's own is not checked. */
-    void continueUnchecked(long seq) {
+    /**
+     * Continues with an event where the running hash before it is not known: the next frame's own is not checked.
+     *
+     * @param seq number of the next frame's first event
+     */
+    public void continueUnchecked(long seq) {
         continueAt(seq, 0);
         isUnchecked = true;
     }
