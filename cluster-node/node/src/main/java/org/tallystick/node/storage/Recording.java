@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /**
  * What the archive's catalog says of one recording; lengths are in bytes. The stop position is {@link
  * AeronArchive#NULL_POSITION} where it was not stopped in order, and the offset of its descriptor {@link Aeron#NULL_VALUE}
- * where that was not read from the file.
+ * where that was not read from the file. The layout is null where the files are the segments of an archive.
  */
 public record Recording(
         Path folder,
@@ -29,8 +29,48 @@ public record Recording(
         int sessionId,
         int streamId,
         String channel,
-        int descriptorOffset) {
+        int descriptorOffset,
+        Layout layout) {
     private static final String SUFFIX = ".rec";
+
+    /** Finds the bytes of a recording that lies in files of any lengths, as in a backup. No frame lies in two files. */
+    @FunctionalInterface
+    public interface Layout {
+        Span at(long position);
+    }
+
+    /** The positions that a file holds; the file is null where the recording has no bytes. */
+    public record Span(Path file, long begin, long end) {}
+
+    /** A recording of an archive. */
+    public Recording(
+            Path folder,
+            long id,
+            long startPosition,
+            long stopPosition,
+            int initialTermId,
+            int segmentLength,
+            int termLength,
+            int mtuLength,
+            int sessionId,
+            int streamId,
+            String channel,
+            int descriptorOffset) {
+        this(
+                folder,
+                id,
+                startPosition,
+                stopPosition,
+                initialTermId,
+                segmentLength,
+                termLength,
+                mtuLength,
+                sessionId,
+                streamId,
+                channel,
+                descriptorOffset,
+                null);
+    }
 
     /** Those of a running archive; the folder is null where its files are elsewhere. */
     public static List<Recording> list(AeronArchive archive, Path folder) {
@@ -76,7 +116,16 @@ public record Recording(
 
     /** Position at which the file begins that holds a position. */
     public long segmentBegin(long position) {
-        return AeronArchive.segmentFileBasePosition(startPosition, position, termLength, segmentLength);
+        return layout == null
+                ? AeronArchive.segmentFileBasePosition(startPosition, position, termLength, segmentLength)
+                : layout.at(position).begin();
+    }
+
+    /** Position at which the file ends that holds a position. */
+    public long segmentEnd(long position) {
+        return layout == null
+                ? segmentBegin(position) + segmentLength
+                : layout.at(position).end();
     }
 
     /** Offset in its term that the frame at a position has. */
@@ -91,7 +140,9 @@ public record Recording(
 
     /** The file that begins at a position. */
     public Path segment(long segmentBegin) {
-        return folder.resolve(id + "-" + segmentBegin + SUFFIX);
+        return layout == null
+                ? folder.resolve(id + "-" + segmentBegin + SUFFIX)
+                : layout.at(segmentBegin).file();
     }
 
     /** The files that are there, by the position at which each begins. */

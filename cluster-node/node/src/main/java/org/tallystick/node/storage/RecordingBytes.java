@@ -34,6 +34,7 @@ public final class RecordingBytes implements AutoCloseable {
     private final Checksum checksum = Checksums.crc32c();
     private MappedByteBuffer segment;
     private long segmentBegin = -1;
+    private long segmentEnd;
 
     public RecordingBytes(Recording recording) {
         this.recording = recording;
@@ -172,7 +173,7 @@ public final class RecordingBytes implements AutoCloseable {
     public long firstByte(long from, long to) {
         long at = from;
         while (at < to) {
-            long end = Math.min(to, recording.segmentBegin(at) + recording.segmentLength());
+            long end = Math.min(to, recording.segmentEnd(at));
             long readable = Math.min(end, at + available(at));
             while (at + ZEROS.capacity() <= readable
                     && segment.slice(offset(at), ZEROS.capacity()).mismatch(ZEROS) < 0) {
@@ -202,7 +203,7 @@ public final class RecordingBytes implements AutoCloseable {
     }
 
     private boolean isMapped(long position) {
-        if (segmentBegin >= 0 && position >= segmentBegin && position - segmentBegin < recording.segmentLength()) {
+        if (segmentBegin >= 0 && position >= segmentBegin && position < segmentEnd) {
             return true;
         }
         close();
@@ -211,11 +212,12 @@ public final class RecordingBytes implements AutoCloseable {
 
     private boolean open(long begin) {
         Path file = recording.segment(begin);
-        if (!Files.exists(file)) {
+        if (file == null || !Files.exists(file)) {
             return false;
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            long length = Math.min(channel.size(), recording.segmentLength());
+            segmentEnd = recording.segmentEnd(begin);
+            long length = Math.min(channel.size(), segmentEnd - begin);
             segment = channel.map(FileChannel.MapMode.READ_ONLY, 0, length);
             buffer.wrap(segment);
             segmentBegin = begin;
