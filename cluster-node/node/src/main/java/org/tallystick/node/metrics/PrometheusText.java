@@ -1,20 +1,26 @@
 package org.tallystick.node.metrics;
 
 import java.math.BigDecimal;
+import java.util.StringJoiner;
 
 /** Writes metrics in Prometheus' text format, version 0.0.4: each family once, with its help and its type. */
-final class PrometheusText {
+public final class PrometheusText {
     static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private final StringBuilder text = new StringBuilder(16 * 1024);
     private final String member;
     private String family;
 
+    /** For what is no member of a cluster: its samples have no such label. */
+    public PrometheusText() {
+        this.member = null;
+    }
+
     PrometheusText(int memberId) {
         this.member = Integer.toString(memberId);
     }
 
-    PrometheusText family(String name, String type, String help) {
+    public PrometheusText family(String name, String type, String help) {
         family = "tallystick_" + name;
         text.append("# HELP ")
                 .append(family)
@@ -24,26 +30,30 @@ final class PrometheusText {
         return this;
     }
 
-    PrometheusText sample(long value) {
+    public PrometheusText sample(long value) {
         return sample("", BigDecimal.valueOf(value));
     }
 
     /** A sample in the unit that lies so many decimals above the value's. */
-    PrometheusText sample(long value, int decimals) {
+    public PrometheusText sample(long value, int decimals) {
         return sample("", BigDecimal.valueOf(value, decimals));
     }
 
     /** A sample. The suffix tells the parts of a histogram; labels, after the member's, are names and values. */
     PrometheusText sample(String suffix, BigDecimal value, String... labels) {
-        text.append(family).append(suffix).append("{member=\"").append(member).append('"');
-        for (int i = 0; i < labels.length; i += 2) {
-            text.append(',')
-                    .append(labels[i])
-                    .append("=\"")
-                    .append(escaped(labels[i + 1]))
-                    .append('"');
+        StringJoiner all = new StringJoiner(",", "{", "}").setEmptyValue("");
+        if (member != null) {
+            all.add("member=\"" + member + '"');
         }
-        text.append("} ").append(plain(value)).append('\n');
+        for (int i = 0; i < labels.length; i += 2) {
+            all.add(labels[i] + "=\"" + escaped(labels[i + 1]) + '"');
+        }
+        text.append(family)
+                .append(suffix)
+                .append(all)
+                .append(' ')
+                .append(plain(value))
+                .append('\n');
         return this;
     }
 

@@ -1,0 +1,114 @@
+package org.tallystick.node.metrics;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Answers a few pages of text over HTTP, on a thread of its own. */
+public final class PageServer implements AutoCloseable {
+    static final int OK = 200;
+
+    /** Requests that wait to be answered; more are dropped. */
+    private static final int MAX_WAITING = 64;
+
+    private final HttpServer server;
+    private final ThreadPoolExecutor executor;
+    private final List<String> paths = new ArrayList<>();
+
+    /** Binds the address; it answers once it is started. */
+    public PageServer(InetSocketAddress address, String threadName) throws IOException {
+        // Seconds that a request and an answer may take: without, a client that stops would hold the one thread for
+        // ever.
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "5");
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "10");
+        server = HttpServer.create(address, 8);
+        executor = new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), daemon(threadName));
+        server.setExecutor(executor);
+    }
+
+    /** Answers {@code /metrics} with a text in Prometheus' format. */
+    public PageServer metrics(Supplier<String> text) {
+        return page("/metrics", exchange -> {
+            exchange.getResponseHeaders().set("Content-Type", PrometheusText.CONTENT_TYPE);
+            answer(exchange, OK, text.get());
+        });
+    }
+
+    PageServer page(String path, HttpHandler handler) {
+        paths.add(path);
+        server.createContext(path, only(path, handler));
+        return this;
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        executor.shutdownNow();
+    }
+
+    /** The server's own thread becomes a daemon only if a daemon starts it. */
+    public PageServer start() {
+        server.createContext("/", only("/", exchange -> answer(exchange, OK, String.join(" ", paths) + "\n")));
+        try {
+            executor.submit(server::start).get();
+            return this;
+        } catch (InterruptedException | ExecutionException e) {
+            close();
+            throw new IllegalStateException("the metrics page does not start", e);
+        }
+    }
+
+    private static ThreadFactory daemon(String name) {
+        return task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    static void answer(HttpExchange exchange, int status, String text) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        boolean isHead = exchange.getRequestMethod().equals("HEAD");
+        exchange.sendResponseHeaders(status, isHead ? -1 : bytes.length);
+        if (!isHead) {
+            exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    /** The JDK's server gives a handler all that begins with its path, and lets a client wait when one throws. */
+    private HttpHandler only(String path, HttpHandler handler) {
+        return exchange -> {
+            try (exchange) {
+                if (!exchange.getRequestURI().getPath().equals(path)) {
+                    answer(exchange, 404, known() + "\n");
+                } else if (!exchange.getRequestMethod().matches("GET|HEAD")) {
+                    answer(exchange, 405, "only GET\n");
+                } else {
+                    handler.handle(exchange);
+                }
+            }
+        };
+    }
+
+    private String known() {
+        int last = paths.size() - 1;
+        return (last == 0 ? "there is " : "there are " + String.join(", ", paths.subList(0, last)) + " and ")
+                + paths.get(last);
+    }
+}
