@@ -11,6 +11,7 @@ import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.perf.cluster.Topology;
 import org.tallystick.perf.mix.MixChoice;
+import org.tallystick.terminal.backup.BackupCommand;
 import org.tallystick.terminal.bench.BenchCommand;
 import org.tallystick.terminal.cluster.ClusterCommand;
 import org.tallystick.terminal.cluster.FeedProcessCommand;
@@ -58,6 +59,7 @@ import picocli.CommandLine.TypeConversionException;
         subcommands = {
             AccountCommand.class,
             AlertCommand.class,
+            BackupCommand.class,
             BenchCommand.class,
             BookCommand.class,
             CalendarCommand.class,

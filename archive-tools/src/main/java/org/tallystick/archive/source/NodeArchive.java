@@ -47,6 +47,9 @@ public final class NodeArchive implements NodeSource {
 
     private final ClientDriver driver;
     private final DeletedOnExit driverFolder;
+    /** Log positions by the ids of the snapshots' recordings that were looked at. */
+    private final Map<Long, Long> snapshotPositions = new HashMap<>();
+
     private List<Recording> recordings;
     private Recording events;
     private List<LogEntries.Snapshot> snapshots;
@@ -103,11 +106,22 @@ public final class NodeArchive implements NodeSource {
                             + " s. Name the port of a running node's archive, which is its base port and four",
                     e);
         }
-        recordings = Recording.list(archive, null);
-        events = EventRecording.find(recordings);
+        refresh();
         Thread reader = new Thread(this::keepSession, "archive-session");
         reader.setDaemon(true);
         reader.start();
+    }
+
+    /** Looks again which recordings and snapshots there are; a {@link NodeLostException} if the archive does not answer. */
+    public void refresh() {
+        try {
+            recordings = Recording.list(archive, null);
+        } catch (AeronException e) {
+            throw lost(e);
+        }
+        events = EventRecording.find(recordings);
+        snapshots = null;
+        snapshotPositions.keySet().removeIf(id -> recording(id) == null);
     }
 
     @Override
@@ -150,7 +164,6 @@ public final class NodeArchive implements NodeSource {
         if (snapshots == null) {
             Map<Long, Long> services = positions(ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
             Map<Long, Long> modules = positions(ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
-            services.values().removeIf(id -> isUnfinished(recording(id)));
             modules.keySet().retainAll(services.keySet());
             snapshots = modules.keySet().stream()
                     .sorted(Comparator.reverseOrder())
@@ -165,11 +178,19 @@ public final class NodeArchive implements NodeSource {
         Map<Long, Long> found = new HashMap<>();
         for (Recording recording : recordings) {
             if (recording.streamId() == stream && recording.isStopped()) {
-                found.put(snapshotPosition(recording), recording.id());
+                found.put(
+                        snapshotPositions.computeIfAbsent(recording.id(), id -> wholePosition(recording)),
+                        recording.id());
             }
         }
         found.remove(NO_SNAPSHOT);
         return found;
+    }
+
+    private long wholePosition(Recording recording) {
+        long position = snapshotPosition(recording);
+        boolean isService = recording.streamId() == ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;
+        return position == NO_SNAPSHOT || isService && isUnfinished(recording) ? NO_SNAPSHOT : position;
     }
 
     /** Whether the exchange's part ends without damage, but before its footer. A term begins with a frame. */
@@ -222,9 +243,13 @@ public final class NodeArchive implements NodeSource {
         try {
             return archive.getMaxRecordedPosition(recording.id());
         } catch (AeronException e) {
-            String reason = (failure == null ? e : failure).getMessage();
-            throw new NodeLostException("the connection to " + address + " was lost: " + reason, e);
+            throw lost(e);
         }
+    }
+
+    private NodeLostException lost(AeronException cause) {
+        String reason = (failure == null ? cause : failure).getMessage();
+        return new NodeLostException("the connection to " + address + " was lost: " + reason, cause);
     }
 
     /** Has the node delete the files of a recording before a position; a {@link StorageException} if it refuses. */
@@ -253,6 +278,11 @@ public final class NodeArchive implements NodeSource {
             end = Math.min(end, committed());
         }
         return new ReplayFrames(this, recording, from, end);
+    }
+
+    @Override
+    public Frames recordedFrames(Recording recording, long from, long limit) {
+        return new ReplayFrames(this, recording, from, Math.min(limit, recorded(recording)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tallystick.archive.source;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.node.storage.Frames;
@@ -12,6 +13,11 @@ import org.tallystick.node.storage.StoredSnapshot;
 public interface NodeSource extends AutoCloseable {
     /** Its folder, or its address. */
     String name();
+
+    /** Its folder; null where it is read over the network. */
+    default Path path() {
+        return null;
+    }
 
     /** The option that names it to a command of {@code tally log}, quoted for a shell. */
     default String option() {
@@ -54,6 +60,11 @@ public interface NodeSource extends AutoCloseable {
     default StoredSnapshot read(LogEntries.Snapshot snapshot) {
         return StoredSnapshot.read(
                 this::recording, part -> frames(part, part.startPosition(), Long.MAX_VALUE), snapshot);
+    }
+
+    /** As {@link #frames}, for a caller that knows by itself how far the log is committed. */
+    default Frames recordedFrames(Recording recording, long from, long limit) {
+        return frames(recording, from, limit);
     }
 
     /**

@@ -1,0 +1,267 @@
+package org.tallystick.archive.backup;
+
+import io.aeron.Aeron;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Function;
+import org.tallystick.archive.backup.Manifest.Part;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.node.storage.EventStreamPoint;
+import org.tallystick.node.storage.Frames;
+import org.tallystick.node.storage.LogEntries;
+import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.StorageException;
+
+/**
+ * A backup as it is after one of its runs, read like a stopped node. Opening costs the same at any age, because older runs are
+ * looked at only when they are read. A file that is then missing or damaged is named by a {@link StorageException}.
+ */
+public final class Backup implements NodeSource {
+    private static final long LOG_ID = 0;
+    private static final long EVENTS_ID = 1;
+    private static final long FIRST_SNAPSHOT_ID = 2;
+
+    private final BackupFolder folder;
+    private final Manifest newest;
+    private final Recording log;
+    private final Recording events;
+    private List<LogEntries.Snapshot> snapshots;
+    private List<Recording> recordings;
+
+    Backup(BackupFolder folder, long run) {
+        this.folder = folder;
+        this.newest = folder.manifest(run);
+        this.log = recording(LOG_ID, Manifest::log);
+        this.events = recording(EVENTS_ID, Manifest::events);
+    }
+
+    /** Whether a folder is a backup, or a part of one. */
+    public static boolean isOne(Path path) {
+        return Files.isDirectory(path.resolve(BackupFolder.MANIFESTS).resolve("000"))
+                || Files.isDirectory(
+                        path.resolve(BackupFolder.DATA).resolve("000").resolve("000"))
+                || Files.isDirectory(path.resolve(BackupFolder.DRAFTS))
+                        && Files.exists(path.resolve(BackupFolder.LOCK));
+    }
+
+    /** Opens a backup up to its newest manifest; a {@link StorageException} names a file that this run lacks. */
+    public static Backup open(Path path) {
+        return open(path, false, JobProgress.NONE);
+    }
+
+    /**
+     * Opens a backup, and gives notice of newer runs that it leaves out.
+     *
+     * @param takesLastComplete whether a run with a missing or damaged file ends the backup instead of being refused; all
+     *     files are read to find it
+     */
+    public static Backup open(Path path, boolean takesLastComplete, JobProgress progress) {
+        if (!isOne(path)) {
+            throw new StorageException(path
+                    + (Files.isDirectory(path)
+                            ? " is no backup: it has no manifests"
+                            : " is no folder: expected that of a backup"));
+        }
+        BackupFolder folder = new BackupFolder(path);
+        long run = folder.newestRun();
+        if (run == 0) {
+            throw new StorageException(folder.manifestFile(1)
+                    + " is missing: no run of the backup has finished, or its manifests were not copied");
+        }
+        if (takesLastComplete) {
+            return new Backup(folder, new BackupCheck(folder, progress).lastComplete(run));
+        }
+        folder.checkComplete(run);
+        if (!folder.dataFiles(run + 1).isEmpty() && folder.newestRun() == run) {
+            progress.onNotice(
+                    folder.manifestFile(run + 1) + " is missing, though that run has data: it has not finished, or its"
+                            + " manifest was not copied. The backup ends with run " + run + ", at event "
+                            + folder.manifest(run).eventSeq());
+        }
+        return new Backup(folder, run);
+    }
+
+    /** Opens the folder of a backup or of a node, whichever it is. */
+    public static NodeSource orNode(Path path) {
+        return isOne(path) ? open(path) : NodeFolder.open(path);
+    }
+
+    @Override
+    public Path path() {
+        return folder.path;
+    }
+
+    public long clusterId() {
+        return newest.clusterId();
+    }
+
+    /** When its last run ended. */
+    public Instant createdAt() {
+        return Instant.parse(newest.createdAt());
+    }
+
+    /** The manifest of its last run. */
+    public Manifest manifest() {
+        return newest;
+    }
+
+    /** The manifest of a run, from 1 to the last. */
+    public Manifest manifest(long run) {
+        return folder.manifest(run);
+    }
+
+    /** Checks every file against its SHA-256, and all frames, entries, events and snapshots in them. */
+    public void verify(JobProgress progress) {
+        new BackupCheck(folder, progress).runs(newest);
+    }
+
+    /** The same for only those files of one of its recordings that hold a range, which must lie within it. */
+    public void verify(Recording recording, long from, long to, JobProgress progress) {
+        if (from < recording.startPosition() || to > recording.stopPosition()) {
+            throw new StorageException(Text.of(
+                    "%s holds %s from position %,d to %,d, not from %,d to %,d",
+                    name(), what(recording), recording.startPosition(), recording.stopPosition(), from, to));
+        }
+        if (from >= to) {
+            return;
+        }
+        BackupCheck check = new BackupCheck(folder, progress);
+        if (recording.id() == LOG_ID) {
+            check.range(Manifest::log, check::log, from, to, newest.run());
+        } else if (recording.id() == EVENTS_ID) {
+            check.range(Manifest::events, check::events, from, to, newest.run());
+        } else {
+            check.snapshot(newest, (int) (recording.id() - FIRST_SNAPSHOT_ID) / 2);
+        }
+    }
+
+    /** Checks manifests and sums, and goes on behind a data file that is wrong. */
+    public void checkFiles(FileListener listener) {
+        new BackupCheck(folder, JobProgress.NONE).files(this, listener);
+    }
+
+    /** Hears of each data file that was checked. */
+    @FunctionalInterface
+    public interface FileListener {
+        /** What is wrong with it is null where nothing is. */
+        void onFile(Recording recording, Recording.Span file, String wrong);
+    }
+
+    @Override
+    public String name() {
+        return folder.path.toString();
+    }
+
+    @Override
+    public boolean isLive() {
+        return false;
+    }
+
+    @Override
+    public Recording log() {
+        return log;
+    }
+
+    @Override
+    public Recording events() {
+        return events;
+    }
+
+    /** The ids are the backup's own: 0 is the log, 1 the events, and the parts of the snapshots follow. */
+    @Override
+    public synchronized List<Recording> recordings() {
+        findSnapshots();
+        return recordings;
+    }
+
+    @Override
+    public Recording recording(long id) {
+        List<Recording> all = recordings();
+        return id >= 0 && id < all.size() ? all.get((int) id) : null;
+    }
+
+    @Override
+    public synchronized List<LogEntries.Snapshot> snapshots() {
+        findSnapshots();
+        return snapshots;
+    }
+
+    /** The end of the backup. It is of no member, and names no term. */
+    @Override
+    public HighWaterMark mark() {
+        EventStreamPoint end = newest.eventsEnd();
+        long createdAtNs = ChronoUnit.NANOS.between(Instant.EPOCH, createdAt());
+        return new HighWaterMark(
+                clusterId(),
+                Aeron.NULL_VALUE,
+                true,
+                committed(),
+                Aeron.NULL_VALUE,
+                Aeron.NULL_VALUE,
+                end.position(),
+                end.eventSeq(),
+                end.runningHash(),
+                createdAtNs);
+    }
+
+    @Override
+    public long committed() {
+        return log.stopPosition();
+    }
+
+    @Override
+    public Frames frames(Recording recording, long from, long limit) {
+        return new BackupFrames(recording, from, Math.min(limit, recording.stopPosition()));
+    }
+
+    /** Id of the consensus module's part of a snapshot, by its index from the oldest; the exchange's is the next. */
+    static long snapshotId(int index) {
+        return FIRST_SNAPSHOT_ID + 2L * index;
+    }
+
+    private static String what(Recording recording) {
+        return recording.id() == LOG_ID ? "the log" : recording.id() == EVENTS_ID ? "the events" : "a snapshot";
+    }
+
+    private Recording recording(long id, Function<Manifest, Part> of) {
+        Part whole = of.apply(newest);
+        return whole.stream().recording(id, whole.start(), whole.end(), position -> {
+            long run = position < whole.start() ? newest.run() : folder.runAt(of, position, newest.run());
+            return folder.span(run, of.apply(folder.manifest(run)), position);
+        });
+    }
+
+    private void findSnapshots() {
+        if (snapshots != null) {
+            return;
+        }
+        List<LogEntries.Snapshot> found = new ArrayList<>();
+        Deque<Recording> all = new ArrayDeque<>();
+        long run = newest.allSnapshots().run();
+        while (run > 0) {
+            Manifest manifest = folder.manifest(run);
+            for (int i = manifest.snapshots().size() - 1; i >= 0; i--) {
+                Manifest.Snapshot snapshot = manifest.snapshots().get(i);
+                long id = snapshotId(manifest.snapshotsBefore().count() + i);
+                found.add(new LogEntries.Snapshot(snapshot.logPosition(), id, id + 1));
+                all.addFirst(folder.recording(id + 1, run, snapshot.service()));
+                all.addFirst(folder.recording(id, run, snapshot.consensus()));
+            }
+            run = Math.min(run - 1, manifest.snapshotsBefore().run());
+        }
+        all.addFirst(events);
+        all.addFirst(log);
+        recordings = List.copyOf(all);
+        snapshots = List.copyOf(found);
+    }
+}

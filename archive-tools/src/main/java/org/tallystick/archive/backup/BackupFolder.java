@@ -1,0 +1,210 @@
+package org.tallystick.archive.backup;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.archive.backup.Manifest.DataFile;
+import org.tallystick.archive.backup.Manifest.Part;
+import org.tallystick.archive.source.Text;
+import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.StorageException;
+
+/**
+ * Where the files of a backup lie. A folder holds those of a thousand runs, and a run is found by its number or by halving,
+ * so nothing here reads all manifests.
+ */
+final class BackupFolder {
+    static final String MANIFESTS = "manifests";
+    static final String DATA = "data";
+    static final String DRAFTS = "drafts";
+    static final String LOCK = "lock";
+
+    static final String ADVICE =
+            ". Fetch the file again from another copy of the backup. To read only the runs before it, add --last-complete";
+
+    private static final int MANIFESTS_KEPT = 1024;
+    private static final int RUN_DIGITS = 9;
+
+    final Path path;
+    private final Map<Long, ManifestFile> kept = new LinkedHashMap<>(16, 0.75f, true);
+
+    BackupFolder(Path path) {
+        this.path = path;
+    }
+
+    static StorageException damaged(Path file, String how) {
+        return new StorageException(file + " " + how + ADVICE);
+    }
+
+    Path manifestFile(long run) {
+        return folder(MANIFESTS, run).resolve(number(run) + ".json");
+    }
+
+    Path dataFile(long run, DataFile file) {
+        return folder(DATA, run).resolve(file.name());
+    }
+
+    /** The sum is in the name, so that a run which is repeated never gives a name to other bytes. */
+    static String dataName(long run, String kind, String sha256) {
+        return number(run) + "-" + kind + "-" + sha256.substring(0, 16) + ".frames";
+    }
+
+    /** The data files that carry the number of a run, whether its manifest names them or not. */
+    List<Path> dataFiles(long run) {
+        return list(folder(DATA, run), number(run) + "-[a-z]+-[0-9a-f]{16}\\.frames");
+    }
+
+    /** Number of the newest manifest; 0 if there is none. */
+    long newestRun() {
+        for (Path millions : list(path.resolve(MANIFESTS), "[0-9]{3}")) {
+            for (Path thousands : list(millions, "[0-9]{3}")) {
+                List<Path> found =
+                        list(thousands, "" + millions.getFileName() + thousands.getFileName() + "[0-9]{3}\\.json");
+                if (!found.isEmpty()) {
+                    return Long.parseLong(found.get(0).getFileName().toString().substring(0, RUN_DIGITS));
+                }
+            }
+        }
+        return 0;
+    }
+
+    Manifest manifest(long run) {
+        return read(run).manifest();
+    }
+
+    synchronized ManifestFile read(long run) {
+        ManifestFile file = kept.get(run);
+        if (file == null) {
+            file = ManifestFile.read(manifestFile(run));
+            if (file.manifest().run() != run) {
+                throw damaged(
+                        manifestFile(run),
+                        "is the manifest of run " + file.manifest().run());
+            }
+            kept.put(run, file);
+            if (kept.size() > MANIFESTS_KEPT) {
+                kept.remove(kept.keySet().iterator().next());
+            }
+        }
+        return file;
+    }
+
+    /** The manifest of a run, which must continue the one before. */
+    Manifest linked(long run) {
+        Manifest manifest = manifest(run);
+        if (run == 1 || manifest.previous().equals(read(run - 1).sha256())) {
+            return manifest;
+        }
+        Manifest before = manifest(run - 1);
+        boolean isOtherCluster = before.clusterId() != manifest.clusterId();
+        // A third manifest tells which of the two is the foreign one.
+        boolean isBeforeForeign = run > 2
+                ? !before.previous().equals(read(run - 2).sha256())
+                : newestRun() > run
+                        && manifest(run + 1).previous().equals(read(run).sha256());
+        Manifest foreign = isBeforeForeign ? before : manifest;
+        Manifest own = isBeforeForeign ? manifest : before;
+        throw damaged(
+                manifestFile(foreign.run()),
+                "belongs to another backup than " + manifestFile(own.run())
+                        + (isOtherCluster
+                                ? ": it is of cluster " + foreign.clusterId() + ", not of " + own.clusterId()
+                                : ""));
+    }
+
+    /** The first run up to the newest that holds a position of the log or of the events. */
+    long runAt(Function<Manifest, Part> part, long position, long newest) {
+        long high = newest;
+        long step = 1;
+        // From the end, where most readers are, in growing steps.
+        while (high > step && part.apply(manifest(high - step)).end() > position) {
+            high -= step;
+            step *= 2;
+        }
+        long low = Math.max(1, high - step + 1);
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (part.apply(manifest(middle)).end() > position) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** The file of a run that holds a position. */
+    Recording.Span span(long run, Part part, long position) {
+        for (DataFile file : part.files()) {
+            if (file.from() <= position && position < file.to()) {
+                return new Recording.Span(dataFile(run, file), file.from(), file.to());
+            }
+        }
+        return new Recording.Span(null, position, Long.MAX_VALUE);
+    }
+
+    /** What one run added of a recording. */
+    Recording recording(long id, long run, Part part) {
+        return part.stream().recording(id, part.from(), part.end(), position -> span(run, part, position));
+    }
+
+    /** Refuses a data file that is missing or has another length. */
+    static void checkLength(Path file, long expected) {
+        try {
+            long length = Files.size(file);
+            if (length != expected) {
+                throw damaged(
+                        file,
+                        Text.of(
+                                "%s: it has %,d bytes, expected %,d",
+                                length < expected ? "was cut off" : "is too long", length, expected));
+            }
+        } catch (NoSuchFileException e) {
+            throw damaged(file, "is missing");
+        } catch (IOException e) {
+            throw damaged(file, "cannot be read: " + e);
+        }
+    }
+
+    /** Refuses a run whose manifest does not continue the one before, or that lacks bytes. Reads no data. */
+    void checkComplete(long run) {
+        for (DataFile file : linked(run).files()) {
+            checkLength(dataFile(run, file), file.length());
+        }
+    }
+
+    /** What a folder has of some names, the greatest first; nothing where it is missing. */
+    static List<Path> list(Path folder, String names) {
+        Pattern pattern = Pattern.compile(names, Pattern.DOTALL);
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(each ->
+                            pattern.matcher(each.getFileName().toString()).matches())
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path folder(String kind, long run) {
+        String number = number(run);
+        return path.resolve(kind).resolve(number.substring(0, 3)).resolve(number.substring(3, 6));
+    }
+
+    private static String number(long run) {
+        String digits = Long.toString(run);
+        return "0".repeat(RUN_DIGITS - digits.length()) + digits;
+    }
+}

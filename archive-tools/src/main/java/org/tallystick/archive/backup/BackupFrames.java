@@ -1,0 +1,42 @@
+package org.tallystick.archive.backup;
+
+import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.RecordingFrames;
+import org.tallystick.node.storage.StorageException;
+
+/** Frames of a backup. All before its end were whole once, so an early end is a {@link StorageException} that names the file. */
+final class BackupFrames extends RecordingFrames {
+    private final Recording recording;
+    private final long limit;
+
+    BackupFrames(Recording recording, long from, long limit) {
+        super(recording, from, limit);
+        this.recording = recording;
+        this.limit = limit;
+    }
+
+    @Override
+    public boolean next() {
+        if (super.next()) {
+            return true;
+        }
+        Recording.Span span = end < limit ? recording.layout().at(end) : null;
+        if (span == null || span.file() == null) {
+            return false;
+        }
+        BackupFolder.checkLength(span.file(), span.end() - span.begin());
+        // A reader may have been told a position at which no frame begins; that is no damage of the file.
+        try (RecordingFrames whole = new RecordingFrames(recording, span.begin(), span.end())) {
+            while (whole.next()) {
+                // To its end, or to the damage.
+            }
+            if (whole.end() < span.end()) {
+                throw BackupFolder.damaged(
+                        span.file(),
+                        "is damaged at byte " + (whole.end() - span.begin()) + ": "
+                                + (whole.damage() == null ? "it has zeros in place of a frame" : whole.damage()));
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,202 @@
+package org.tallystick.archive.backup;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.archive.backup.BackupSources.Source;
+import org.tallystick.archive.backup.BackupWriter.Outcome;
+import org.tallystick.archive.backup.BackupWriter.Result;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.node.storage.StorageException;
+
+/** Brings a backup up to date from whichever node can continue it, once or again and again. */
+public final class BackupJob {
+    /** An exchange ends a block each second even where nobody trades. Following it, that alone is copied only so often. */
+    public static final Duration IDLE_INTERVAL = Duration.ofMinutes(5);
+
+    private final BackupWriter writer;
+    private final BackupSources sources;
+    private final JobProgress progress;
+    private final Listener listener;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private Set<String> told = Set.of();
+    private volatile Status status;
+
+    /** Hears of each run that was added. */
+    @FunctionalInterface
+    public interface Listener {
+        void onRun(Backup backup, Result result) throws IOException;
+    }
+
+    /**
+     * What the job has done.
+     *
+     * @param newest    null before the backup's first run
+     * @param checkedAt when the backup last held all that a running node had, but for idle blocks; null if it never did
+     * @param failures  times that no node could be read, or the backup could not be written
+     */
+    public record Status(Manifest newest, Instant checkedAt, long bytesRead, long bytesWritten, long failures) {}
+
+    /** What one look at the nodes gave: the best outcome of any, null where none could be read. */
+    private record Round(Outcome outcome, List<String> problems, boolean isHopeless) {}
+
+    public BackupJob(BackupWriter writer, BackupSources sources, JobProgress progress, Listener listener) {
+        this.writer = writer;
+        this.sources = sources;
+        this.progress = progress;
+        this.listener = listener;
+        this.status = new Status(newest(), null, 0, 0, 0);
+    }
+
+    /** For any thread. */
+    public Status status() {
+        return status;
+    }
+
+    /** Ends the job after the run that it is at; for any thread. */
+    public void stop() {
+        stopped.countDown();
+    }
+
+    /** Copies what the nodes have by now; a {@link StorageException} says why none of them could be copied. */
+    public void once() throws IOException {
+        Round round;
+        do {
+            round = round(false);
+            if (round.outcome == null) {
+                throw new StorageException(String.join("\n", round.problems));
+            }
+            tell(round.problems);
+        } while (round.outcome == Outcome.MORE && stopped.getCount() > 0);
+    }
+
+    /** Goes on until it is stopped, or every node has a record that can never continue the backup. */
+    public void follow(Duration interval) throws InterruptedException {
+        long pauseNs = 0;
+        while (!stopped.await(pauseNs, TimeUnit.NANOSECONDS)) {
+            long beganNs = System.nanoTime();
+            Round round;
+            try {
+                round = round(true);
+            } catch (IOException e) {
+                round = new Round(null, List.of(e.getMessage()), false);
+            }
+            if (round.isHopeless) {
+                throw new StorageException(String.join("\n", round.problems));
+            }
+            List<String> problems = new ArrayList<>(round.problems);
+            if (round.outcome == null) {
+                status = new Status(
+                        newest(), status.checkedAt, status.bytesRead, status.bytesWritten, status.failures + 1);
+                problems.add("the backup does not advance; trying again");
+            }
+            tell(problems);
+            pauseNs = round.outcome == Outcome.MORE ? 0 : interval.toNanos() - (System.nanoTime() - beganNs);
+        }
+    }
+
+    private Round round(boolean skipsIdle) throws IOException {
+        List<String> problems = new ArrayList<>();
+        Outcome best = null;
+        boolean isHopeless = true;
+        for (Source source : sources.inOrder(writer.backup() == null)) {
+            NodeSource node = null;
+            Result result = null;
+            try {
+                node = source.look();
+                if (skipsIdle && isRecent() && writer.isIdle(node)) {
+                    count(Result.of(Outcome.NOTHING_NEW), true);
+                    return new Round(Outcome.NOTHING_NEW, problems, false);
+                }
+                result = add(node);
+            } catch (NodeLostException | UncheckedIOException e) {
+                source.disconnect();
+                problems.add(e.getMessage());
+                isHopeless = false;
+            } catch (StorageException e) {
+                problems.add(e.getMessage());
+                // A folder that cannot be opened may be one that is being reseeded.
+                isHopeless &= node != null;
+            }
+            if (result != null) {
+                isHopeless = false;
+                Outcome outcome = judge(node, result, problems);
+                if (outcome == Outcome.ADDED || outcome == Outcome.MORE) {
+                    return new Round(outcome, problems, false);
+                }
+                best = best == null ? outcome : best;
+            }
+            sources.putLast(source);
+            if (stopped.getCount() == 0) {
+                return new Round(Outcome.NOTHING_NEW, problems, false);
+            }
+        }
+        return new Round(best, problems, isHopeless);
+    }
+
+    private Result add(NodeSource node) throws IOException {
+        try {
+            return writer.add(node, progress);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot write the backup: " + e.getMessage()
+                            + ". Its finished runs are safe, and the next goes on behind them",
+                    e);
+        }
+    }
+
+    /** Counts an attempt, and answers its outcome; null where it is a failure. */
+    private Outcome judge(NodeSource node, Result result, List<String> problems) throws IOException {
+        count(result, result.outcome() == Outcome.ADDED && result.shortfall() == null && node.isLive());
+        if (result.bytesWritten() > 0) {
+            listener.onRun(writer.backup(), result);
+        }
+        if (result.shortfall() != null) {
+            problems.add(result.shortfall());
+            return null;
+        }
+        if (result.outcome() == Outcome.BEHIND) {
+            problems.add(Continuity.behind(node, newest()));
+            // One that runs will catch up, or show that it has another history.
+            return node.isLive() ? Outcome.BEHIND : null;
+        }
+        return result.outcome();
+    }
+
+    private void count(Result result, boolean isUpToDate) {
+        status = new Status(
+                newest(),
+                isUpToDate ? Instant.now() : status.checkedAt,
+                status.bytesRead + result.bytesRead(),
+                status.bytesWritten + result.bytesWritten(),
+                status.failures);
+    }
+
+    private boolean isRecent() {
+        Backup backup = writer.backup();
+        return backup != null
+                && Duration.between(backup.manifest().recordTime(), Instant.now())
+                                .abs()
+                                .compareTo(IDLE_INTERVAL)
+                        < 0;
+    }
+
+    private Manifest newest() {
+        return writer.backup() == null ? null : writer.backup().manifest();
+    }
+
+    /** Tells each problem once for as long as it lasts. */
+    private void tell(List<String> problems) {
+        problems.stream().filter(problem -> !told.contains(problem)).forEach(progress::onNotice);
+        told = new HashSet<>(problems);
+    }
+}

@@ -1,0 +1,118 @@
+package org.tallystick.archive.backup;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.agrona.CloseHelper;
+import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.NodeArchive;
+import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.node.storage.StorageException;
+
+/** The nodes of one cluster from which a backup may read, by their folders or their archives' addresses. */
+public final class BackupSources implements AutoCloseable {
+    private final List<Source> sources = new ArrayList<>();
+
+    public BackupSources(List<Path> folders, List<ArchiveAddress> archives) {
+        folders.forEach(folder -> sources.add(new Source(folder, null)));
+        archives.forEach(archive -> sources.add(new Source(null, archive)));
+    }
+
+    /** One node, which stays connected between runs. */
+    static final class Source {
+        private final Path folder;
+        private final ArchiveAddress address;
+        private NodeArchive archive;
+
+        private Source(Path folder, ArchiveAddress address) {
+            this.folder = folder;
+            this.address = address;
+        }
+
+        /** The node as it is now. */
+        NodeSource look() {
+            if (folder != null) {
+                return NodeFolder.open(folder);
+            }
+            if (archive != null) {
+                try {
+                    archive.refresh();
+                    return archive;
+                } catch (NodeLostException e) {
+                    // The node may have been started again.
+                    disconnect();
+                }
+            }
+            archive = NodeArchive.connect(address);
+            return archive;
+        }
+
+        void disconnect() {
+            CloseHelper.quietClose(archive);
+            archive = null;
+        }
+
+        /** How far a folder is known to go; nothing is known of an archive before it is asked. */
+        private long reach() {
+            try {
+                if (folder == null) {
+                    return Long.MAX_VALUE;
+                }
+                NodeFolder node = NodeFolder.open(folder);
+                return node.isLive() && node.mark() != null ? node.mark().logPosition() : node.committed();
+            } catch (StorageException | UncheckedIOException e) {
+                return -1;
+            }
+        }
+
+        /** How much the node has purged. */
+        private long purged() {
+            try {
+                NodeSource node = look();
+                return node.log() == null || node.events() == null
+                        ? Long.MAX_VALUE
+                        : node.log().startPosition() + node.events().startPosition();
+            } catch (StorageException | UncheckedIOException | NodeLostException e) {
+                return Long.MAX_VALUE;
+            }
+        }
+    }
+
+    /**
+     * In the order in which to try them. Of folders, the one that goes furthest comes first. A new backup begins with the node
+     * that has purged least.
+     */
+    List<Source> inOrder(boolean isNewBackup) {
+        if (sources.size() > 1) {
+            sort(source -> -source.reach());
+            if (isNewBackup) {
+                sort(Source::purged);
+            }
+        }
+        return List.copyOf(sources);
+    }
+
+    /** A node gave nothing: the others are tried first from now on. */
+    void putLast(Source source) {
+        sources.remove(source);
+        sources.add(source);
+    }
+
+    @Override
+    public void close() {
+        sources.forEach(Source::disconnect);
+    }
+
+    private void sort(ToLongFunction<Source> rank) {
+        Map<Source, Long> ranks = new HashMap<>();
+        sources.forEach(source -> ranks.put(source, rank.applyAsLong(source)));
+        sources.sort(Comparator.comparing(ranks::get));
+    }
+}

@@ -1,0 +1,277 @@
+package org.tallystick.archive.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.tallystick.archive.replay.EventFrame;
+import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.events.BlockEndedDecoder;
+import org.tallystick.node.storage.DataFolder;
+import org.tallystick.node.storage.Frames;
+import org.tallystick.node.storage.StorageException;
+
+/**
+ * Adds runs to a backup, as its only writer. A run counts once its manifest has its name. Whatever ends it before that leaves
+ * only drafts and data files that no manifest names, which the next run removes.
+ */
+public final class BackupWriter implements AutoCloseable {
+    /** A long record takes many runs, so that files stay small and a failure loses little work. */
+    private static final long RUN_LENGTH = 128L << 20;
+    /** A file is mapped whole, and that of the log may have twice this length. */
+    private static final long MAX_RUN_LENGTH = 512L << 20;
+
+    private static final String OWN_NAMES = String.join(
+            "|", BackupFolder.MANIFESTS, BackupFolder.DATA, BackupFolder.DRAFTS, BackupFolder.LOCK, "lost\\+found");
+
+    private final BackupFolder folder;
+    private final Disk disk;
+    private final long runLength;
+    private final Set<String> refusedSnapshots = new HashSet<>();
+    private final DataFolder lock;
+    private Backup backup;
+
+    /** What became of an attempt to add a run. */
+    public enum Outcome {
+        /** A run was added, and the node had no more. */
+        ADDED,
+        /** A run was added, and the node has more. */
+        MORE,
+        NOTHING_NEW,
+        /** The node has the same history as the backup, but less of it. */
+        BEHIND
+    }
+
+    /**
+     * An attempt to add a run.
+     *
+     * @param shortfall why the node gave less than it should have; null where it did not
+     */
+    public record Result(Outcome outcome, long bytesRead, long bytesWritten, String shortfall) {
+        static Result of(Outcome outcome) {
+            return new Result(outcome, 0, 0, null);
+        }
+    }
+
+    BackupWriter(Path path, Disk disk, long runLength) throws IOException {
+        this.folder = new BackupFolder(path);
+        this.disk = disk;
+        this.runLength = runLength;
+        if (folder.newestRun() == 0) {
+            prepare();
+        } else {
+            folder.checkComplete(folder.newestRun());
+        }
+        this.lock = lock(path);
+        try {
+            findNewest();
+        } catch (StorageException | IOException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    /** Takes a backup, or a folder that is empty or missing; a {@link StorageException} says why it cannot be written. */
+    public static BackupWriter open(Path path) throws IOException {
+        try {
+            return new BackupWriter(path, new Disk(), RUN_LENGTH);
+        } catch (StorageException e) {
+            throw new StorageException(
+                    e.getMessage()
+                            .replace(
+                                    BackupFolder.ADVICE,
+                                    ". Fetch the file again from another copy of the backup, or begin a new backup in another folder"));
+        }
+    }
+
+    /** The backup after its last run; null before the first. */
+    public Backup backup() {
+        return backup;
+    }
+
+    /**
+     * Adds a run with what a node has beyond the backup. A {@link StorageException} or {@link NodeLostException} is about the
+     * node, an {@link IOException} about the backup's disk.
+     */
+    public Result add(NodeSource node, JobProgress progress) throws IOException {
+        findNewest();
+        if (node.log() == null || node.events() == null) {
+            return nothingRecorded(node);
+        }
+        if (backup == null) {
+            long clusterId = EventReader.clusterId(node);
+            return clusterId == 0 ? nothingRecorded(node) : add(node, Manifest.before(node, clusterId), progress);
+        }
+        return new Continuity(node, backup).holds()
+                ? add(node, backup.manifest(), progress)
+                : Result.of(Outcome.BEHIND);
+    }
+
+    /** Whether a node continues the backup with nothing but the ends of blocks, as an exchange does where nobody trades. */
+    public boolean isIdle(NodeSource node) {
+        if (backup == null
+                || node.log() == null
+                || node.events() == null
+                || !new Continuity(node, backup).holds()
+                || !RunCopy.newSnapshots(node, backup.manifest(), refusedSnapshots)
+                        .isEmpty()) {
+            return false;
+        }
+        EventFrame frame = new EventFrame();
+        boolean hasNew = false;
+        try (Frames frames = node.frames(node.events(), backup.events().stopPosition(), Long.MAX_VALUE)) {
+            while (frames.next()) {
+                hasNew = true;
+                frame.wrap(frames.buffer(), frames.dataOffset(), frames.dataLength());
+                while (frame.next()) {
+                    if (frame.templateId() != BlockEndedDecoder.TEMPLATE_ID) {
+                        return false;
+                    }
+                }
+            }
+            return hasNew && frames.damage() == null;
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.close();
+    }
+
+    private Result nothingRecorded(NodeSource node) {
+        if (backup != null) {
+            return Result.of(Outcome.BEHIND);
+        }
+        throw new NodeLostException(
+                node.name() + " has recorded no exchange yet, so there is nothing to back up", null);
+    }
+
+    private Result add(NodeSource node, Manifest last, JobProgress progress) throws IOException {
+        Path drafts = folder.path.resolve(BackupFolder.DRAFTS);
+        disk.makeFolder(drafts);
+        String previous = last.run() == 0 ? "" : folder.read(last.run()).sha256();
+        // The events of one log entry stay in one run, however many they are.
+        for (long length = runLength; ; length *= 2) {
+            removeDrafts();
+            try (RunCopy copy =
+                    new RunCopy(node, last, new RunCopy.Target(drafts, disk, length, refusedSnapshots), progress)) {
+                Manifest manifest = copy.copy(previous);
+                if (manifest != null) {
+                    long written = publish(manifest, copy.drafts) + manifest.bytes();
+                    boolean hasMore = copy.hasMore && copy.shortfall == null;
+                    return new Result(hasMore ? Outcome.MORE : Outcome.ADDED, copy.bytesRead, written, copy.shortfall);
+                }
+                if (!copy.hasMore || copy.shortfall != null) {
+                    return new Result(Outcome.NOTHING_NEW, copy.bytesRead, 0, copy.shortfall);
+                }
+                if (length >= MAX_RUN_LENGTH) {
+                    throw new StorageException(Text.of(
+                            "the log of %s has no whole entry behind position %,d, though %,d bytes of events follow",
+                            node.name(), last.log().end(), length));
+                }
+            } finally {
+                removeDrafts();
+            }
+        }
+    }
+
+    /** Gives the data files their names, and the manifest last; answers the manifest's length. */
+    private long publish(Manifest manifest, List<Draft> drafts) throws IOException {
+        Set<Path> named = new HashSet<>();
+        Path data = folder.dataFile(manifest.run(), manifest.files().get(0)).getParent();
+        disk.makeFolder(data);
+        for (Draft draft : drafts) {
+            if (draft.file() != null) {
+                Path file = folder.dataFile(manifest.run(), draft.file());
+                disk.rename(draft.path, file);
+                named.add(file);
+            }
+        }
+        for (Path file : folder.dataFiles(manifest.run())) {
+            if (!named.contains(file)) {
+                disk.delete(file);
+            }
+        }
+        disk.force(data);
+        byte[] bytes = ManifestFile.bytes(manifest);
+        Path draft = folder.path.resolve(BackupFolder.DRAFTS).resolve("manifest.draft");
+        try (OutputStream out = Channels.newOutputStream(disk.create(draft))) {
+            out.write(bytes);
+        }
+        disk.finish(draft, bytes.length);
+        if (!Arrays.equals(bytes, Files.readAllBytes(draft))) {
+            throw new IOException(draft + " does not read back as it was written");
+        }
+        Path file = folder.manifestFile(manifest.run());
+        disk.makeFolder(file.getParent());
+        disk.rename(draft, file);
+        disk.force(file.getParent());
+        backup = new Backup(folder, manifest.run());
+        return bytes.length;
+    }
+
+    /** A run may have failed after its manifest got its name, and the folder may have been unmounted or emptied since. */
+    private void findNewest() throws IOException {
+        long known = backup == null ? 0 : backup.manifest().run();
+        if (known > 0 && !Files.exists(folder.manifestFile(known))) {
+            throw new IOException(folder.manifestFile(known) + " is gone");
+        }
+        if (known == 0 || Files.exists(folder.manifestFile(known + 1))) {
+            long run = folder.newestRun();
+            if (run > 0) {
+                disk.force(folder.manifestFile(run).getParent());
+                backup = new Backup(folder, run);
+            }
+        }
+    }
+
+    private void removeDrafts() throws IOException {
+        for (Path draft : BackupFolder.list(folder.path.resolve(BackupFolder.DRAFTS), ".*\\.draft")) {
+            disk.delete(draft);
+        }
+    }
+
+    /** Makes a new backup's folder, or takes one in which no run has finished. */
+    private void prepare() throws IOException {
+        Path path = folder.path;
+        if (Files.exists(path) && !Files.isDirectory(path)) {
+            throw new StorageException(path + " is no folder");
+        }
+        List<Path> foreign = BackupFolder.list(
+                path, Backup.isOne(path) ? "(?!(" + OWN_NAMES + ")$).*" : "(?!(lost\\+found|drafts)$).*");
+        if (!foreign.isEmpty()) {
+            throw new StorageException(path + " is no backup and is not empty: it holds "
+                    + foreign.get(0).getFileName() + ". Name an empty or a new folder");
+        }
+        if (!folder.dataFiles(2).isEmpty()) {
+            throw BackupFolder.damaged(
+                    folder.manifestFile(1), "is missing, though the folder has the data of later runs");
+        }
+        disk.makeFolder(path);
+        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            // The log holds the tokens with which clients connect.
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+        }
+        disk.makeFolder(path.resolve(BackupFolder.DRAFTS));
+    }
+
+    /** The lock is the system's, on an empty file: it ends with the process, and a copy of the file means nothing. */
+    private static DataFolder lock(Path path) {
+        try {
+            return DataFolder.take(path);
+        } catch (IllegalStateException e) {
+            throw new StorageException(
+                    "another 'tally backup create' is writing to " + path + ": wait for it, or stop it");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package org.tallystick.archive.backup;
+
+import org.tallystick.archive.backup.Manifest.LastFrame;
+import org.tallystick.archive.backup.Manifest.Part;
+import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.LogReader;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.source.Text;
+import org.tallystick.node.storage.Frames;
+import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.StorageException;
+
+/** Finds out whether a node's record continues a backup. Where it does, two frames of the node are read. */
+final class Continuity {
+    private static final String NEW_FOLDER = "Keep this backup as it is, and begin a new one in another folder";
+
+    private final NodeSource node;
+    private final Backup backup;
+    private final Manifest last;
+
+    Continuity(NodeSource node, Backup backup) {
+        this.node = node;
+        this.backup = backup;
+        this.last = backup.manifest();
+    }
+
+    /** False where the node has the same history but less of it; a {@link StorageException} where it never will continue. */
+    boolean holds() {
+        if (hasLastFrame(node.events(), last.events()) && hasLastFrame(node.log(), last.log())) {
+            return true;
+        }
+        long clusterId = EventReader.clusterId(node);
+        if (clusterId != 0 && clusterId != last.clusterId()) {
+            throw new StorageException(Text.of(
+                    "%s is a backup of cluster %d, and %s is of cluster %d. Name another folder",
+                    backup.name(), last.clusterId(), node.name(), clusterId));
+        }
+        checkNotPurged("log", node.log(), last.log());
+        checkNotPurged("events", node.events(), last.events());
+        long committed = node.committed();
+        long eventsEnd = eventsEnd();
+        compare(node.events(), backup.events(), eventsEnd);
+        compare(node.log(), backup.log(), committed);
+        return clusterId != 0
+                && eventsEnd >= last.events().end()
+                && committed >= last.log().end();
+    }
+
+    private boolean hasLastFrame(Recording recording, Part part) {
+        LastFrame frame = part.lastFrame();
+        if (frame.position() < recording.startPosition()) {
+            return false;
+        }
+        try (Frames frames = node.recordedFrames(recording, frame.position(), part.end())) {
+            return frames.next() && LastFrame.of(frames).equals(frame);
+        } catch (NodeLostException e) {
+            // An archive refuses to replay from where it has no frame. If it is lost, the next question tells.
+            return false;
+        }
+    }
+
+    private void checkNotPurged(String what, Recording recording, Part part) {
+        if (recording.startPosition() > part.end()) {
+            throw new StorageException(Text.of(
+                    "%s has purged what %s still lacks: the backup holds the %s up to position %,d,"
+                            + " the node from %,d. Name a node that still has it, or begin a new backup in another folder",
+                    node.name(), backup.name(), what, part.end(), recording.startPosition()));
+        }
+    }
+
+    private long eventsEnd() {
+        try (EventReader reader = new EventReader(node)) {
+            reader.seekEnd();
+            return reader.position();
+        }
+    }
+
+    /** Compares the last term that both have a part of. A term begins with a frame in every history. */
+    private void compare(Recording theirs, Recording ours, long theirEnd) {
+        long end = Math.min(theirEnd, ours.stopPosition());
+        long from = Math.max(LogReader.beginBefore(theirs, end), LogReader.beginBefore(ours, end));
+        try (Frames found = node.frames(theirs, from, end);
+                Frames expected = backup.frames(ours, from, end)) {
+            while (expected.next() && found.next()) {
+                if (found.position() != expected.position() || !found.hasSameData(expected)) {
+                    throw new StorageException(Text.of(
+                            "%s has another history of cluster %d than %s, which ends with event %,d:"
+                                    + " the cluster was restored to an earlier point, or made anew. %s",
+                            node.name(), last.clusterId(), backup.name(), last.eventSeq(), NEW_FOLDER));
+                }
+            }
+            if (found.damage() != null) {
+                throw RunCopy.damaged(node, found.damage());
+            }
+        }
+    }
+
+    /** What to tell of a node that has less than the backup. */
+    static String behind(NodeSource node, Manifest last) {
+        return Text.of(
+                "%s has less than the backup, which ends with event %,d. If it is a follower that lags, name another node or try"
+                        + " again later. If the cluster was restored to an earlier point: %s",
+                node.name(), last.eventSeq(), NEW_FOLDER.replace("Keep", "keep"));
+    }
+}

@@ -1,0 +1,208 @@
+package org.tallystick.archive.backup;
+
+import io.aeron.Aeron;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.Xxh64;
+import org.tallystick.node.storage.EventChain;
+import org.tallystick.node.storage.EventStreamPoint;
+import org.tallystick.node.storage.Frames;
+import org.tallystick.node.storage.Recording;
+
+/**
+ * What one run added to a backup, and what the backup holds with it. The components are the keys of its JSON.
+ *
+ * @param run           number of the run, from 1
+ * @param previous      SHA-256 that the manifest of the run before states; empty in the first
+ * @param createdAt     when the run ended, ISO 8601
+ * @param source        folder or address of the node that was read
+ * @param recordTimeNs  log time up to which the backup holds the record
+ * @param firstEventSeq number of the backup's first event; 0 while it has none
+ * @param eventSeq      number of its last event
+ * @param runningHash   over all events up to that one, in hex
+ * @param totalBytes    of the data files of this run and all before
+ * @param snapshots     that this run added, the oldest first
+ */
+public record Manifest(
+        int format,
+        long run,
+        String previous,
+        long clusterId,
+        String createdAt,
+        String source,
+        long recordTimeNs,
+        long firstEventSeq,
+        long eventSeq,
+        String runningHash,
+        long totalBytes,
+        Part log,
+        Part events,
+        List<Snapshot> snapshots,
+        SnapshotIndex snapshotsBefore) {
+    static final int FORMAT = 1;
+
+    /** A data file, which holds the bytes of a recording between two positions. */
+    public record DataFile(String name, long from, long to, String sha256) {
+        public long length() {
+            return to - from;
+        }
+    }
+
+    /** What the headers of a recording's frames follow from. */
+    public record Stream(
+            int streamId,
+            int sessionId,
+            int initialTermId,
+            int termLength,
+            int mtuLength,
+            int segmentLength,
+            String channel) {
+        static Stream of(Recording of) {
+            return new Stream(
+                    of.streamId(),
+                    of.sessionId(),
+                    of.initialTermId(),
+                    of.termLength(),
+                    of.mtuLength(),
+                    of.segmentLength(),
+                    of.channel());
+        }
+
+        /** A node may be started again with longer frames. */
+        Stream withFramesOf(Recording other) {
+            return new Stream(
+                    streamId,
+                    sessionId,
+                    initialTermId,
+                    termLength,
+                    Math.max(mtuLength, other.mtuLength()),
+                    segmentLength,
+                    channel);
+        }
+
+        Recording recording(long id, long start, long end, Recording.Layout layout) {
+            return new Recording(
+                    null,
+                    id,
+                    start,
+                    end,
+                    initialTermId,
+                    segmentLength,
+                    termLength,
+                    mtuLength,
+                    sessionId,
+                    streamId,
+                    channel,
+                    Aeron.NULL_VALUE,
+                    layout);
+        }
+    }
+
+    /** The last frame of a recording, by which a node shows that it continues the backup; the hash is XXH64 in hex. */
+    public record LastFrame(long position, String hash) {
+        static final LastFrame NONE = new LastFrame(-1, "");
+
+        static LastFrame of(Frames frame) {
+            return new LastFrame(
+                    frame.position(), hex(Xxh64.hash(frame.buffer(), frame.dataOffset(), frame.dataLength(), 0)));
+        }
+    }
+
+    /** A recording as the backup has it, from {@code start} to {@code end}, with the files that this run added. */
+    public record Part(Stream stream, long start, long end, LastFrame lastFrame, List<DataFile> files) {
+        static Part before(Recording recording) {
+            long start = recording.startPosition();
+            return new Part(Stream.of(recording), start, start, LastFrame.NONE, List.of());
+        }
+
+        /** As the next run has it if it adds nothing. */
+        Part unchanged() {
+            return new Part(stream, start, end, lastFrame, List.of());
+        }
+
+        /** Position at which this run began. */
+        public long from() {
+            return files.isEmpty() ? end : files.get(0).from();
+        }
+
+        public boolean isEmpty() {
+            return start == end;
+        }
+    }
+
+    /** Both parts of a snapshot, and the number of the last event before it. */
+    public record Snapshot(long logPosition, long eventSeq, Part consensus, Part service) {}
+
+    /** How many snapshots there are, and the run and log position of the newest; all 0 where there is none. */
+    public record SnapshotIndex(int count, long run, long logPosition) {
+        static final SnapshotIndex NONE = new SnapshotIndex(0, 0, 0);
+    }
+
+    /** What a new backup of a node continues. */
+    static Manifest before(NodeSource node, long clusterId) {
+        return new Manifest(
+                FORMAT,
+                0,
+                "",
+                clusterId,
+                "",
+                "",
+                0,
+                0,
+                0,
+                hex(0),
+                0,
+                Part.before(node.log()),
+                Part.before(node.events()),
+                List.of(),
+                SnapshotIndex.NONE);
+    }
+
+    /** The snapshots of this run and all before. */
+    public SnapshotIndex allSnapshots() {
+        return snapshots.isEmpty()
+                ? snapshotsBefore
+                : new SnapshotIndex(
+                        snapshotsBefore.count + snapshots.size(), run, snapshots.get(snapshots.size() - 1).logPosition);
+    }
+
+    /** The data files that this run added. */
+    public List<DataFile> files() {
+        List<DataFile> files = new ArrayList<>(log.files);
+        files.addAll(events.files);
+        for (Snapshot snapshot : snapshots) {
+            files.addAll(snapshot.consensus.files);
+            files.addAll(snapshot.service.files);
+        }
+        return files;
+    }
+
+    /** Of the data files that this run added. */
+    public long bytes() {
+        return files().stream().mapToLong(DataFile::length).sum();
+    }
+
+    public Instant recordTime() {
+        return Instant.EPOCH.plusNanos(recordTimeNs);
+    }
+
+    EventStreamPoint eventsEnd() {
+        return new EventStreamPoint(events.end, eventSeq, HexFormat.fromHexDigitsToLong(runningHash));
+    }
+
+    /** Goes on behind the last event. It believes the first frame of a stream that was purged before its first backup. */
+    EventChain chain() {
+        return events.isEmpty() ? chainFrom(events.start) : new EventChain(eventsEnd());
+    }
+
+    static EventChain chainFrom(long start) {
+        return start == 0 ? new EventChain(EventStreamPoint.BEGINNING) : new EventChain();
+    }
+
+    static String hex(long hash) {
+        return HexFormat.of().toHexDigits(hash);
+    }
+}

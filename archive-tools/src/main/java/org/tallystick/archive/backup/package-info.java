@@ -1,0 +1,2 @@
+/** Backups: copies of the committed record in plain files that never change. {@code docs/backup.md} has the format. */
+package org.tallystick.archive.backup;

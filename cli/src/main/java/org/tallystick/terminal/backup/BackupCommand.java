@@ -1,0 +1,11 @@
+package org.tallystick.terminal.backup;
+
+import org.tallystick.terminal.console.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** {@code tally backup}: copies of the record that outlive the cluster's disks. */
+@Command(
+        name = "backup",
+        subcommands = {BackupCreateCommand.class, BackupListCommand.class, BackupVerifyCommand.class},
+        description = "Copies the record into a folder of plain files, and lists and checks such backups.")
+public final class BackupCommand extends CommandGroup {}

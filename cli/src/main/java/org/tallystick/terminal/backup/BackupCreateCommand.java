@@ -1,0 +1,203 @@
+package org.tallystick.terminal.backup;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.backup.BackupJob;
+import org.tallystick.archive.backup.BackupSources;
+import org.tallystick.archive.backup.BackupWriter;
+import org.tallystick.archive.backup.Manifest;
+import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.node.Member;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalNode;
+import org.tallystick.node.metrics.PageServer;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Interval;
+import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code tally backup create}: makes a backup, or adds to it what is new. */
+@Command(
+        name = "create",
+        description = {
+            "Copies the committed log, the events and the snapshots of a running or stopped cluster into a folder.",
+            "Run again, it adds only what is new. It reads back what it wrote, and may be killed at any time.",
+            "The folder holds the tokens of clients: keep it private. docs/backup.md says how to carry it elsewhere."
+        },
+        exitCodeList = {
+            "0:the backup holds what the node had",
+            "1:no node could be read, or the folder was refused or cannot be written"
+        },
+        footer = {
+            "  tally backup create --cluster target/c3 --to target/backup",
+            "  tally backup create --members a:9000,b:9000,c:9000 --key view.key --to /backup --follow"
+        })
+final class BackupCreateCommand extends TallyCommand {
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
+    @Option(
+            names = "--to",
+            paramLabel = "FOLDER",
+            required = true,
+            description = "Folder of the backup: new, empty, or a backup of this cluster.")
+    private Path to;
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "DIR",
+            description = "Folder of a cluster of this machine; default: TALLY_CLUSTER.")
+    private Path cluster;
+
+    @Option(names = "--dir", paramLabel = "NODE_DIR", description = "Or the folder of a node; may be repeated.")
+    private List<Path> dirs = new ArrayList<>();
+
+    @Option(
+            names = "--members",
+            paramLabel = "HOST:PORT,...",
+            description = "Or the nodes of any cluster, as in their setting 'members'.")
+    private String members;
+
+    @Option(
+            names = "--connect",
+            paramLabel = "HOST:PORT",
+            description = "Or the archive of a running node, at its base port plus four; may be repeated.")
+    private List<ArchiveAddress> archives = new ArrayList<>();
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "With --members or --connect: a key with the role view; default: TALLY_KEY.")
+    private Path keyFile;
+
+    @Option(
+            names = "--follow",
+            description = "Go on until stopped: at another node when one is lost, and waiting when all are.")
+    private boolean follows;
+
+    @Option(
+            names = "--interval",
+            paramLabel = "TIME",
+            converter = Interval.class,
+            description = "With --follow: time between runs; default: 10s.")
+    private Duration interval;
+
+    @Option(
+            names = "--metrics",
+            paramLabel = "HOST:PORT",
+            description = "With --follow: serve the backup's age at /metrics, for Prometheus.")
+    private String metrics;
+
+    @Option(names = "--open-network", description = "Let --metrics be another address than loopback.")
+    private boolean isOpenNetwork;
+
+    @Override
+    public Integer call() throws Exception {
+        check(follows || interval == null && metrics == null, "--interval and --metrics need --follow");
+        InetSocketAddress metricsAddress =
+                metrics == null ? null : checked("--metrics ", () -> BackupMetrics.address(metrics, isOpenNetwork));
+        try (BackupSources sources = sources();
+                BackupWriter writer = BackupWriter.open(to);
+                Progress progress = progress("copying", "bytes")) {
+            BackupJob job =
+                    new BackupJob(writer, sources, progress, (backup, result) -> afterRun(backup, result, progress));
+            return untilCtrlC(job::stop, STOP_TIMEOUT, () -> {
+                run(job, metricsAddress);
+                sum(job.status(), progress);
+                return ExitCodes.DONE;
+            });
+        }
+    }
+
+    private void run(BackupJob job, InetSocketAddress metricsAddress) throws IOException, InterruptedException {
+        if (!follows) {
+            job.once();
+            return;
+        }
+        try (PageServer server = metricsAddress == null ? null : BackupMetrics.serve(metricsAddress, job)) {
+            if (server != null) {
+                say("metrics at http://%s:%d/metrics", metricsAddress.getHostString(), server.port());
+            }
+            job.follow(interval == null ? DEFAULT_INTERVAL : interval);
+        }
+    }
+
+    /** Runs after each finished run, also with {@code --follow}. */
+    private void afterRun(Backup backup, BackupWriter.Result result, Progress progress) {
+        progress.close();
+        Manifest run = backup.manifest();
+        say(
+                "run %d: up to event %,d and %s from %s; read %,d bytes, wrote and verified %,d%s",
+                run.run(),
+                run.eventSeq(),
+                BackupText.time(run.recordTime()),
+                run.source(),
+                result.bytesRead(),
+                result.bytesWritten(),
+                run.snapshots().isEmpty()
+                        ? ""
+                        : "; snapshots: " + run.snapshots().size());
+        String lateBegin = run.run() == 1 ? BackupText.lateBegin(run) : null;
+        if (lateBegin != null) {
+            progress.onNotice(lateBegin);
+        }
+    }
+
+    private void sum(BackupJob.Status status, Progress progress) {
+        progress.close();
+        if (status.newest() != null) {
+            say(
+                    "%s%s holds %s.",
+                    status.bytesWritten() == 0 ? "Nothing is new. " : "", to, BackupText.holds(status.newest()));
+        }
+    }
+
+    private BackupSources sources() {
+        long ways = Stream.of(cluster != null, !dirs.isEmpty(), members != null, !archives.isEmpty())
+                .filter(way -> way)
+                .count();
+        String variable = System.getenv("TALLY_CLUSTER");
+        Path local = ways == 0 && variable != null && !variable.isEmpty() ? Path.of(variable) : cluster;
+        check(
+                ways == 1 || ways == 0 && local != null,
+                "Name the source in one way: --cluster DIR, --dir NODE_DIR, --members or --connect");
+        // A folder that was named by mistake is refused before the backup's is made.
+        dirs.forEach(NodeFolder::open);
+        List<Path> folders = local == null
+                ? dirs
+                : LocalCluster.open(local).nodes().stream()
+                        .map(LocalNode::folder)
+                        .toList();
+        for (Path folder : folders) {
+            check(
+                    !to.toAbsolutePath()
+                            .normalize()
+                            .startsWith(folder.toAbsolutePath().normalize()),
+                    "--to " + to + " lies in the folder of a node: name one elsewhere, best on another disk");
+        }
+        List<ArchiveAddress> addresses = members == null
+                ? archives
+                : checked(
+                        "--members: ",
+                        () -> Member.parse(members).stream()
+                                .map(member -> ArchiveAddress.parse(member.archive()))
+                                .toList());
+        ClientKey key = addresses.isEmpty() ? null : ConnectionOptions.keyOf(keyFile);
+        return new BackupSources(
+                folders,
+                addresses.stream()
+                        .map(address -> new ArchiveAddress(address.host(), address.port(), key))
+                        .toList());
+    }
+}

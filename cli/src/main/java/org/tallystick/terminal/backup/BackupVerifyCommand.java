@@ -1,0 +1,33 @@
+package org.tallystick.terminal.backup;
+
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code tally backup verify}: reads every file of a backup. */
+@Command(
+        name = "verify",
+        description = {
+            "Checks every file of a backup against its SHA-256, and all frames, log entries, events and snapshots.",
+            "Names the first file that is missing, cut off, changed or of another backup.",
+            "'tally log verify --dir FOLDER' also replays the log."
+        },
+        exitCodeList = {"0:the backup is whole", "1:a file is wrong, or the folder is no backup"},
+        footer = "  tally backup verify --from target/backup")
+final class BackupVerifyCommand extends TallyCommand {
+    @Mixin
+    private BackupOptions options;
+
+    @Override
+    public Integer call() {
+        Backup backup;
+        try (Progress progress = progress("verifying", "bytes")) {
+            backup = options.verified(progress);
+        }
+        say("%s is whole. It holds %s.", backup.name(), BackupText.holds(backup.manifest()));
+        return ExitCodes.DONE;
+    }
+}
