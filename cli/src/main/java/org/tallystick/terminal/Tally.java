@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.tallystick.archive.purge.KeptPart;
 import org.tallystick.archive.replay.live.Speed;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.flow.generate.FlowProfile;
@@ -125,6 +126,7 @@ public final class Tally implements Runnable {
         commandLine.registerConverter(FlowProfile.class, reading(word -> named(word, FlowProfile.values())));
         commandLine.registerConverter(Topology.class, reading(word -> named(word, Topology.values())));
         commandLine.registerConverter(MixChoice.class, reading(MixChoice::of));
+        commandLine.registerConverter(KeptPart.class, reading(KeptPart::parse));
         commandLine.registerConverter(Speed.class, reading(Speed::parse));
         HelpLayout.apply(commandLine);
     }

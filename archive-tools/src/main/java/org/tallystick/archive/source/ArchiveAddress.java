@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.node.Member;
 
 /** Host and port of the control channel of a node's archive, and the key that opens it, or null. */
 public record ArchiveAddress(String host, int port, ClientKey key) {
@@ -12,6 +13,10 @@ public record ArchiveAddress(String host, int port, ClientKey key) {
 
     public ArchiveAddress(String host, int port) {
         this(host, port, null);
+    }
+
+    public static ArchiveAddress of(Member member, ClientKey key) {
+        return new ArchiveAddress(member.host(), parse(member.archive()).port, key);
     }
 
     /** Reads {@code host:port}, with a numeric IPv6 host in brackets; an {@link IllegalArgumentException} if it is not. */

@@ -6,6 +6,11 @@ import picocli.CommandLine.Command;
 /** {@code tally backup}: copies of the record that outlive the cluster's disks. */
 @Command(
         name = "backup",
-        subcommands = {BackupCreateCommand.class, BackupListCommand.class, BackupVerifyCommand.class},
-        description = "Copies the record into a folder of plain files, and lists and checks such backups.")
+        subcommands = {
+            BackupCreateCommand.class,
+            BackupListCommand.class,
+            BackupVerifyCommand.class,
+            RestoreCommand.class
+        },
+        description = "Copies the record into a folder of plain files, and lists, checks and restores such backups.")
 public final class BackupCommand extends CommandGroup {}

@@ -25,6 +25,7 @@ import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code tally backup create}: makes a backup, or adds to it what is new. */
@@ -102,12 +103,16 @@ final class BackupCreateCommand extends TallyCommand {
     @Option(names = "--open-network", description = "Let --metrics be another address than loopback.")
     private boolean isOpenNetwork;
 
+    @Mixin
+    private RetentionOptions retention;
+
     @Override
     public Integer call() throws Exception {
         check(follows || interval == null && metrics == null, "--interval and --metrics need --follow");
         InetSocketAddress metricsAddress =
                 metrics == null ? null : checked("--metrics ", () -> BackupMetrics.address(metrics, isOpenNetwork));
         try (BackupSources sources = sources();
+                RetentionOptions purges = retention;
                 BackupWriter writer = BackupWriter.open(to);
                 Progress progress = progress("copying", "bytes")) {
             BackupJob job =
@@ -115,6 +120,9 @@ final class BackupCreateCommand extends TallyCommand {
             return untilCtrlC(job::stop, STOP_TIMEOUT, () -> {
                 run(job, metricsAddress);
                 sum(job.status(), progress);
+                if (!follows && writer.backup() != null) {
+                    purges.purge(writer.backup(), progress, line -> say("%s", line));
+                }
                 return ExitCodes.DONE;
             });
         }
@@ -151,6 +159,9 @@ final class BackupCreateCommand extends TallyCommand {
         String lateBegin = run.run() == 1 ? BackupText.lateBegin(run) : null;
         if (lateBegin != null) {
             progress.onNotice(lateBegin);
+        }
+        if (follows) {
+            retention.purgeIfDue(backup, progress, line -> say("%s", line));
         }
     }
 
@@ -191,9 +202,10 @@ final class BackupCreateCommand extends TallyCommand {
                 : checked(
                         "--members: ",
                         () -> Member.parse(members).stream()
-                                .map(member -> ArchiveAddress.parse(member.archive()))
+                                .map(member -> ArchiveAddress.of(member, null))
                                 .toList());
         ClientKey key = addresses.isEmpty() ? null : ConnectionOptions.keyOf(keyFile);
+        retention.open(local, members, keyFile);
         return new BackupSources(
                 folders,
                 addresses.stream()

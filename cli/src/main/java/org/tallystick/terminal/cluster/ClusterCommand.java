@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             ClusterUpgradeCommand.class,
             ClusterViewCommands.Logs.class,
             ClusterCommands.ReseedNode.class,
+            PurgeCommand.class,
             ClusterViewCommands.Verify.class,
             ClusterTrialCommands.Torture.class,
             ClusterTrialCommands.Soak.class

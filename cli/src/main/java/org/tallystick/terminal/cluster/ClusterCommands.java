@@ -1,12 +1,15 @@
 package org.tallystick.terminal.cluster;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
@@ -19,12 +22,15 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotTaken;
 import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
+import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The commands that start, stop and change the nodes of a cluster. */
@@ -131,18 +137,27 @@ final class ClusterCommands {
                         + LocalFeed.DEFAULT_HEAP + ".")
         private String feedHeap;
 
+        @Option(
+                names = "--feed-keep",
+                paramLabel = "AGE",
+                description = "How long the feed process keeps past reports, such as 30d; default: for ever.")
+        private String feedKeep;
+
         @Override
         public Integer call() {
             long beganNs = System.nanoTime();
             check(
                     feedHeap == null || feedHeap.matches("[1-9]\\d{0,5}[mMgG]"),
                     "--feed-heap " + feedHeap + ": expected a size such as 512m or 2g");
+            check(
+                    feedKeep == null || feedKeep.matches("[1-9]\\d{0,4}[smhd]"),
+                    "--feed-keep " + feedKeep + ": expected an age such as 12h or 30d");
             LocalCluster cluster = checked("", this::prepare);
             List<Integer> started = cluster.startMissing();
             if (hasNoFeed) {
                 cluster.feed().leaveOut();
             } else {
-                cluster.feed().want(feedHeap);
+                cluster.feed().want(feedHeap, feedKeep);
                 startFeed(cluster);
             }
             List<Integer> running = cluster.nodes().stream()
@@ -326,10 +341,11 @@ final class ClusterCommands {
     @Command(
             name = "reseed",
             description = {
-                "Empties the folder of a stopped node, so that the other nodes fill it again.",
+                "Gives a stopped node its data anew, from the other nodes or a backup.",
                 "For a node whose data is damaged or missing. Its vote stays; the old data moves to a dated folder",
-                "beside it, and 'start' starts the node. Reseed a node only while the others have everything that was",
-                "acknowledged: see 'Reseeding a node' in docs/failures.md."
+                "in its own, and 'start' starts the node. Without a copy, the node replays the whole log from its",
+                "leader. Reseed a node only while the others have everything that was acknowledged: see 'Reseeding a",
+                "node' in docs/failures.md."
             },
             exitCodeList = {"0:the folder is ready to be filled", "1:the node runs, or nobody could fill it"},
             footerHeading = "%nExample:%n",
@@ -338,11 +354,11 @@ final class ClusterCommands {
         @Option(names = "--node", paramLabel = "N", required = true, description = "The node.")
         private int node;
 
-        @Option(names = "--delete", description = "Delete what was there instead of moving it aside.")
-        private boolean isDelete;
+        @Mixin
+        private ReseedOptions options;
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             LocalCluster cluster = open();
             int id = nodes(cluster, List.of(node)).get(0);
             if (cluster.status().nodes().get(id).isRunning()) {
@@ -355,15 +371,25 @@ final class ClusterCommands {
                         "node " + id + " is not emptied: every other node was emptied itself, or has"
                                 + " no data; nobody could fill it again");
             }
-            Path data = cluster.nodes().get(id).folder();
-            int others = cluster.nodes().size() - 1;
-            if (isDelete) {
-                Reseed.delete(data, others);
-                say(List.of(id), "emptied, what was there is deleted");
-            } else {
-                say(List.of(id), "emptied, what was there is in " + Reseed.moveAside(data, others));
+            try (Progress progress = progress("reseeding", "bytes")) {
+                options.reseed(
+                        cluster.nodes().get(id).config(), peers(cluster, id), progress, text -> say(List.of(id), text));
             }
             return ExitCodes.DONE;
+        }
+
+        private List<NodeFolder> peers(LocalCluster cluster, int id) {
+            List<NodeFolder> peers = new ArrayList<>();
+            for (LocalNode other : cluster.nodes()) {
+                try {
+                    if (other.id() != id && Reseed.mayBeSource(other.folder())) {
+                        peers.add(NodeFolder.open(other.folder()));
+                    }
+                } catch (StorageException e) {
+                    warn("node " + other.id() + " cannot be read: " + e.getMessage());
+                }
+            }
+            return peers;
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.tallystick.archive.purge.KeptPart;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportText;
 import org.tallystick.archive.verify.VerifyReport;
@@ -278,6 +279,13 @@ final class ClusterTrialCommands {
                         "A setting of the nodes, for example snapshotInterval=1m; 'tally node settings' lists them.")
         private Map<String, String> settings = new LinkedHashMap<>();
 
+        @Option(
+                names = "--retention",
+                paramLabel = "SIZE|AGE",
+                description = "Also run a backup that follows and purges. Then the nodes' disks must stay flat, a"
+                        + " reseeded node must join, a new gateway must start, and the record must verify.")
+        private KeptPart retention;
+
         private String lastStage = "";
         private Duration last = Duration.ZERO;
 
@@ -286,7 +294,19 @@ final class ClusterTrialCommands {
             checkTerms(rate);
             ClusterSoak soak = new ClusterSoak(
                     out,
-                    new ClusterSoak.Terms(length, rate, killEvery, quiet, nodes, durability, threading, settings),
+                    new ClusterSoak.Terms(
+                            length,
+                            rate,
+                            killEvery,
+                            quiet,
+                            nodes,
+                            durability,
+                            threading,
+                            settings,
+                            retention == null
+                                    ? null
+                                    : new ClusterSoak.Purging(
+                                            retention, commands().mainClass())),
                     this);
             try {
                 return untilCtrlC(soak::stop, Duration.ofMinutes(5), () -> {
@@ -339,6 +359,7 @@ final class ClusterTrialCommands {
                         outcome.firstAnswer().toMillis());
             }
             printTrends(outcome.trends());
+            sayAll(outcome.purging());
             sayAll(ClusterViewCommands.Verify.lines(outcome.nodes()));
             outcome.doubts().forEach(doubt -> say("doubt: %s", doubt));
             say("verdict: %s", verdict(outcome));

@@ -1,19 +1,35 @@
 package org.tallystick.terminal.cluster;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import org.agrona.CloseHelper;
+import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.NodeArchive;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.node.Member;
+import org.tallystick.node.NodeConfig;
 import org.tallystick.node.NodeMain;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.RunningFile;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code tally node}: one node by itself. */
 @Command(
         name = "node",
-        subcommands = {NodeCommand.Run.class, NodeCommand.Settings.class},
-        description = "Runs one node in this process, and lists the settings of a node.")
+        subcommands = {NodeCommand.Run.class, NodeCommand.ReseedNode.class, NodeCommand.Settings.class},
+        description = "Runs or reseeds one node, and lists the settings of a node.")
 public final class NodeCommand extends CommandGroup {
 
     /** {@code tally node run}: is a node until it is told to stop. */
@@ -38,6 +54,56 @@ public final class NodeCommand extends CommandGroup {
         @Override
         public Integer call() {
             return NodeMain.run(new String[] {config}, System.err).number();
+        }
+    }
+
+    /** {@code tally node reseed}: gives the node of this machine its data anew. */
+    @Command(
+            name = "reseed",
+            description = {
+                "Gives a stopped node its data anew, from the other members or a backup.",
+                "As 'tally cluster reseed', for a node on its own machine. It reads the other members over the",
+                "network, with the nodeKey of the settings."
+            },
+            exitCodeList = {"0:the node can be started", "1:the node runs, or nobody could fill it", "2:wrong usage"},
+            footer = {"  tally node reseed node.properties", "  tally node reseed node.properties --from /mnt/backup"})
+    static final class ReseedNode extends TallyCommand {
+        @Parameters(paramLabel = "CONFIG", description = "File of the node's settings.")
+        private Path config;
+
+        @Mixin
+        private ReseedOptions options;
+
+        @Override
+        public Integer call() throws IOException {
+            NodeConfig node = checked("", () -> NodeSettings.read(config, System.getenv(), new Properties()));
+            if (RunningFile.read(node.folder()).filter(RunningFile::isAlive).isPresent()) {
+                throw new IllegalStateException("node " + node.memberId() + " runs: stop it first");
+            }
+            List<NodeArchive> peers = new ArrayList<>();
+            try (Progress progress = progress("reseeding", "bytes")) {
+                node.members().stream()
+                        .filter(member -> !member.equals(node.self()))
+                        .forEach(member -> connect(member, node.access().nodeKey(), peers));
+                if (peers.isEmpty()) {
+                    throw new IllegalStateException("node " + node.memberId()
+                            + " is not emptied: no other member answers, so nobody could fill it again");
+                }
+                options.reseed(node, peers, progress, text -> say("node %d %s", node.memberId(), text));
+            } finally {
+                CloseHelper.quietCloseAll(peers);
+            }
+            return ExitCodes.DONE;
+        }
+
+        private void connect(Member member, SigningKey key, List<NodeArchive> peers) {
+            try {
+                peers.add(NodeArchive.connect(ArchiveAddress.of(member, key == null ? null : ClientKey.of(key))));
+            } catch (NodeLostException e) {
+                warn(
+                        "the member at " + member
+                                + " does not answer. Start this node only when that one runs: it may have orders that the others lack");
+            }
         }
     }
 

@@ -25,6 +25,10 @@ public final class Figures {
         return String.format(Locale.ROOT, "%.2f s", duration.toNanos() / 1e9);
     }
 
+    public static String bytes(long bytes) {
+        return String.format(Locale.ROOT, "%,.1f MiB", bytes / (double) (1 << 20));
+    }
+
     /** A time, and the rate where it means something: {@code 2.00 s, 5,000 rows a second}. */
     public static String time(long wallNs, long commands, String unit) {
         String time = seconds(Duration.ofNanos(wallNs));

@@ -105,6 +105,11 @@ public final class Progress implements JobProgress, AutoCloseable {
 
     @Override
     public void close() {
+        clear();
+    }
+
+    /** Removes the line, so that something else can be printed. */
+    public void clear() {
         if (isOnScreen) {
             isOnScreen = false;
             PlainWriter.raw(err).print(REMOVE_LINE);

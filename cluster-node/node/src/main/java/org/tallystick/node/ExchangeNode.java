@@ -104,6 +104,7 @@ public final class ExchangeNode implements Agent {
     private BlockReporter blocks;
     private RulesStatement rules;
     private SnapshotSchedule schedule;
+    private PurgedLogWatch purgedLog;
     private long beganNs;
     private volatile boolean isStarted;
     private volatile Duration startTime;
@@ -186,6 +187,10 @@ public final class ExchangeNode implements Agent {
             throw failure(e);
         }
         isStarted = true;
+        if (config.members().size() > 1) {
+            purgedLog = new PurgedLogWatch(this, storage, failStop);
+            purgedLog.start();
+        }
     }
 
     /** Starts and drives the node until it leads; for a node that is alone. Throws as {@link #onStart} does. */
@@ -231,7 +236,7 @@ public final class ExchangeNode implements Agent {
         }
         ErrorHandler warn = e -> log.warn("while closing: " + e);
         dutyCycle.beginClosing(DRIVER, ARCHIVE);
-        CloseHelper.closeAll(warn, rules, ownConnection);
+        CloseHelper.closeAll(warn, purgedLog, rules, ownConnection);
         CloseHelper.close(warn, container);
         CloseHelper.close(warn, consensusModule);
         dutyCycle.end();

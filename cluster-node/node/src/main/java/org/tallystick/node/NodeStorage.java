@@ -50,6 +50,7 @@ public final class NodeStorage implements AutoCloseable {
     private Recording log;
 
     private long snapshotOrders;
+    private long logEndAtStart;
     private List<LogEntries.Snapshot> unfinished;
 
     private NodeStorage(
@@ -83,6 +84,7 @@ public final class NodeStorage implements AutoCloseable {
         DataCheck check = new DataCheck(folder, node.memberId(), config, file);
         check.run().forEach(say);
         NodeStorage storage = new NodeStorage(folder, node, config, file, failStop, say);
+        storage.logEndAtStart = check.logEnd();
         storage.snapshotOrders = check.snapshotOrders();
         storage.unfinished = check.unfinishedSnapshots();
         return storage;
@@ -96,6 +98,10 @@ public final class NodeStorage implements AutoCloseable {
     /** Snapshots over which the last run ended. */
     public List<LogEntries.Snapshot> unfinishedSnapshots() {
         return unfinished;
+    }
+
+    long logEndAtStart() {
+        return logEndAtStart;
     }
 
     public Path archiveFolder() {

@@ -14,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.tallystick.archive.purge.KeptPart;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.events.OrderCancelledDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
@@ -51,6 +53,8 @@ public final class ClusterSoak {
     /** Samples of a run, however long it is. */
     private static final int SAMPLES = 600;
 
+    private static final String TRADING = "trading";
+
     private final Path folder;
     private final Terms terms;
     private final Listener listener;
@@ -60,10 +64,12 @@ public final class ClusterSoak {
     private volatile String stage = "starting";
     private volatile boolean isStopped;
     private FaultSeries kills;
+    private SoakRetention retention;
+    private List<String> purging = List.of();
     private long perSecond;
     private Duration firstAnswer;
 
-    /** How it is done. Without a setting for snapshots, there are ten while it trades, or one in ten minutes. */
+    /** How it is done. Without a setting for snapshots, there are ten while it trades, or one in ten minutes. Purging may be null. */
     public record Terms(
             Duration length,
             long ratePerSecond,
@@ -72,7 +78,11 @@ public final class ClusterSoak {
             int nodes,
             Durability durability,
             Threading threading,
-            Map<String, String> settings) {}
+            Map<String, String> settings,
+            Purging purging) {}
+
+    /** How much the nodes keep while a backup follows them. The main class is that of {@code tally}. */
+    public record Purging(KeptPart retention, String mainClass) {}
 
     @FunctionalInterface
     public interface Listener {
@@ -94,6 +104,7 @@ public final class ClusterSoak {
             Duration firstAnswer,
             Map<String, List<Trend>> trends,
             RecordsComparison.Result nodes,
+            List<String> purging,
             List<String> doubts) {}
 
     /** Plans a run whose folder gets the cluster and the samples, and must hold no cluster yet. */
@@ -119,8 +130,11 @@ public final class ClusterSoak {
         LocalCluster cluster = LocalCluster.start(config(data));
         Map<String, List<Trend>> trends;
         try {
+            retention = terms.purging == null ? null : new SoakRetention(cluster, folder, terms.purging);
             trends = soak(cluster);
+            checkPurging();
         } finally {
+            CloseHelper.close(retention);
             stage = "stopping the cluster";
             cluster.close();
         }
@@ -138,7 +152,18 @@ public final class ClusterSoak {
                 firstAnswer,
                 trends,
                 nodes,
+                purging,
                 List.copyOf(doubts));
+    }
+
+    private void checkPurging() {
+        if (retention != null && !isStopped) {
+            try {
+                purging = retention.check(doubts::add);
+            } catch (IOException | RuntimeException e) {
+                doubts.add("after the purges: " + e.getMessage());
+            }
+        }
     }
 
     private LocalClusterConfig config(Path data) {
@@ -157,7 +182,9 @@ public final class ClusterSoak {
 
     /** Better now than after hours. */
     private void checkRoom() throws IOException {
-        long wanted = terms.length.toSeconds() * terms.ratePerSecond * terms.nodes * MESSAGE_BYTES;
+        // With purging, the backup and the feed's history grow in place of the nodes.
+        int copies = terms.purging == null ? terms.nodes : 2;
+        long wanted = terms.length.toSeconds() * terms.ratePerSecond * copies * MESSAGE_BYTES;
         long free = Files.getFileStore(folder).getUsableSpace();
         if (wanted > free) {
             throw new IOException(String.format(
@@ -209,6 +236,9 @@ public final class ClusterSoak {
         try {
             Duration sinceStart = Duration.ofNanos(System.nanoTime() - beganNs);
             samples.take(sinceStart);
+            if (retention != null && TRADING.equals(stage)) {
+                retention.sample();
+            }
             listener.onProgress(
                     sinceStart, stage, trader.messages(), kills.results().size());
         } catch (RuntimeException e) {
@@ -217,7 +247,7 @@ public final class ClusterSoak {
     }
 
     private void trade(MarketClient client) throws IOException {
-        stage = "trading";
+        stage = TRADING;
         trader.rest();
         long fromNs = System.nanoTime();
         long lengthNs = terms.length.toNanos();

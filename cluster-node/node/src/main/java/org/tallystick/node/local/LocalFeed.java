@@ -28,6 +28,7 @@ public final class LocalFeed {
     public static final String OWN_OPTION = "--cluster-feed";
 
     private static final String HEAP = "heap";
+    private static final String KEEP = "keep";
     private static final List<String> FLAGS = List.of("-Xms32m", "-XX:+ExitOnOutOfMemoryError");
     private static final Duration WITHOUT_NODES = Duration.ofMinutes(1);
 
@@ -80,14 +81,18 @@ public final class LocalFeed {
         return process.wasStarted() && !process.isRunning();
     }
 
-    /** Notes that the cluster is to have one. The heap holds from the next start on; null keeps the one that was set. */
-    public void want(String heap) {
+    /**
+     * Notes that the cluster is to have one. Its heap, and how long it keeps its history, hold from its next start on. Null keeps
+     * what was set.
+     */
+    public void want(String heap, String keep) {
         LocalCluster.locking(cluster, LocalCluster.TIMEOUT, () -> {
-            if (heap != null || !isWanted()) {
-                Properties properties = new Properties();
-                properties.setProperty(HEAP, heap == null ? DEFAULT_HEAP : heap);
-                ClusterFile.store(properties, settings, "The cluster has a feed process while this file exists");
+            Properties properties = isWanted() ? read() : new Properties();
+            properties.setProperty(HEAP, heap == null ? properties.getProperty(HEAP, DEFAULT_HEAP) : heap);
+            if (keep != null) {
+                properties.setProperty(KEEP, keep);
             }
+            ClusterFile.store(properties, settings, "The cluster has a feed process while this file exists");
             return null;
         });
     }
@@ -110,24 +115,27 @@ public final class LocalFeed {
                         return false;
                     }
                     List<String> command = new ArrayList<>(NodeCommandLine.detached());
+                    Properties properties = read();
+                    List<String> arguments = new ArrayList<>(
+                            List.of("feed", "--cluster", cluster.toString(), OWN_OPTION, settings.toString()));
+                    if (properties.containsKey(KEEP)) {
+                        arguments.add("--keep=" + properties.getProperty(KEEP).strip());
+                    }
                     command.addAll(NodeCommandLine.java(
-                            program,
-                            heap(),
-                            FLAGS,
-                            List.of("feed", "--cluster", cluster.toString(), OWN_OPTION, settings.toString())));
+                            program, properties.getProperty(HEAP, DEFAULT_HEAP).strip(), FLAGS, arguments));
                     process.start(command);
                     return true;
                 });
     }
 
-    private String heap() {
+    private Properties read() {
         Properties properties = new Properties();
         try (InputStream in = Files.newInputStream(settings)) {
             properties.load(in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return properties.getProperty(HEAP, DEFAULT_HEAP).strip();
+        return properties;
     }
 
     /** Waits until its port takes connections. Returns false if it has ended, or is not that far in time. */

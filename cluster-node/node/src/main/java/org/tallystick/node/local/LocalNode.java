@@ -1,7 +1,11 @@
 package org.tallystick.node.local;
 
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
 import org.tallystick.node.Member;
+import org.tallystick.node.NodeConfig;
+import org.tallystick.node.NodeSettings;
 
 /**
  * A node of a cluster on this machine, whether it runs or not.
@@ -21,5 +25,11 @@ public record LocalNode(int id, Member member, Path folder, Path settings, Path 
                 cluster.resolve(name),
                 cluster.resolve(name + ".properties"),
                 cluster.resolve(name + ".log"));
+    }
+
+    /** Its configuration as it was last written, with the folder where it is now. */
+    public NodeConfig config() {
+        return NodeSettings.read(
+                settings, Map.of(NodeSettings.Key.FOLDER.variable(), folder.toString()), new Properties());
     }
 }

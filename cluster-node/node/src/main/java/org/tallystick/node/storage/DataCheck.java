@@ -30,6 +30,7 @@ public final class DataCheck {
     private Recording eventRecording;
     private StoredSnapshot snapshot;
     private long snapshotLogPosition;
+    private long logEndPosition;
     private MarkVerdict verdict;
     private List<LogEntries.Snapshot> unfinished = List.of();
 
@@ -77,6 +78,11 @@ public final class DataCheck {
     /** Snapshots over which the node ended. */
     public List<LogEntries.Snapshot> unfinishedSnapshots() {
         return unfinished;
+    }
+
+    /** Where the log ends; 0 without one. */
+    public long logEnd() {
+        return logEndPosition;
     }
 
     public MarkVerdict verdict() {
@@ -171,6 +177,7 @@ public final class DataCheck {
         checkClusters(events);
         long noted = Math.max(snapshotLogPosition, Math.max(events.logPosition(), notedLogPosition()));
         long end = logEnd == null ? 0 : logEnd.position();
+        logEndPosition = end;
         verdict = MarkVerdict.of(
                 noted,
                 end,

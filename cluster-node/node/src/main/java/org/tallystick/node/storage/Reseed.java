@@ -40,7 +40,7 @@ public final class Reseed {
             moveCluster(taken.cluster(), aside.resolve(taken.cluster().getFileName()));
             moveInto(aside, folder.resolve(HighWaterMarkFormat.FILE_NAME));
             moveInto(aside, folder.resolve(LostLog.FILE_NAME));
-            DataFolder.force(folder);
+            CopyNote.remove(folder);
             return aside;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot move the data of " + folder + " aside: " + e.getMessage(), e);

@@ -1,0 +1,76 @@
+package org.tallystick.archive.purge;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.agrona.CloseHelper;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeArchive;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.client.market.ReaderState;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.node.Member;
+
+/**
+ * Asks all members and readers of a cluster what they need, and purges the rest.
+ *
+ * @param seal the folder of a seal, or null
+ */
+public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
+    /** A member deletes a snapshot when it has two newer ones, also while that is being read. */
+    private static final int ATTEMPTS = 3;
+
+    /** The seal that was named, else the one in the folder of a local cluster, else null. */
+    public static Path sealOf(Path named, Path cluster) {
+        return named == null && cluster != null && Files.isDirectory(cluster.resolve("seal"))
+                ? cluster.resolve("seal")
+                : named;
+    }
+
+    /** Returns what was removed, or would be. */
+    public PurgePlan run(Backup backup, boolean isDryRun, JobProgress progress) {
+        for (int attempt = 1; ; attempt++) {
+            List<NodeArchive> members = new ArrayList<>();
+            try {
+                exchange.members().forEach(member -> members.add(connect(members.size(), member)));
+                PurgePlan plan = PurgePlan.of(members, backup, keep, readers(), progress);
+                if (!isDryRun) {
+                    plan.run(members);
+                }
+                return plan;
+            } catch (NodeLostException e) {
+                if (attempt == ATTEMPTS) {
+                    throw e;
+                }
+            } finally {
+                CloseHelper.quietCloseAll(members);
+            }
+        }
+    }
+
+    private NodeArchive connect(int id, Member member) {
+        try {
+            return NodeArchive.connect(ArchiveAddress.of(member, exchange.key()));
+        } catch (NodeLostException e) {
+            throw new IllegalStateException(
+                    "nothing is purged: member " + id + " at " + member
+                            + " does not answer, and may need the log to catch up. Start it, or reseed it",
+                    e);
+        }
+    }
+
+    private List<PurgePlan.Reader> readers() {
+        List<PurgePlan.Reader> readers = new ArrayList<>();
+        OptionalLong oldest = ReaderState.oldestSeq(exchange.eventStreamConfig());
+        readers.add(new PurgePlan.Reader(
+                oldest.isPresent()
+                        ? "the oldest state of a feed process"
+                        : "new readers, because no feed process offers them a state",
+                oldest.orElse(0)));
+        return readers;
+    }
+}

@@ -1,0 +1,132 @@
+package org.tallystick.archive.restore;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.events.KeyRegisteredDecoder;
+import org.tallystick.codecs.events.KeyRevokedDecoder;
+import org.tallystick.codecs.events.LimitChangedDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.events.OrderCancelledDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.events.TraderStatusChangedDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.node.storage.StorageException;
+
+/** What a record has after the last event that is restored. */
+public final class LostEvents {
+    private static final int FRAMES_A_REPORT = 4096;
+
+    private final Map<String, Long> counts = new LinkedHashMap<>();
+    private final List<RevokedKey> revokedKeys = new ArrayList<>();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+    private long firstSeq;
+    private long lastSeq;
+    private long lastTimeNs;
+    private String damage;
+
+    /** A key that the restored exchange does not know as revoked. */
+    public record RevokedKey(String publicKey, String owner, String client) {}
+
+    private LostEvents() {}
+
+    /**
+     * Reads a record from the end of a span on, as far as it can be read.
+     *
+     * @throws StorageException where it is the record of another cluster or history
+     */
+    public static LostEvents of(NodeSource record, RecordSpan span, JobProgress progress) {
+        LostEvents lost = new LostEvents();
+        long from = span.eventsTo().eventSeq() + 1;
+        long clusterId = EventReader.clusterId(record);
+        try (EventReader reader = new EventReader(record, lost::onEvent)) {
+            reader.seekEnd();
+            long end = reader.nextSeq();
+            reader.seekSeq(from);
+            boolean overlaps = reader.nextSeq() == from
+                    && reader.position() > record.events().startPosition();
+            if (clusterId != 0 && clusterId != span.clusterId()
+                    || overlaps && reader.runningHash() != span.eventsTo().runningHash()) {
+                throw new StorageException(record.name() + " does not continue "
+                        + span.source().name() + ": it is of another cluster or history");
+            }
+            for (long frames = 0; reader.next(); frames++) {
+                if (frames % FRAMES_A_REPORT == 0) {
+                    progress.onProgress("reading " + record.name(), "events", reader.nextSeq() - from, end - from);
+                }
+            }
+            lost.lastTimeNs = reader.logTimeNs();
+            lost.damage = reader.damage();
+        }
+        return lost;
+    }
+
+    private void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        firstSeq = firstSeq == 0 ? seq : firstSeq;
+        lastSeq = seq;
+        String kind = switch (templateId) {
+            case OrderAcceptedDecoder.TEMPLATE_ID -> "new orders";
+            case OrderCancelledDecoder.TEMPLATE_ID -> "cancels";
+            case TradeDecoder.TEMPLATE_ID -> "trades";
+            case TradeBustedDecoder.TEMPLATE_ID -> "busts";
+            case TransferBookedDecoder.TEMPLATE_ID ->
+                kindOfPayment(
+                        transfer.wrapAndApplyHeader(buffer, offset, header).transferKind());
+            case LimitChangedDecoder.TEMPLATE_ID -> "changes of limits";
+            case TraderStatusChangedDecoder.TEMPLATE_ID -> "blocks, kills and releases";
+            case KeyRegisteredDecoder.TEMPLATE_ID -> "new keys";
+            default -> null;
+        };
+        if (kind != null) {
+            counts.merge(kind, 1L, Long::sum);
+        } else if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
+            KeyRevokedDecoder key = new KeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header);
+            revokedKeys.add(new RevokedKey(key.publicKey(), key.owner(), key.client()));
+        }
+    }
+
+    private static String kindOfPayment(TransferKind kind) {
+        return switch (kind) {
+            case DEPOSIT, INSURANCE -> "deposits";
+            case WITHDRAWAL, PAYOUT -> "withdrawals and payouts";
+            default -> null;
+        };
+    }
+
+    /** 0 where the record has nothing later. It lies beyond the span's next event where the record was purged. */
+    public long firstSeq() {
+        return firstSeq;
+    }
+
+    public long lastSeq() {
+        return lastSeq;
+    }
+
+    /** Log time of the last event. */
+    public long lastTimeNs() {
+        return lastTimeNs;
+    }
+
+    /** How many of each kind that an operator must follow up, by its name in the plural. */
+    public Map<String, Long> counts() {
+        return counts;
+    }
+
+    public List<RevokedKey> revokedKeys() {
+        return revokedKeys;
+    }
+
+    /** What ended the reading early, or null. */
+    public String damage() {
+        return damage;
+    }
+}

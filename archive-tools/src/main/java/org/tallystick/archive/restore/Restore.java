@@ -1,0 +1,53 @@
+package org.tallystick.archive.restore;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.node.NodeConfig;
+import org.tallystick.node.storage.ReseedNote;
+import org.tallystick.node.storage.StorageException;
+
+/** Fills the empty folders of members with one span of a backup. It can be cut off at any moment, and repeated. */
+public final class Restore {
+    private Restore() {}
+
+    /** Refuses with a {@link StorageException} where a folder holds other data than this restore would write. */
+    public static void checkEmpty(List<Path> folders, RecordSpan span) {
+        for (Path folder : folders) {
+            if (NodeCopy.holdsData(folder) && !NodeCopy.holds(folder, span)) {
+                throw new StorageException(folder + " holds data, and a restore overwrites nothing. Stop its node and"
+                        + " move the folder away. Name it with --later to learn what the backup lacks");
+            }
+        }
+    }
+
+    /** No member can start before all have their copy: empty members could elect a leader without data. */
+    public static void run(List<NodeConfig> members, RecordSpan span, JobProgress progress) throws IOException {
+        checkEmpty(members.stream().map(NodeConfig::folder).toList(), span);
+        List<NodeCopy> copies = new ArrayList<>();
+        try {
+            for (NodeConfig member : members) {
+                if (!NodeCopy.holds(member.folder(), span)) {
+                    copies.add(new NodeCopy(member));
+                }
+            }
+            for (NodeCopy copy : copies) {
+                copy.begin();
+                // The note of an earlier reseed would keep every member from being elected.
+                ReseedNote.read(copy.path()).settle(Long.MAX_VALUE);
+            }
+            NodeCopy.checkRoom(copies, span);
+            for (NodeCopy copy : copies) {
+                copy.write(span, progress);
+            }
+            for (NodeCopy copy : copies) {
+                copy.finish();
+            }
+        } finally {
+            CloseHelper.closeAll(copies);
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package org.tallystick.terminal.backup;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.purge.KeptPart;
+import org.tallystick.archive.purge.PurgeJob;
+import org.tallystick.archive.purge.PurgePlan;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.node.Member;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.Failures;
+import org.tallystick.terminal.console.Figures;
+import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.SharedOptions;
+import picocli.CommandLine.Option;
+
+/** Lets a backup purge the nodes of what it holds. */
+final class RetentionOptions extends SharedOptions implements AutoCloseable {
+    /** Snapshots and readers' states move on also while the record hardly grows. */
+    private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
+
+    @Option(
+            names = "--retention",
+            paramLabel = "SIZE|AGE",
+            description =
+                    "Purge the nodes as 'tally cluster purge --keep' does, so that they keep about so much, such as"
+                            + " 200G or 30d. Needs a key with admin, too. Default: purge nothing.")
+    private KeptPart retention;
+
+    @Option(
+            names = "--feed",
+            paramLabel = "HOST:PORT",
+            split = ",",
+            description = "With --retention: the feed processes; default: each node's first port plus nine.")
+    private List<String> feeds;
+
+    @Option(
+            names = "--seal",
+            paramLabel = "DIR",
+            description = "With --retention: events that this seal has not signed stay; default: a local cluster's.")
+    private Path seal;
+
+    private RemoteExchange exchange;
+    private Path cluster;
+    private long triedBytes = -1;
+    private long triedNs;
+    private String told = "";
+
+    /** Prepares to purge a local cluster, or the one with these members. Both are null where single nodes were named. */
+    void open(Path localCluster, String members, Path keyFile) {
+        check(retention != null || feeds == null && seal == null, "--feed and --seal need --retention");
+        if (retention == null) {
+            return;
+        }
+        check(
+                localCluster != null || members != null,
+                "--retention needs all members: name them with --cluster or --members");
+        cluster = localCluster;
+        RemoteExchange.Builder way = cluster == null
+                ? RemoteExchange.at(Member.parse(members))
+                : RemoteExchange.at(LocalCluster.open(cluster));
+        ClientKey key = ConnectionOptions.keyOf(keyFile);
+        if (feeds != null) {
+            checked("--feed: ", () -> way.feeds(feeds));
+        }
+        exchange = (key == null ? way : way.key(key)).open();
+    }
+
+    /** Purges now, if that was asked for. */
+    void purge(Backup backup, Progress progress, Consumer<String> say) {
+        if (exchange == null) {
+            return;
+        }
+        PurgePlan plan = new PurgeJob(exchange, PurgeJob.sealOf(seal, cluster), retention).run(backup, false, progress);
+        progress.clear();
+        if (plan.bytes() > 0) {
+            say.accept("purged " + Figures.bytes(plan.bytes()) + "; the log stays for "
+                    + plan.log().reason() + ", the events for " + plan.events().reason());
+        }
+        tell(
+                plan.events().events() <= 0 && plan.log().log() > 0
+                        ? "all events stay, for " + plan.events().reason()
+                        : "",
+                progress);
+    }
+
+    /** Purges if a whole file could have become free. A failure is told once, and the backup goes on. */
+    void purgeIfDue(Backup backup, Progress progress, Consumer<String> say) {
+        long bytes = backup.log().stopPosition() + backup.events().stopPosition();
+        if (triedBytes >= 0
+                && bytes - triedBytes < backup.log().segmentLength()
+                && System.nanoTime() - triedNs < INTERVAL_NS) {
+            return;
+        }
+        triedBytes = bytes;
+        triedNs = System.nanoTime();
+        try {
+            purge(backup, progress, say);
+        } catch (RuntimeException e) {
+            tell(Failures.messageOf(e), progress);
+        }
+    }
+
+    private void tell(String problem, Progress progress) {
+        if (!problem.isEmpty() && !problem.equals(told)) {
+            progress.onNotice(problem);
+        }
+        told = problem;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.close(exchange);
+    }
+}

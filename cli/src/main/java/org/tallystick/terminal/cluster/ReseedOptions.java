@@ -1,0 +1,76 @@
+package org.tallystick.terminal.cluster;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.restore.RecordSpan;
+import org.tallystick.archive.restore.ReseedPlan;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.node.NodeConfig;
+import org.tallystick.node.storage.CopyNote;
+import org.tallystick.node.storage.Reseed;
+import org.tallystick.terminal.console.Figures;
+import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.SharedOptions;
+import picocli.CommandLine.Option;
+
+/** How a stopped node is reseeded, on this machine's cluster or on its own machine; a {@link Mixin} of both commands. */
+final class ReseedOptions extends SharedOptions {
+    @Option(
+            names = "--from",
+            paramLabel = "FOLDER",
+            description = "Copy the record from a backup, or from the folder of another node.")
+    private Path from;
+
+    @Option(
+            names = "--from-peer",
+            description =
+                    "Copy the snapshots and the record of another member. The default once the members have purged.")
+    private boolean isFromPeer;
+
+    @Option(names = "--delete", description = "Delete what was there instead of moving it aside.")
+    private boolean isDelete;
+
+    /** Reseeds a node whose readable peers these are, and says what it did. */
+    void reseed(NodeConfig node, List<? extends NodeSource> peers, Progress progress, Consumer<String> say)
+            throws IOException {
+        check(from == null || !isFromPeer, "--from and --from-peer: name one of them");
+        check(
+                from == null
+                        || !from.toAbsolutePath()
+                                .normalize()
+                                .equals(node.folder().toAbsolutePath().normalize()),
+                "--from " + from + ": that is the node's own folder");
+        try (NodeSource named = from == null ? null : Backup.orNode(from)) {
+            ReseedPlan plan = named != null
+                    ? ReseedPlan.from(named, peers, progress)
+                    : isFromPeer || ReseedPlan.needsCopy(peers) ? ReseedPlan.fromPeer(peers, progress) : null;
+            if (plan != null) {
+                plan.verify(progress);
+                progress.clear();
+            }
+            empty(node, say);
+            if (plan != null) {
+                plan.run(node, progress);
+                progress.clear();
+                RecordSpan span = plan.span();
+                say.accept("has a copy of " + span.source().name() + " up to event "
+                        + span.eventsTo().eventSeq() + ", " + Figures.bytes(span.bytes())
+                        + ". It gets the rest from its leader");
+            }
+        }
+    }
+
+    private void empty(NodeConfig node, Consumer<String> say) {
+        int others = node.members().size() - 1;
+        // A part of a copy is worth nothing.
+        if (isDelete || CopyNote.exists(node.folder())) {
+            Reseed.delete(node.folder(), others);
+            say.accept("emptied, what was there is deleted");
+        } else {
+            say.accept("emptied, what was there is in " + Reseed.moveAside(node.folder(), others));
+        }
+    }
+}
