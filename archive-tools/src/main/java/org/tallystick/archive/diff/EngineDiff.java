@@ -5,7 +5,7 @@ import org.tallystick.archive.replay.EntryText;
 import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.JobProgress;
-import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.archive.source.NodeSource;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
@@ -29,7 +29,7 @@ public final class EngineDiff {
      * in front of this one's: jars, folders of classes, or folders of jars. A {@link StorageException} says why it does not
      * begin.
      */
-    public static Result compare(NodeFolder node, String classPath, int maxExamples, JobProgress progress)
+    public static Result compare(NodeSource node, String classPath, int maxExamples, JobProgress progress)
             throws IOException {
         Recording events = node.events();
         if (events == null) {
@@ -52,7 +52,7 @@ public final class EngineDiff {
     }
 
     /** The streams begin behind a snapshot, which knows the names. */
-    private static void learn(NodeFolder node, RunStream recorded, RunStream given) {
+    private static void learn(NodeSource node, RunStream recorded, RunStream given) {
         try (LogReplay snapshot = LogReplay.fromOldest(node, 0, FrameHandler.NONE)) {
             recorded.named.learn(snapshot.engine());
             given.named.learn(snapshot.engine());

@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.replay.LogReplay;
-import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.archive.source.NodeSource;
 import org.tallystick.engine.ExchangeEngine;
 
 /**
@@ -57,7 +58,7 @@ public final class EngineMain {
     }
 
     private void run(Path folder, long limit) throws IOException {
-        try (NodeFolder node = NodeFolder.open(folder);
+        try (NodeSource node = Backup.orNode(folder);
                 LogReplay replay = LogReplay.fromOldest(node, limit, this::onFrame)) {
             out.writeInt(BEGIN);
             out.writeLong(replay.logPosition());

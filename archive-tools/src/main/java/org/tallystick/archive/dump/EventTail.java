@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeArchive;
-import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.ContradictingNodesException;
@@ -84,7 +84,7 @@ public final class EventTail {
 
     /** Writes what the node of a folder has recorded and records from now on; it may be restarted meanwhile. */
     public DumpResult follow(Path folder, long fromSeq, long last) {
-        NodeFolder node = NodeFolder.open(folder);
+        NodeSource node = Backup.orNode(folder);
         boolean isLive = node.isLive();
         long first = prepare(node, fromSeq, last);
         EventReader reader = reader(node, first);
@@ -100,7 +100,7 @@ public final class EventTail {
                 LockSupport.parkNanos(PAUSE_NS);
                 if (System.nanoTime() - lookNs >= LOOK_NS || reader.damage() != null && isLive && !isBehind) {
                     lookNs = System.nanoTime();
-                    NodeFolder now = look(folder, node);
+                    NodeSource now = look(folder, node);
                     boolean isChanged =
                             isBehind || now.isLive() != isLive || !node.events().equals(now.events());
                     if (isChanged || reader.damage() != null || isLive && lookNs - readNs >= SILENCE_NS) {
@@ -126,7 +126,7 @@ public final class EventTail {
      * Whether a node has the events that a reader has passed; false while it has fewer, as one that is reseeded. Throws
      * where it has others, or fewer and newer ones.
      */
-    private static boolean continues(NodeFolder node, EventReader passed) {
+    private static boolean continues(NodeSource node, EventReader passed) {
         try (EventReader reader = new EventReader(node)) {
             reader.seekSeq(passed.nextSeq());
             if (reader.nextSeq() == passed.nextSeq() && reader.runningHash() == passed.runningHash()) {
@@ -146,10 +146,11 @@ public final class EventTail {
     }
 
     /** A folder whose node is just being started may not be readable for a moment. */
-    private static NodeFolder look(Path folder, NodeFolder before) {
+    private static NodeSource look(Path folder, NodeSource before) {
         try {
-            NodeFolder now = NodeFolder.open(folder);
-            return now.events() == null ? before : now;
+            NodeSource now = Backup.orNode(folder);
+            boolean isSameBackup = now instanceof Backup && now.mark().equals(before.mark());
+            return now.events() == null || isSameBackup ? before : now;
         } catch (StorageException | UncheckedIOException e) {
             return before;
         }

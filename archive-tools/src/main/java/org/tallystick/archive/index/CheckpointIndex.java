@@ -12,7 +12,6 @@ import org.tallystick.archive.index.Checkpoint.LogIdentity;
 import org.tallystick.archive.replay.LogReplay.SavedState;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
-import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.node.storage.StorageException;
 
@@ -48,7 +47,7 @@ public final class CheckpointIndex {
     }
 
     /** The default folder of a node's index: beside the node's folder, with {@code .index} behind its name. */
-    public static Path beside(NodeFolder node) {
+    public static Path beside(NodeSource node) {
         Path path = node.path().toAbsolutePath().normalize();
         if (path.getFileName() == null) {
             throw new StorageException(path + " has no place beside it: name a folder with --index");
@@ -58,10 +57,10 @@ public final class CheckpointIndex {
 
     /** Opens an index, new or not. That of another log is refused if the user named the folder, and else replaced. */
     public static CheckpointIndex open(NodeSource node, Path folder, long committed, boolean isNamed, Spacing spacing) {
-        if (node instanceof NodeFolder own
+        if (node.path() != null
                 && folder.toAbsolutePath()
                         .normalize()
-                        .startsWith(own.path().toAbsolutePath().normalize())) {
+                        .startsWith(node.path().toAbsolutePath().normalize())) {
             throw new StorageException(
                     "the index cannot be in the node's own folder, which is never written to: " + folder);
         }

@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.listing.NodeListing.RecordingLine;
 import org.tallystick.archive.listing.NodeListing.SnapshotLine;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeArchive;
-import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.HighWaterMark;
@@ -62,13 +62,12 @@ public final class NodeLister {
             lines.add(recording(recording, log, events));
         }
         checkMark(mark, log, events);
-        boolean isFolder = node instanceof NodeFolder;
         return new NodeListing(
                 node.name(),
                 node.isLive(),
                 mark != null && mark.clusterId() != 0 ? mark.clusterId() : clusterId(),
                 mark == null ? NodeListing.UNKNOWN : mark.memberId(),
-                isFolder ? DiskUse.of(((NodeFolder) node).path()) : NodeListing.UNKNOWN,
+                diskBytes(),
                 isEverything,
                 lines,
                 log.line,
@@ -77,6 +76,13 @@ public final class NodeLister {
                 snapshots,
                 mark,
                 List.copyOf(problems));
+    }
+
+    private long diskBytes() {
+        if (node instanceof Backup backup) {
+            return backup.manifest().totalBytes();
+        }
+        return node.path() == null ? NodeListing.UNKNOWN : DiskUse.of(node.path());
     }
 
     private long clusterId() {
@@ -170,7 +176,10 @@ public final class NodeLister {
     private SnapshotLine snapshot(LogEntries.Snapshot snapshot) {
         long bytes = length(node.recording(snapshot.consensusRecordingId()))
                 + length(node.recording(snapshot.serviceRecordingId()));
-        if (!isEverything && bytes > SNAPSHOT_BYTES) {
+        // A backup keeps every snapshot that there ever was.
+        boolean isOld =
+                node instanceof Backup && !snapshot.equals(node.snapshots().get(0));
+        if (!isEverything && (bytes > SNAPSHOT_BYTES || isOld)) {
             return new SnapshotLine(snapshot.logPosition(), NodeListing.UNKNOWN, bytes, "not read, --check does");
         }
         try {

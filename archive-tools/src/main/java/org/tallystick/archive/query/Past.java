@@ -6,7 +6,6 @@ import org.tallystick.archive.index.Checkpoint;
 import org.tallystick.archive.index.CheckpointIndex;
 import org.tallystick.archive.index.CheckpointIndex.Spacing;
 import org.tallystick.archive.source.JobProgress;
-import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 
 /** The recorded past of a node up to its committed end. Any place is near with an index, which may be null. */
@@ -18,10 +17,10 @@ public record Past(NodeSource node, CheckpointIndex index, long committed) {
     /** The past with an index; without a named folder it is beside that of the node, and an archive has none. */
     public static Past withIndex(NodeSource node, Path indexFolder) {
         boolean isNamed = indexFolder != null;
-        if (!isNamed && !(node instanceof NodeFolder)) {
+        if (!isNamed && node.path() == null) {
             return withoutIndex(node);
         }
-        Path folder = isNamed ? indexFolder : CheckpointIndex.beside((NodeFolder) node);
+        Path folder = isNamed ? indexFolder : CheckpointIndex.beside(node);
         long committed = node.committed();
         return new Past(node, CheckpointIndex.open(node, folder, committed, isNamed, Spacing.DEFAULT), committed);
     }

@@ -44,7 +44,7 @@ final class EventsCheck {
     private Frames at;
     private final EventFrame frame = new EventFrame();
     private final MessageHeaderDecoder eventHeader = new MessageHeaderDecoder();
-    private EventChain chain = new EventChain(EventStreamPoint.BEGINNING);
+    private EventChain chain;
     private EventChain otherwise;
     private Transaction last;
     private long blocks;
@@ -61,6 +61,7 @@ final class EventsCheck {
         this.run = new CheckRun(node.name(), CHAIN);
         this.scan = new FrameScan(node, node.events(), broken);
         this.books = new BooksCheck(node);
+        this.chain = node.events().startPosition() == 0 ? new EventChain(EventStreamPoint.BEGINNING) : new EventChain();
     }
 
     void run(Work work) {
@@ -97,7 +98,7 @@ final class EventsCheck {
             find(Problem.HEADER_CHANGED, "flags of a part of a message", "those of a whole message");
         }
         EventStreamPoint before = chain.point(at.position());
-        boolean isAnchored = last != null || before.eventSeq() > 0 || at.position() == scan.recording.startPosition();
+        boolean isAnchored = last != null || before.eventSeq() > 0 || at.position() == 0;
         frame.wrap(at.buffer(), at.dataOffset(), at.dataLength());
         if (!follow(before)) {
             forget();

@@ -17,8 +17,9 @@ import org.tallystick.node.storage.RecordingBytes;
 
 /** The files of all recordings: each is there, has its length, and stands in its own place. */
 final class FilesCheck {
+    final CheckRun run;
+
     private final NodeView node;
-    private final CheckRun run;
     private final Map<Long, DamagedRanges> broken = new HashMap<>();
     private final Set<Path> known = new HashSet<>();
     private int files;
@@ -39,10 +40,26 @@ final class FilesCheck {
         this.run = new CheckRun(node.name(), "files");
     }
 
-    CheckRun run() {
+    /** Each file of a backup has the SHA-256 that its manifest states. */
+    void checkBackup(Work work) {
+        node.backup.checkFiles((recording, file, wrong) -> {
+            files++;
+            work.read(file.end() - file.begin());
+            if (wrong != null) {
+                broken(recording).add(file.begin(), file.end());
+                Place place = Place.of(Parts.of(node, recording), recording, file.begin(), file.end());
+                run.find(Problem.BACKUP_FILE_WRONG, place, wrong, "the file that its manifest states");
+            }
+        });
+        run.detail(
+                "%,d files of %,d runs, each against its SHA-256",
+                files, node.backup.manifest().run());
+    }
+
+    void checkArchive() {
         if (node.recordings().isEmpty()) {
             run.notChecked("the catalog names no recording");
-            return run;
+            return;
         }
         Map<Segment, Segment> strangers = new HashMap<>();
         node.recordings().forEach(recording -> check(recording, strangers));
@@ -55,7 +72,6 @@ final class FilesCheck {
             findUnknown();
         }
         run.detail("%,d files of %,d recordings", files, node.recordings().size());
-        return run;
     }
 
     /** Stretches of a recording in files that are missing or hold something else. */

@@ -46,10 +46,14 @@ final class FrameScan {
         this.recording = recording;
         this.broken = broken;
         this.limit = node.limit(recording);
-        NavigableMap<Long, Path> files = recording.files();
         this.at = recording.startPosition();
         this.end = at;
-        this.filesEnd = files.isEmpty() ? at : files.lastKey() + recording.segmentLength();
+        this.filesEnd = recording.layout() == null ? segmentsEnd() : recording.stopPosition();
+    }
+
+    private long segmentsEnd() {
+        NavigableMap<Long, Path> files = recording.files();
+        return files.isEmpty() ? at : files.lastKey() + recording.segmentLength();
     }
 
     /** Bytes that are to be read. */

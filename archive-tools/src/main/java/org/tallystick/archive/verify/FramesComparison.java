@@ -46,7 +46,12 @@ final class FramesComparison {
             return;
         }
         try {
-            cursors.forEach(Cursor::next);
+            // What only one has, such as a backup of all that the nodes have purged, is not read again.
+            long shared = cursors.stream()
+                    .mapToLong(cursor -> cursor.scan.recording.startPosition())
+                    .sorted()
+                    .toArray()[1];
+            cursors.forEach(cursor -> cursor.begin(shared));
             long position;
             while ((position = position()) != Long.MAX_VALUE) {
                 if (!isAlike(position)) {
@@ -77,16 +82,27 @@ final class FramesComparison {
         return position;
     }
 
-    /** Whether all nodes have the same frame, which is so nearly everywhere. */
+    /** Whether all nodes that should have a frame have the same, which is so nearly everywhere. */
     private boolean isAlike(long position) {
-        Cursor first = cursors.get(0);
+        Cursor first = null;
+        boolean isShared = false;
         for (Cursor cursor : cursors) {
-            if (cursor.position() != position || cursor != first && !cursor.frames.hasSameData(first.frames)) {
+            if (cursor.position() != position) {
+                if (cursor.lacks(position)) {
+                    return false;
+                }
+            } else if (first == null) {
+                first = cursor;
+            } else if (cursor.frames.hasSameData(first.frames)) {
+                isShared = true;
+            } else {
                 return false;
             }
         }
-        cursors.forEach(cursor -> cursor.apart = 0);
-        frames++;
+        for (Cursor cursor : cursors) {
+            cursor.apart = cursor.position() == position ? 0 : cursor.apart;
+        }
+        frames += isShared ? 1 : 0;
         return true;
     }
 
@@ -124,6 +140,11 @@ final class FramesComparison {
             this.scan = scan;
             this.limit = limit;
             this.frames = new RecordingFrames(scan.recording, scan.recording.startPosition(), limit);
+        }
+
+        private void begin(long position) {
+            frames.seek(Math.max(position, scan.recording.startPosition()));
+            next();
         }
 
         private void next() {

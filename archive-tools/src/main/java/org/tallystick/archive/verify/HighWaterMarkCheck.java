@@ -50,7 +50,7 @@ final class HighWaterMarkCheck {
     }
 
     private Place markPlace() {
-        return Place.in(Parts.MARK, node.markFile().path());
+        return Place.in(Parts.MARK, node.markPath());
     }
 
     private void checkEnds(HighWaterMark mark) {
@@ -88,6 +88,11 @@ final class HighWaterMarkCheck {
     /** Whether the event stream has at a position what a mark or a snapshot says. */
     private void checkEvents(Problem problem, Place place, EventStreamPoint stated, long logPosition) {
         if (of.events == null || stated.position() > of.events.scan.end) {
+            return;
+        }
+        long start = node.events().startPosition();
+        if (start > 0 && stated.position() <= start) {
+            // The frame that ends there was purged.
             return;
         }
         EventChain chain = chainAt(stated.position());

@@ -131,7 +131,9 @@ final class LogCheck {
             onTerm(new NewLeadershipTermEventDecoder().wrap(entry, BODY, header.blockLength(), header.version()));
         } else if (header.templateId() == ClusterActionRequestDecoder.TEMPLATE_ID) {
             onAction(new ClusterActionRequestDecoder().wrap(entry, BODY, header.blockLength(), header.version()));
-        } else if (header.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID && entries <= MAX_GENESIS_ENTRY) {
+        } else if (header.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID
+                && entries <= MAX_GENESIS_ENTRY
+                && recording.startPosition() == 0) {
             findGenesis();
         }
     }
@@ -191,7 +193,14 @@ final class LogCheck {
 
     private void checkListed(long termId) {
         LogEntries.Entry term = listed.get(termId);
-        if (!listed.isEmpty() && (term == null ? begin < node.committed() : term.termBase() != begin)) {
+        // A node that was made from a copy without the log's beginning lists its first term from where its log begins.
+        boolean isListedFromStart = term != null
+                && terms == 1
+                && recording.startPosition() > 0
+                && term.termBase() == recording.startPosition();
+        if (!listed.isEmpty()
+                && !isListedFromStart
+                && (term == null ? begin < node.committed() : term.termBase() != begin)) {
             findInList(
                     term == null ? Problem.RECORDING_LOG_DAMAGED : Problem.TERMS_DIFFER,
                     Parts.RECORDING_LOG,
@@ -201,7 +210,7 @@ final class LogCheck {
     }
 
     private void findInList(Problem problem, String part, String found, String expected) {
-        run.find(problem, Place.in(part, node.list.file()), found, expected);
+        run.find(problem, Place.in(part, node.listPath()), found, expected);
     }
 
     private void onAction(ClusterActionRequestDecoder action) {

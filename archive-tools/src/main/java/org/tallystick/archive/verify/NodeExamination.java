@@ -22,15 +22,21 @@ final class NodeExamination {
     final SnapshotsCheck snapshots;
 
     private final Work work;
+    private final FilesCheck files;
     private ReplayCheck replay;
 
     /** Checks the small files, and plans the rest. */
     NodeExamination(NodeView view, Work work) {
         this.view = view;
         this.work = work;
-        results.addAll(new FolderCheck(view).run());
-        FilesCheck files = new FilesCheck(view);
-        results.add(files.run());
+        this.files = new FilesCheck(view);
+        if (view.backup == null) {
+            results.addAll(new FolderCheck(view).run());
+            files.checkArchive();
+        } else {
+            work.plan(view.backup.manifest().totalBytes());
+        }
+        results.add(files.run);
         this.log = view.log() == null ? null : new LogCheck(view, files.broken(view.log()));
         this.events = view.events() == null ? null : new EventsCheck(view, files.broken(view.events()));
         this.snapshots = new SnapshotsCheck(view, files);
@@ -50,6 +56,11 @@ final class NodeExamination {
             return genesis().clusterId();
         }
         return view.mark() == null ? 0 : view.mark().clusterId();
+    }
+
+    /** What must be known before frames are read: which files of a backup are wrong. */
+    List<Runnable> summing() {
+        return view.backup == null ? List.of() : List.of(() -> files.checkBackup(work));
     }
 
     /** The checks that read files, to be run at the same time. */
@@ -107,13 +118,20 @@ final class NodeExamination {
                     "events of cluster " + commanded + ", as the log");
         }
         long own = commanded.size() == 1 ? commanded.iterator().next() : recorded;
+        if (own == 0
+                && !snapshots.contents.isEmpty()
+                && view.log() != null
+                && view.log().startPosition() > 0) {
+            // The genesis was purged.
+            own = snapshots.contents.get(0).clusterId();
+        }
         if (own == 0) {
             run.notChecked("neither log nor events say of which cluster they are");
             return run;
         }
         long noted = view.mark() == null ? 0 : view.mark().clusterId();
         if (noted != 0 && noted != own) {
-            Place place = Place.in(Parts.MARK, view.markFile().path());
+            Place place = Place.in(Parts.MARK, view.markPath());
             run.find(Problem.MARK_FOREIGN, place, "it is that of cluster " + noted, "that of cluster " + own);
         }
         for (SnapshotContent content : snapshots.contents) {
@@ -135,6 +153,9 @@ final class NodeExamination {
     }
 
     String state() {
+        if (view.backup != null) {
+            return "backup";
+        }
         return view.isLive() ? "running" : view.wasKilled ? "killed" : "stopped";
     }
 }

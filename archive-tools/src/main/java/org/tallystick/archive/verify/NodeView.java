@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
@@ -25,13 +26,16 @@ import org.tallystick.node.storage.StorageException;
 
 /**
  * A node's folder with whatever can be read of it; the rest is null or empty. A running node is seen up to what was
- * committed and recorded when it was opened.
+ * committed and recorded when it was opened. A backup is seen as a stopped node without the small files.
  */
 final class NodeView implements NodeSource {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     final Path path;
+    /** Null for a node. */
+    final Backup backup;
+
     /** The file {@code recording.log}. */
     final LogEntries list;
     /** Whether the node ended without closing anything. */
@@ -55,6 +59,7 @@ final class NodeView implements NodeSource {
 
     private NodeView(Path path) {
         this.path = path;
+        this.backup = null;
         this.list = new LogEntries(NodeFolder.cluster(path));
         this.isLive = RunningFile.read(path).map(RunningFile::isAlive).orElse(false);
         this.wasKilled = !isLive && RunningFile.read(path).isPresent();
@@ -76,6 +81,21 @@ final class NodeView implements NodeSource {
             this.noEvents = e.getMessage();
         }
         findLimits();
+    }
+
+    NodeView(Backup backup) {
+        this.path = backup.path();
+        this.backup = backup;
+        this.list = null;
+        this.isLive = false;
+        this.wasKilled = false;
+        this.markFile = null;
+        this.catalog = null;
+        this.logEntries = new Checked<>(List.of(), List.of());
+        this.snapshots = backup.snapshots();
+        this.log = backup.log();
+        this.events = backup.events();
+        this.committed = backup.committed();
     }
 
     /** @throws StorageException where it is not a node's folder */
@@ -125,12 +145,12 @@ final class NodeView implements NodeSource {
 
     @Override
     public List<Recording> recordings() {
-        return catalog.value.recordings();
+        return backup == null ? catalog.value.recordings() : backup.recordings();
     }
 
     @Override
     public Recording recording(long id) {
-        return catalog.value.find(id);
+        return backup == null ? catalog.value.find(id) : backup.recording(id);
     }
 
     @Override
@@ -140,7 +160,17 @@ final class NodeView implements NodeSource {
 
     @Override
     public HighWaterMark mark() {
-        return markFile.value.mark();
+        return backup == null ? markFile.value.mark() : backup.mark();
+    }
+
+    /** The file that states the mark. */
+    Path markPath() {
+        return backup == null ? markFile.value.path() : path;
+    }
+
+    /** The file that lists terms and snapshots. */
+    Path listPath() {
+        return backup == null ? list.file() : path;
     }
 
     HighWaterMarkFile markFile() {

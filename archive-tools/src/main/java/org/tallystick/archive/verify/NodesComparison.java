@@ -45,7 +45,11 @@ final class NodesComparison {
         tasks.add(() -> logs.run(work));
         tasks.add(() -> events.run(work));
         compareSnapshots(alike);
-        return List.of(identity, logs.run, events.run, snapshots);
+        List<CheckRun> runs = new ArrayList<>(List.of(identity, logs.run, events.run, snapshots));
+        if (alike.stream().anyMatch(node -> node.view.backup != null)) {
+            runs.add(new CoverageCheck(alike).run());
+        }
+        return runs;
     }
 
     /** Nodes of one cluster have the same id and the same genesis. */
@@ -61,7 +65,8 @@ final class NodesComparison {
             }
             alike.add(node);
             HighWaterMark mark = node.view.mark();
-            NodeExamination other = mark == null ? null : members.putIfAbsent(mark.memberId(), node);
+            NodeExamination other =
+                    mark == null || node.view.backup != null ? null : members.putIfAbsent(mark.memberId(), node);
             if (other != null) {
                 identity.find(
                         Problem.MEMBER_TWICE,

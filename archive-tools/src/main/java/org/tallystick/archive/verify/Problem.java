@@ -56,6 +56,10 @@ public enum Problem {
             DAMAGE,
             "files of the archive are swapped",
             "stop the node, give the files each other's name, and verify again"),
+    BACKUP_FILE_WRONG(
+            DAMAGE,
+            "a file of a backup is missing, cut off or changed",
+            "fetch the file again from another copy of the backup"),
     ENTRY_UNREADABLE(DAMAGE, "an entry of the log cannot be read", Advice.RESEED),
     LOG_EDITED(DAMAGE, "an entry of the log is edited", Advice.RESEED),
     EVENTS_MISSING(DAMAGE, "events are missing", Advice.RESEED),
@@ -91,6 +95,10 @@ public enum Problem {
     LOGS_DIFFER(DIFFERENCE, "the logs differ", Advice.MAJORITY),
     EVENTS_DIFFER(DIFFERENCE, "the event streams differ", Advice.MAJORITY),
     SNAPSHOTS_DIFFER(DIFFERENCE, "the snapshots differ", Advice.MAJORITY),
+    RECORD_GAP(
+            DIFFERENCE,
+            "a part of the record is in no backup and on no node",
+            "name the backup that holds it; if there is none, begin a new backup now, and keep the old one"),
     TAIL_UNCOMMITTED(
             NOTE,
             "log that is not known to be committed",

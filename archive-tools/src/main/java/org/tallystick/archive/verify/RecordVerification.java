@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.node.storage.StorageException;
 
@@ -28,8 +29,9 @@ public final class RecordVerification {
     private final boolean isQuick;
     private final JobProgress progress;
     private final Work work = new Work();
+    private boolean takesLastComplete;
 
-    /** Prepares to verify the data folders of nodes, one or more; a quick verification does not replay the log. */
+    /** Prepares to verify the folders of nodes or backups, one or more; a quick verification does not replay the log. */
     public RecordVerification(List<Path> folders, boolean isQuick, JobProgress progress) {
         if (folders.isEmpty()) {
             throw new IllegalArgumentException("no folder is named");
@@ -37,6 +39,12 @@ public final class RecordVerification {
         this.folders = List.copyOf(folders);
         this.isQuick = isQuick;
         this.progress = progress;
+    }
+
+    /** Whether to check only the runs of a backup before the first with a missing or damaged file. */
+    public RecordVerification lastComplete(boolean takesLast) {
+        takesLastComplete = takesLast;
+        return this;
     }
 
     /** Checks everything. A {@link StorageException} names a folder that is none of a node. */
@@ -49,8 +57,9 @@ public final class RecordVerification {
         ExecutorService executor = Executors.newFixedThreadPool(threads, RecordVerification::thread);
         try {
             List<NodeExamination> nodes = folders.stream()
-                    .map(folder -> new NodeExamination(NodeView.open(folder), work))
+                    .map(folder -> new NodeExamination(open(folder), work))
                     .toList();
+            runAll(nodes.stream().flatMap(node -> node.summing().stream()).toList(), executor);
             runAll(nodes.stream().flatMap(node -> node.reading().stream()).toList(), executor);
             List<Runnable> tasks = new ArrayList<>();
             nodes.forEach(node -> tasks.addAll(node.replaying(isQuick)));
@@ -62,6 +71,12 @@ public final class RecordVerification {
             work.cancel();
             executor.shutdownNow();
         }
+    }
+
+    private NodeView open(Path folder) {
+        return Backup.isOne(folder)
+                ? new NodeView(Backup.open(folder, takesLastComplete, progress))
+                : NodeView.open(folder);
     }
 
     private void runAll(List<Runnable> tasks, ExecutorService executor) {

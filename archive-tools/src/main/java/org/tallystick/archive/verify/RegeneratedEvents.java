@@ -24,6 +24,9 @@ final class RegeneratedEvents implements FrameHandler, AutoCloseable {
     long compared;
     /** Frames that cannot be read in the recording. */
     long unread;
+    /** Frames that belong before the start of the recording. */
+    long purged;
+
     /** Frames that belong behind the end of the recording. */
     long unrecorded;
 
@@ -50,6 +53,8 @@ final class RegeneratedEvents implements FrameHandler, AutoCloseable {
     public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
         if (begin >= limit) {
             unrecorded++;
+        } else if (begin < scan.recording.startPosition()) {
+            purged++;
         } else if (scan.damaged.covers(begin)) {
             unread++;
         } else if (!hasParted()) {

@@ -87,6 +87,11 @@ final class ReplayCheck {
             }
         }
         tellRest(unread, unrecorded);
+        long purged =
+                segments.stream().mapToLong(segment -> segment.events.purged).sum();
+        if (purged > 0) {
+            run.partly("%,d frames that the log gives were purged from the event stream", purged);
+        }
         run.detail(
                 "%,d entries give the %,d recorded frames again, from log position %,d to %,d",
                 entries, compared, segments.get(0).begin, limit);

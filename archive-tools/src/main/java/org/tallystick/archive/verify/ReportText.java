@@ -32,12 +32,16 @@ public record ReportText(VerifyReport report, List<String> lines) {
 
     private void node(NodeExamination node) {
         HighWaterMark mark = node.view.mark();
-        add(
-                "%s: member %s%s, %s",
-                node.view.name(),
-                mark == null ? "unknown" : mark.memberId(),
-                node.clusterId() == 0 ? "" : " of cluster " + node.clusterId(),
-                node.state());
+        if (node.view.backup == null) {
+            add(
+                    "%s: member %s%s, %s",
+                    node.view.name(),
+                    mark == null ? "unknown" : mark.memberId(),
+                    node.clusterId() == 0 ? "" : " of cluster " + node.clusterId(),
+                    node.state());
+        } else {
+            add("%s: backup of cluster %d, made %s", node.view.name(), node.clusterId(), node.view.backup.createdAt());
+        }
         checks(node.results);
         trialBalance(node.trialBalance());
     }

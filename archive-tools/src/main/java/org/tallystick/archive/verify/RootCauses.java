@@ -12,6 +12,7 @@ final class RootCauses {
             Problem.TAIL_LOST,
             Problem.SEGMENT_MISSING,
             Problem.SEGMENT_LENGTH,
+            Problem.BACKUP_FILE_WRONG,
             Problem.FRAMES_OVERWRITTEN,
             Problem.STOP_POSITION_WRONG,
             Problem.EVENTS_MISSING,
@@ -127,7 +128,10 @@ final class RootCauses {
             case SNAPSHOT_STALE, MARK_DISAGREES, MARK_FOREIGN -> isSamePart || isChangingEvents;
             case REPLAY_FAILED, ENTRY_UNREADABLE -> finding.check().equals(ReplayCheck.NAME) && part.equals(Parts.LOG);
             case VOTE_OLD -> problem == Problem.MARK_FOREIGN;
-            default -> false;
+            default ->
+                problem == Problem.BACKUP_FILE_WRONG
+                        && isSamePlace
+                        && finding.severity().isBad();
         };
     }
 

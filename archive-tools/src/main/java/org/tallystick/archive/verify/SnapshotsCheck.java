@@ -83,7 +83,7 @@ final class SnapshotsCheck {
         if (!hasBoth) {
             found.find(
                     Problem.SNAPSHOT_MISSING,
-                    Place.in(Parts.of(snapshot), node.list.file()),
+                    Place.in(Parts.of(snapshot), node.listPath()),
                     "the archive does not have both of its recordings",
                     "recordings " + snapshot.serviceRecordingId() + " and " + snapshot.consensusRecordingId());
         }

@@ -10,6 +10,11 @@ public abstract class SharedOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
+    /** Begins a line on standard error that shows how far a job is. */
+    protected final Progress progress(String job, String unit) {
+        return Progress.on(spec.commandLine().getErr(), job, unit, 0);
+    }
+
     /** Ends the command if its options are wrong. */
     protected final void check(boolean isRight, String problem) {
         if (!isRight) {

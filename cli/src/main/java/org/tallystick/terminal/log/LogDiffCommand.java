@@ -12,7 +12,6 @@ import org.tallystick.archive.diff.RunDiff;
 import org.tallystick.archive.diff.RunDiffResult;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.source.JobProgress;
-import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.terminal.console.ExitCodes;
@@ -113,8 +112,8 @@ final class LogDiffCommand extends TallyCommand {
 
     private int engine(JobProgress progress) throws IOException {
         try (NodeSource node = sources.one()) {
-            check(node instanceof NodeFolder, "--engine-classpath needs a node's folder: --dir NODE_DIR");
-            EngineDiff.Result result = EngineDiff.compare((NodeFolder) node, engineClassPath, limit, progress);
+            check(node.path() != null, "--engine-classpath needs a node's folder: --dir NODE_DIR");
+            EngineDiff.Result result = EngineDiff.compare(node, engineClassPath, limit, progress);
             List<String> lines = new ArrayList<>(result.diff().lines());
             lines.add(0, "engine: " + result.engine() + ", behind the classes of " + engineClassPath);
             if (result.behind() > 0) {

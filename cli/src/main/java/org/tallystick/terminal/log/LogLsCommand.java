@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import org.agrona.CloseHelper;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.listing.ListingJson;
 import org.tallystick.archive.listing.NodeLister;
 import org.tallystick.archive.listing.NodeListing;
@@ -52,7 +53,7 @@ final class LogLsCommand extends TallyCommand {
                     if (node != nodes.get(0)) {
                         out.println();
                     }
-                    print(listing);
+                    print(listing, node instanceof Backup);
                 }
                 out.flush();
             }
@@ -68,8 +69,8 @@ final class LogLsCommand extends TallyCommand {
         }
     }
 
-    private void print(NodeListing listing) {
-        say("%s: %s", listing.name(), listing.isLive() ? "a node runs on it" : "stopped");
+    private void print(NodeListing listing, boolean isBackup) {
+        say("%s: %s", listing.name(), isBackup ? "a backup" : listing.isLive() ? "a node runs on it" : "stopped");
         say("health        %s", listing.health());
         if (!listing.isGood()) {
             listing.problems().stream().skip(1).forEach(problem -> say("              %s", problem));

@@ -38,13 +38,15 @@ final class LogVerifyCommand extends TallyCommand {
             names = "--dir",
             paramLabel = "NODE_DIR",
             required = true,
-            description =
-                    "Folder of a node, stopped or running, or a copy of one; name all nodes of a cluster to compare"
-                            + " them.")
+            description = "Folder of a node, stopped or running, or of a backup; name all nodes of a cluster to compare"
+                    + " them.")
     private List<Path> dirs = new ArrayList<>();
 
     @Option(names = "--quick", description = "Check the structure only; do not replay the log.")
     private boolean isQuick;
+
+    @Option(names = "--last-complete", description = LogSources.LAST_COMPLETE)
+    private boolean takesLastComplete;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the report to this file.")
     private Path json;
@@ -53,7 +55,9 @@ final class LogVerifyCommand extends TallyCommand {
     public Integer call() throws IOException {
         VerifyReport report;
         try (Progress progress = Progress.on(err(), "verifying", "bytes", 0)) {
-            report = new RecordVerification(dirs, isQuick, progress).run();
+            report = new RecordVerification(dirs, isQuick, progress)
+                    .lastComplete(takesLastComplete)
+                    .run();
         }
         sayAll(ReportText.lines(report));
         if (json != null) {
