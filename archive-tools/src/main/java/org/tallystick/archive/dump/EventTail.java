@@ -21,6 +21,7 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.FrameReader;
+import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.storage.StorageException;
@@ -241,7 +242,13 @@ public final class EventTail {
         return found.isEmpty() ? nextSeq : found.peek();
     }
 
-    /** A reader that its caller polls. It begins with the first event, for the names, and writes what the filter wants. */
+    /** Takes the names that were defined before the first event that it reads. */
+    public EventTail knowing(Names names) {
+        rows.names.add(names);
+        return this;
+    }
+
+    /** A reader that its caller polls. It learns names from all that it reads, and writes what the filter wants. */
     public EventStreamReader reader(EventStreamConfig config) {
         rows.begin(output, Long.MAX_VALUE);
         return new EventStreamReader(config.topics(EventDump.topics(filter)), rows);

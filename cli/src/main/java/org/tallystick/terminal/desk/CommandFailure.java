@@ -14,6 +14,7 @@ public final class CommandFailure extends RuntimeException {
     public static final int INTERRUPTED = 130;
 
     private static final long serialVersionUID = 1;
+    private static final String UNAVAILABLE = "UNAVAILABLE";
 
     private final String code;
     private final int exitCode;
@@ -34,7 +35,7 @@ public final class CommandFailure extends RuntimeException {
     }
 
     static CommandFailure unavailable(String message) {
-        return new CommandFailure("UNAVAILABLE", ExitCodes.FAILED, message);
+        return new CommandFailure(UNAVAILABLE, ExitCodes.FAILED, message);
     }
 
     /** Names the command that finds out, which is given without its first word. */
@@ -79,6 +80,11 @@ public final class CommandFailure extends RuntimeException {
 
     public int exitCode() {
         return exitCode;
+    }
+
+    /** Whether something that the command needs did not answer. */
+    public boolean isUnavailable() {
+        return UNAVAILABLE.equals(code);
     }
 
     public boolean is(RejectReason reason) {

@@ -160,7 +160,7 @@ public final class TerminalSession implements AutoCloseable {
         }
         long logPosition = ask(() -> session.indicative(1)).logPosition();
         try (MarketFeed feed = oldLists.feed.connect(exchange.eventStreamConfig())) {
-            read(feed::poll, feed::seq, () -> feed.logPosition() >= logPosition);
+            read(feed, () -> feed.logPosition() >= logPosition);
             eventSeq = feed.seq();
             timeNs = feed.timeNs();
         }
@@ -298,6 +298,16 @@ public final class TerminalSession implements AutoCloseable {
 
     /** Polls a reader until it is done. The time-out begins anew whenever its place moves. */
     public void read(IntSupplier reader, LongSupplier place, BooleanSupplier isDone) {
+        read(reader, place, isDone, () -> null);
+    }
+
+    /** The same for a connected feed. A time-out names the feed process that is missing. */
+    public void read(MarketFeed feed, BooleanSupplier isDone) {
+        read(feed::poll, feed::seq, isDone, feed::obstacle);
+    }
+
+    /** The same for a reader that may know why it waits. */
+    public void read(IntSupplier reader, LongSupplier place, BooleanSupplier isDone, Supplier<String> obstacle) {
         long seen = place.getAsLong();
         long seenNs = System.nanoTime();
         while (!isDone.getAsBoolean()) {
@@ -305,8 +315,7 @@ public final class TerminalSession implements AutoCloseable {
                 seen = place.getAsLong();
                 seenNs = System.nanoTime();
             } else if (System.nanoTime() - seenNs >= timeout.toNanos()) {
-                throw CommandFailure.unavailable("The exchange did not answer within " + timeout.toSeconds()
-                        + " s. See 'tally cluster status'.");
+                throw timedOut(obstacle.get());
             }
             try {
                 idle(reader.getAsInt());
@@ -316,11 +325,20 @@ public final class TerminalSession implements AutoCloseable {
         }
     }
 
+    private CommandFailure timedOut(String obstacle) {
+        String within = " within " + timeout.toSeconds() + " s";
+        return CommandFailure.unavailable(
+                obstacle == null
+                        ? "The exchange did not answer" + within + ". See 'tally cluster status'."
+                        : "No market data" + within + ": " + obstacle
+                                + ". An operator starts one with 'tally feed'; --feed names its address.");
+    }
+
     /** Connects a feed, and reads all events up to this desk's last request. The caller closes the feed. */
     public void read(MarketFeed feed, PrintWriter err) {
         try (Progress progress = Progress.on(err, "", "", 0)) {
             feed.connect(exchange.eventStreamConfig());
-            read(feed::poll, feed::seq, () -> {
+            read(feed, () -> {
                 if (feed.seq() > 0 && eventSeq - feed.seq() > MANY_EVENTS) {
                     progress.onProgress("reading " + 100 * feed.seq() / eventSeq + " % of the events", "", 0, 0);
                 }
@@ -432,6 +450,10 @@ public final class TerminalSession implements AutoCloseable {
     /** An event before all that the last request caused. */
     public long seqBeforeRequest() {
         return seqBeforeRequest;
+    }
+
+    public PastEvents pastEvents() {
+        return new PastEvents(this, desks);
     }
 
     public OwnPast past() {

@@ -93,7 +93,7 @@ public final class PositionsCommand extends AboutAccounts {
             }
             return others;
         } catch (CommandFailure e) {
-            if (!e.is(RejectReason.MISSING_ROLE)
+            if (!e.is(RejectReason.MISSING_ROLE) && !(e.isUnavailable() && desk().isConnected())
                     || directory().cleared().values().stream().noneMatch(ClearedInstrument::isDerivative)) {
                 throw e;
             }

@@ -12,17 +12,21 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.client.EventsPurgedException;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
 import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
@@ -32,6 +36,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OwnPast;
+import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -95,6 +100,7 @@ public final class StatementCommand extends AboutAccounts {
     private final Deque<Row> newest = new ArrayDeque<>();
     private Predicate<StatementEntry> isWanted;
     private long earlierRows;
+    private boolean areAllCounted = true;
 
     /** An entry with the account's balance after it. The names are null where it has no instrument or other account. */
     private record Row(
@@ -157,52 +163,112 @@ public final class StatementCommand extends AboutAccounts {
                 : printTable();
     }
 
+    /** From one participant's history at a feed process, unless the event stream reaches further back. */
     private void readEvents() {
         List<Integer> owners = accounts.values().stream()
                 .map(DeskDirectory.FirmAccount::participantId)
                 .distinct()
                 .toList();
-        try (MarketFeed feed = owners.size() == 1 ? desk().past().feed(owners.get(0), 1) : new MarketFeed()) {
-            read(feed, entry -> take(entry, feed.names()));
-            checkSeen(feed);
-        } catch (EventsPurgedException e) {
-            if (!holds.isEmpty() || e.nearestState() != null) {
-                throw e;
-            }
-            readFrom(e.oldestSeq());
+        long kept = owners.size() == 1 ? desk().past().firstKept(owners.get(0)) : 0;
+        long oldest = kept == 1 ? 0 : desk().pastEvents().oldest();
+        if (kept > 0 && (oldest == 0 || kept <= oldest)) {
+            readFeed(() -> new MarketFeed().startAt(kept).viewOf(owners.get(0)), kept);
+        } else if (oldest == 0 || oldest == 1 && needsAllRows()) {
+            readFeed(MarketFeed::new, 1);
+        } else {
+            readStream(oldest);
         }
+    }
+
+    /** JSON tells how many earlier rows there are. */
+    private boolean needsAllRows() {
+        return isJson() || isCsv && last == null;
+    }
+
+    private void readFeed(Supplier<MarketFeed> feeds, long firstSeq) {
+        if (firstSeq > 1) {
+            warn("the feed process keeps no movements from before event " + firstSeq);
+            try (MarketFeed feed = feeds.get()) {
+                desk().read(feed.tap(new Movements(feed, this::undoHold)), err());
+                desk().read(feed, feed::isCaughtUp);
+                addPresentHolds(feed);
+            }
+        }
+        try (MarketFeed feed = feeds.get()) {
+            desk().read(feed.tap(new Movements(feed, entry -> take(entry, feed.names()))), err());
+            checkSeen(feed);
+        }
+    }
+
+    private void readStream(long oldestSeq) {
+        try (MarketFeed present = new MarketFeed()) {
+            desk().read(present, err());
+
+            long fromSeq = oldestSeq;
+            if (needsAllRows()) {
+                readStream(present, fromSeq);
+            } else {
+                fromSeq = desk().pastEvents().readBack(oldestSeq, first -> {
+                    readStream(present, first);
+                    return earlierRows > 0;
+                });
+            }
+            areAllCounted = fromSeq == oldestSeq;
+            if (areAllCounted && oldestSeq > 1) {
+                warn("the movements before event " + oldestSeq + " were purged");
+            }
+        }
+    }
+
+    private void readStream(MarketFeed present, long fromSeq) {
+        holds.clear();
+        newest.clear();
+        earlierRows = 0;
+        PastEvents events = desk().pastEvents();
+        if (fromSeq > 1) {
+            events.read(fromSeq, present.seq(), Topic.MONEY, new Movements(present, this::undoHold));
+            addPresentHolds(present);
+        }
+        events.read(fromSeq, present.seq(), Topic.MONEY, new Movements(present, entry -> take(entry, present.names())));
     }
 
     /** A balance includes the hold. Without the first movements, that is the present hold less the later ones. */
-    private void readFrom(long firstSeq) {
-        try (MarketFeed feed = new MarketFeed().startAt(firstSeq)) {
-            read(
-                    feed,
-                    entry -> holds.merge(
-                            holdOf(entry), entry.isHold() ? entry.amount() : BigDecimal.ZERO, BigDecimal::add));
-            desk().read(feed::poll, feed::seq, feed::isCaughtUp);
-            holds.replaceAll((key, earlier) ->
-                    earlier.add(feed.ledger().balance(key.get(0), key.get(1)).hold()));
-        }
-        warn("the movements before event " + firstSeq + " are no longer kept");
-        try (MarketFeed feed = new MarketFeed().startAt(firstSeq)) {
-            read(feed, entry -> take(entry, feed.names()));
-            checkSeen(feed);
-        }
+    private void undoHold(StatementEntry entry) {
+        holds.merge(holdOf(entry), entry.isHold() ? entry.amount() : BigDecimal.ZERO, BigDecimal::add);
     }
 
-    private void read(MarketFeed feed, Consumer<StatementEntry> entries) {
-        TransferBookedDecoder transfer = new TransferBookedDecoder();
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
-        feed.tap((seq, topic, templateId, buffer, offset, length) -> {
+    private void addPresentHolds(MarketFeed feed) {
+        holds.replaceAll((key, undone) ->
+                undone.add(feed.ledger().balance(key.get(0), key.get(1)).hold()));
+    }
+
+    /** Makes the entries of the wanted accounts. The feed knows the assets. */
+    private final class Movements implements EventHandler {
+        private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        private final MarketFeed feed;
+        private final Consumer<StatementEntry> entries;
+        private long timeNs;
+
+        Movements(MarketFeed feed, Consumer<StatementEntry> entries) {
+            this.feed = feed;
+            this.entries = entries;
+        }
+
+        @Override
+        public void onBegin(FrameHeaderDecoder frame) {
+            timeNs = frame.engineTime();
+        }
+
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
             if (templateId == TransferBookedDecoder.TEMPLATE_ID) {
                 transfer.wrapAndApplyHeader(buffer, offset, header);
-                StatementEntry.of(transfer, feed.ledger().asset(transfer.assetId()), seq, feed.timeNs()).stream()
+                StatementEntry.of(transfer, feed.ledger().asset(transfer.assetId()), seq, timeNs).stream()
                         .filter(entry -> accounts.containsKey(entry.accountId()))
                         .forEach(entries);
             }
-        });
-        desk().read(feed, err());
+        }
     }
 
     private void checkSeen(MarketFeed feed) {
@@ -260,7 +326,8 @@ public final class StatementCommand extends AboutAccounts {
                     row.cause());
         }
         if (earlierRows > 0 && last == null) {
-            warn(Wording.count(earlierRows, "earlier row") + " left out; see --last and --csv");
+            warn((areAllCounted ? Wording.count(earlierRows, "earlier row") : "earlier rows")
+                    + " left out; see --last and --csv");
         }
         return print(table, "no movements", "time", "account", "asset", "kind", "cause");
     }

@@ -371,6 +371,13 @@ final class LiveOrderCommands {
         }
 
         private List<ExecutionReportDecoder> fromEvents(Predicate<ExecutionReportDecoder> isNamed) {
+            long oldest = desk().past().oldest(directory().self().id());
+            if (oldest > 1) {
+                throw new CommandFailure(
+                        RejectReason.UNKNOWN_ORDER,
+                        desk().participant() + " has entered no order " + name + " since event " + oldest
+                                + ". The feed process keeps no reports from before that.");
+            }
             List<ExecutionReportDecoder> reports = lastOrder(isNamed);
             boolean beganUnderAnotherName = !reports.isEmpty() && reports.get(0).execType() == ExecType.REPLACED;
             return beganUnderAnotherName ? lastOrder(sameOrder(reports.get(0))) : reports;

@@ -7,6 +7,7 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
@@ -15,12 +16,15 @@ import org.tallystick.client.market.LastTrade;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.types.Topic;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -77,9 +81,9 @@ public final class BookCommand extends DeskCommand {
         check(mostTrades == null || mostTrades >= 0, "--trades " + mostTrades + ": expected 0 or more");
         instrument = directory().instrument(symbol);
         participantId = directory().self().id();
-        try (MarketFeed present = new MarketFeed();
-                MarketFeed fromStart = new MarketFeed()) {
-            read(present, fromStart);
+        try (MarketFeed present = new MarketFeed()) {
+            feed = present;
+            read();
             if (isOnce || isFollowing || isJson()) {
                 return printPages();
             }
@@ -92,27 +96,36 @@ public final class BookCommand extends DeskCommand {
         }
     }
 
-    /** A book keeps its last trades. More of the past than those takes every event, and so the role view. */
-    private void read(MarketFeed present, MarketFeed fromStart) {
+    /** A book keeps its last trades. More of the past than those is in the event stream, and so takes the role view. */
+    private void read() {
         trades = null;
-        feed = present;
         desk().read(feed, err());
         int kept = feed.book(symbol).lastTrades().size();
         if (mostTrades == null || mostTrades <= KEPT_TRADES) {
             return;
         }
+        trades = new LinkedList<>(lastTrades(kept));
         if (kept == KEPT_TRADES && feed.hasWholeMarket()) {
-            present.close();
-            trades = new LinkedList<>();
-            feed = fromStart.tap(tradeKeeper());
-            desk().read(feed, err());
-            return;
-        }
-        if (kept == KEPT_TRADES) {
+            readEarlierTrades();
+        } else if (kept == KEPT_TRADES) {
             warn("more than the last " + KEPT_TRADES + " trades need a key with the role view");
         }
-        trades = new LinkedList<>(lastTrades(kept));
-        feed.tap(tradeKeeper());
+        feed.tap(new TradeKeeper());
+    }
+
+    private void readEarlierTrades() {
+        List<BookPicture.Print> ofBook = trades;
+
+        PastEvents events = desk().pastEvents();
+        long fromSeq = events.readBack(events.oldest(), first -> {
+            trades = new LinkedList<>();
+            events.read(first, feed.seq(), Topic.TRADES, new TradeKeeper());
+            return trades.size() == mostTrades;
+        });
+        trades = trades.size() < ofBook.size() ? ofBook : trades;
+        if (fromSeq > 1 && trades.size() < mostTrades) {
+            warn("earlier trades may be missing: the events before event " + fromSeq + " were purged");
+        }
     }
 
     private List<BookPicture.Print> lastTrades(int most) {
@@ -134,12 +147,19 @@ public final class BookCommand extends DeskCommand {
                 .toList();
     }
 
-    private EventHandler tradeKeeper() {
-        TradeDecoder trade = new TradeDecoder();
-        TradeBustedDecoder bust = new TradeBustedDecoder();
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final class TradeKeeper implements EventHandler {
+        private final TradeDecoder trade = new TradeDecoder();
+        private final TradeBustedDecoder bust = new TradeBustedDecoder();
+        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        private long timeNs;
 
-        return (seq, topic, templateId, buffer, offset, length) -> {
+        @Override
+        public void onBegin(FrameHeaderDecoder frame) {
+            timeNs = frame.engineTime();
+        }
+
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
             if (templateId == TradeDecoder.TEMPLATE_ID
                     && trade.wrapAndApplyHeader(buffer, offset, header).instrumentId() == instrument.id()) {
                 boolean isOwn =
@@ -148,7 +168,7 @@ public final class BookCommand extends DeskCommand {
                         0,
                         new BookPicture.Print(
                                 trade.tradeId(),
-                                feed.timeNs(),
+                                timeNs,
                                 trade.price(),
                                 trade.quantity(),
                                 trade.aggressor(),
@@ -161,7 +181,7 @@ public final class BookCommand extends DeskCommand {
                 long tradeId = bust.wrapAndApplyHeader(buffer, offset, header).tradeId();
                 trades.replaceAll(each -> each.tradeId() == tradeId ? each.busted() : each);
             }
-        };
+        }
     }
 
     private boolean isOwn(int accountId) {

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -16,7 +17,9 @@ import org.tallystick.archive.dump.DumpFormat;
 import org.tallystick.archive.dump.EventTail;
 import org.tallystick.archive.dump.RowOutput;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.protection.Refusal;
@@ -72,7 +75,7 @@ public final class WatchCommand extends DeskCommand {
     @Option(
             names = "--from-seq",
             paramLabel = "N",
-            description = "Begin with this event; default: the next one, with --once the first.")
+            description = "Begin with this event; default: the next one, with --once the oldest that is kept.")
     private Long fromSeq;
 
     @Option(names = "--once", description = "End at the present.")
@@ -84,6 +87,7 @@ public final class WatchCommand extends DeskCommand {
     private int instrumentId;
     private long firstSeq;
     private long lastSeq;
+    private long count;
 
     @Override
     protected int run() {
@@ -94,8 +98,9 @@ public final class WatchCommand extends DeskCommand {
             topics.forEach(topic ->
                     filter.topic(Wording.value(Topic.class, "topic", topic).name()));
         }
+        count = 0;
         instrumentId = symbol == null ? 0 : directory().instrument(symbol).id();
-        firstSeq = fromSeq != null ? fromSeq : isOnce ? 1 : desk().eventSeq() + 1;
+        firstSeq = fromSeq != null ? fromSeq : isOnce ? oldest() : desk().eventSeq() + 1;
         lastSeq = isOnce ? desk().eventSeq() : Long.MAX_VALUE;
         if (!isOnce) {
             warn("watching " + (topics.isEmpty() ? "the reports of " + desk().participant() : String.join(", ", topics))
@@ -111,16 +116,50 @@ public final class WatchCommand extends DeskCommand {
         return ExitCodes.DONE;
     }
 
+    private long oldest() {
+        long oldest = topics.isEmpty()
+                ? desk().past().oldest(directory().self().id())
+                : desk().pastEvents().oldest();
+        if (oldest > 1) {
+            warn(
+                    topics.isEmpty()
+                            ? "the feed process keeps no reports from before event " + oldest
+                            : "the events before event " + oldest + " were purged");
+        }
+        return Math.max(1, oldest);
+    }
+
     private void watchReports() {
+        int ownId = directory().self().id();
+        boolean hasPast = firstSeq <= desk().eventSeq();
+        if (isOnce || hasPast && desk().past().firstKept(ownId) > 0) {
+            lastSeq = desk().eventSeq();
+            tellReports(desk().past().feed(ownId, firstSeq));
+            if (isOnce || count >= limit || isUnread()) {
+                return;
+            }
+            firstSeq = lastSeq + 1;
+            lastSeq = Long.MAX_VALUE;
+        }
         // A feed that is to go on must not depend on a feed process if its key can do without.
-        try (MarketFeed feed =
-                isOnce ? desk().past().feed(directory().self().id(), firstSeq) : new MarketFeed().startAt(firstSeq)) {
+        MarketFeed feed = new MarketFeed().startAt(firstSeq);
+        try {
+            tellReports(feed);
+        } catch (EventsPurgedException e) {
+            // No state is old enough, or it has fallen behind. The history of a feed process may have the rest.
+            firstSeq = Math.max(firstSeq, feed.seq() + 1);
+            tellReports(desk().past().feed(ownId, firstSeq));
+        }
+    }
+
+    private void tellReports(MarketFeed feed) {
+        try (feed) {
             Reports reports = new Reports(feed);
             feed.tap(reports).dropCopy().subscribe(desk().participant(), reports);
             feed.connect(desk().exchange().eventStreamConfig());
-            desk().read(feed::poll, feed::seq, () -> feed.seq() > 0);
+            desk().read(feed, () -> feed.seq() > 0);
             desk().past().requireReports(feed);
-            follow(feed::poll, feed::seq, () -> reports.count >= limit);
+            follow(feed::poll, feed::seq, feed::obstacle, () -> count >= limit);
         }
     }
 
@@ -128,8 +167,8 @@ public final class WatchCommand extends DeskCommand {
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
         try (RowOutput output = RowOutput.to(new PrintStream(rows))) {
             EventTail tail = new EventTail(filter, isJson() ? DumpFormat.JSONL : DumpFormat.TEXT, output);
-            try (EventStreamReader events = tail.reader(desk().exchange().eventStreamConfig())) {
-                follow(events::poll, () -> events.nextSeq() - 1, () -> {
+            try (EventStreamReader events = readerOf(tail)) {
+                follow(events::poll, () -> events.nextSeq() - 1, () -> null, () -> {
                     boolean isFull = !tail.flush();
                     out().print(rows.toString(StandardCharsets.UTF_8));
                     out().flush();
@@ -140,13 +179,34 @@ public final class WatchCommand extends DeskCommand {
         }
     }
 
+    /** The names come from a state. Without a feed process they take all events, as far as those are held. */
+    private EventStreamReader readerOf(EventTail tail) {
+        EventStreamConfig config = desk().exchange().eventStreamConfig();
+        long oldest = firstSeq == 1 ? 1 : desk().pastEvents().oldest();
+        if (firstSeq == 1 || oldest == 0) {
+            return tail.reader(config);
+        }
+        if (desk().past().firstKept(directory().self().id()) == 0) {
+            return tail.reader(config.startAt(Math.min(oldest, firstSeq)));
+        }
+        try (MarketFeed present = new MarketFeed()) {
+            desk().read(present, err());
+            return tail.knowing(present.names()).reader(config.startAt(Math.min(firstSeq, present.seq())));
+        }
+    }
+
     /** The past must come in time; the future may take as long as it likes. */
-    private void follow(IntSupplier reader, LongSupplier seq, BooleanSupplier isFull) {
+    private void follow(IntSupplier reader, LongSupplier seq, Supplier<String> obstacle, BooleanSupplier isFull) {
         BooleanSupplier isOver = () -> isFull.getAsBoolean() || isUnread() || seq.getAsLong() >= lastSeq;
-        desk().read(reader, seq, () -> isOver.getAsBoolean() || seq.getAsLong() >= desk().eventSeq());
+        desk().read(reader, seq, () -> isOver.getAsBoolean() || seq.getAsLong() >= desk().eventSeq(), obstacle);
         boolean isConnected = true;
+        boolean hasFeed = true;
         while (!isOver.getAsBoolean()) {
             desk().idle(reader.getAsInt());
+            if (Objects.isNull(obstacle.get()) != hasFeed) {
+                hasFeed = !hasFeed;
+                warn(hasFeed ? "the feed is back" : obstacle.get() + "; waiting for it");
+            }
             if (desk().isConnected() != isConnected) {
                 isConnected = !isConnected;
                 warn(isConnected ? "the cluster is back" : "the cluster is lost; waiting for it");
@@ -157,7 +217,6 @@ public final class WatchCommand extends DeskCommand {
     private final class Reports implements DropCopyListener, EventHandler {
         private final MarketFeed feed;
         private final int ownId = directory().self().id();
-        private long count;
 
         Reports(MarketFeed feed) {
             this.feed = feed;

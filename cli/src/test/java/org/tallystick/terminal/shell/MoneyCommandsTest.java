@@ -184,9 +184,9 @@ final class MoneyCommandsTest {
         seat.type("close OIL" + tom).fails(FAILED, "no position");
         seat.type("buy 5 OIL at 100 --as MAKER", "sell 5 OIL at 100" + tom, "sell 9 OIL at 101 --as MAKER")
                 .done();
-        Typed positions = seat.type("account positions --json" + tom);
+        Typed positions = Typed.alone("account positions --json --timeout 3 --cluster " + seat.cluster.folder() + tom);
         assertEquals("114.5", positions.text("/positions/0/liquidationPrice"), positions::toString);
-        assertTrue(positions.err().contains("role view"), positions::toString);
+        assertTrue(positions.err().contains("no feed process answers"), positions::toString);
         seat.type("account balances" + tom).says("50.00");
         seat.type("money books" + tom).fails(FAILED, "account balances");
         seat.type("buy 1 OIL at 90 reduce-only" + tom).fails(FAILED, "cannot rest");

@@ -188,6 +188,7 @@ final class TwoTradersTest {
         ProcessHandle.of(feed.pid().orElseThrow()).orElseThrow().destroyForcibly();
         Polling.await(feed::hasFailed);
         cluster("status").says("feed: ended");
+        as("bob", "book ABC --once --timeout 2").fails(FAILED, "no feed process answers");
         seat.type("order status first --as BOB", "book ABC --once").says("bought 4 at 10.05", "volume 5");
 
         cluster("start").says("runs already", "feed " + feed.address());

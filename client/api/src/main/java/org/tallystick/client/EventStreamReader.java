@@ -6,6 +6,8 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -51,7 +53,10 @@ public final class EventStreamReader implements AutoCloseable {
     private final FrameChain chain;
     private final ControlledFragmentHandler onFragment = this::onFragment;
     private final DriverClient client;
-    private final boolean[] hasPurged;
+
+    /** The oldest event of each node that has lacked a wanted one; else 0. */
+    private final long[] oldestSeqs;
+
     private final ShortStreams shortStreams;
     private State state = State.WAITING;
     private int node;
@@ -100,7 +105,7 @@ public final class EventStreamReader implements AutoCloseable {
         this.listener = listener;
         this.chain = new FrameChain(config, handler);
         this.client = new DriverClient(config.aeronFolder(), "tallystick-events", config.idle());
-        this.hasPurged = new boolean[config.archives().size()];
+        this.oldestSeqs = new long[config.archives().size()];
         this.shortStreams = new ShortStreams(config.archives().size());
         this.attemptNs = System.nanoTime();
     }
@@ -312,18 +317,18 @@ public final class EventStreamReader implements AutoCloseable {
         return 1;
     }
 
-    /** Another node may hold more; where none does, there is nothing to be done. */
+    /**
+     * Another node may hold more. But a purge covers all nodes, so a minority that is down is asked twice and not waited for.
+     */
     private void onPurged(long nowNs) {
-        long oldestSeq = search.oldestSeq();
-        hasPurged[node] = true;
-        boolean hasAny = false;
-        for (boolean purged : hasPurged) {
-            hasAny |= !purged;
+        oldestSeqs[node] = search.oldestSeq();
+        LongSummaryStatistics purged =
+                Arrays.stream(oldestSeqs).filter(seq -> seq > chain.wantedSeq()).summaryStatistics();
+        if (purged.getCount() == oldestSeqs.length
+                || 2 * purged.getCount() > oldestSeqs.length && lostInARow >= 2 * oldestSeqs.length) {
+            throw new EventsPurgedException(chain.wantedSeq(), purged.getMin());
         }
-        if (!hasAny) {
-            throw new EventsPurgedException(chain.wantedSeq(), oldestSeq);
-        }
-        lose(nowNs, "event " + chain.wantedSeq() + " was purged; the oldest is " + oldestSeq);
+        lose(nowNs, "event " + chain.wantedSeq() + " was purged; the oldest is " + oldestSeqs[node]);
     }
 
     private void beginReplay(long recordingId, long nowNs) {
@@ -361,7 +366,7 @@ public final class EventStreamReader implements AutoCloseable {
             delayNs = MIN_DELAY_NS;
         } else if (replay.isOver()) {
             lose(nowNs, "the replay has ended");
-        } else if (hasPurged.length > 1
+        } else if (oldestSeqs.length > 1
                 && nowNs - lastFrameNs >= config.stallTimeout().toNanos()) {
             lose(nowNs, "no event for " + config.stallTimeout());
         }

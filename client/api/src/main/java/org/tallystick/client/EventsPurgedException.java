@@ -1,6 +1,6 @@
 package org.tallystick.client;
 
-/** The event that a reader wants next is not held any more: the oldest part of the recording was purged. */
+/** The event that a reader wants next is not held any more: the oldest part of the recording was purged, or a feed process lacks it. */
 public final class EventsPurgedException extends EventStreamException {
     private static final long serialVersionUID = 1L;
 
@@ -24,6 +24,20 @@ public final class EventsPurgedException extends EventStreamException {
         super(message);
         this.oldestSeq = oldestSeq;
         this.nearestState = nearestState;
+    }
+
+    /**
+     * {@return the failure of a reader whose past is older than the history of the feed processes}
+     *
+     * @param wantedSeq number of the event that the reader needs
+     * @param oldestSeq number of the event with which the history begins
+     */
+    public static EventsPurgedException ofHistory(long wantedSeq, long oldestSeq) {
+        return new EventsPurgedException(
+                "the feed process keeps reports and money from event " + oldestSeq + " on, and not from event "
+                        + wantedSeq,
+                oldestSeq,
+                null);
     }
 
     /**

@@ -255,6 +255,24 @@ class EventStreamNodesTest {
     }
 
     @Test
+    void shouldNotWaitForAMinorityThatIsDownWhereTheOthersHavePurged() {
+        try (RecordedNodes nodes = new RecordedNodes(folder, 3);
+                Source source = new Source(nodes::publish)) {
+            source.orders(40_000);
+            for (int node = 0; node < 2; node++) {
+                nodes.awaitRecorded(node, nodes.position());
+                nodes.purge(node, EventStreamFormat.TERM_LENGTH);
+            }
+            nodes.stop(2);
+
+            try (EventStreamReader reader =
+                    new EventStreamReader(nodes.config().timeout(Duration.ofMillis(500)), new Seen())) {
+                assertThrows(EventsPurgedException.class, () -> reader.pollUntil(source.lastSeq(), TIMEOUT));
+            }
+        }
+    }
+
+    @Test
     void shouldStopWhereTwoNodesContradictOneAnother() {
         int otherSession = EventStreamFormat.SESSION_ID + 1;
         try (RecordedNodes nodes = new RecordedNodes(folder, 1)) {

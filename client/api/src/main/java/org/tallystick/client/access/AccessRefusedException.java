@@ -36,7 +36,9 @@ public final class AccessRefusedException extends AuthenticationException {
      *
      * @param key     that was shown
      * @param failure why the last feed process gave no answer
+     * @deprecated a reader waits for a feed process, and tells why by {@code MarketFeed.obstacle()}
      */
+    @Deprecated
     public static AccessRefusedException withoutFeed(ClientKey key, String failure) {
         return new AccessRefusedException(
                 RejectReason.MISSING_ROLE,

@@ -7,6 +7,11 @@ interface FeedSource extends AutoCloseable {
 
     boolean isCaughtUp();
 
+    /** Why it has nothing to read from; null while it has, or does not know. */
+    default String obstacle() {
+        return null;
+    }
+
     @Override
     void close();
 }

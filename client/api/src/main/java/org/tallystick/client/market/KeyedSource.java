@@ -1,6 +1,7 @@
 package org.tallystick.client.market;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
@@ -21,6 +22,7 @@ import org.tallystick.codecs.types.RejectReason;
  */
 final class KeyedSource implements FeedSource {
     private static final Duration MOMENT = Duration.ofMillis(5);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final FeedState state;
     private final EventStreamConfig config;
@@ -31,6 +33,11 @@ final class KeyedSource implements FeedSource {
     private boolean hasBegun;
     private EventsPurgedException purged;
     private RuntimeException failure;
+
+    /** Why the last question for a state, which it cannot do without, had no answer; else null. */
+    private String unanswered;
+
+    private long askNs = System.nanoTime();
 
     KeyedSource(FeedState state, EventStreamConfig config, EventStreamListener nodes) {
         this.state = state;
@@ -78,11 +85,19 @@ final class KeyedSource implements FeedSource {
     }
 
     private int awaitState(long greatestSeq) {
+        if (System.nanoTime() - askNs < 0) {
+            return 0;
+        }
         int work = question.poll();
         if (question.refusal() != null && question.refusal().reason() == RejectReason.MISSING_ROLE) {
             question = null;
             own = new OwnStream(state, config, nodes);
+        } else if (isToAskAgain(greatestSeq)) {
+            unanswered = question.failures();
+            askNs = System.nanoTime() + RETRY_NS;
+            ask(Long.MAX_VALUE);
         } else if (question.isDone()) {
+            unanswered = null;
             // After another refusal the archive decides: a feed process need not know the nodes' bootstrap keys.
             Checkpoint place = SavedFeed.checkpointOf(question.answer());
             if (place != null && place.nextSeq() - 1 <= greatestSeq && place.nextSeq() > state.seq) {
@@ -95,6 +110,25 @@ final class KeyedSource implements FeedSource {
             question = null;
         }
         return work;
+    }
+
+    /** A feed that any state would do for waits until a feed process is back. */
+    private boolean isToAskAgain(long greatestSeq) {
+        return purged != null
+                && greatestSeq == Long.MAX_VALUE - 1
+                && question.isDone()
+                && question.answer() == null
+                && question.refusal() == null;
+    }
+
+    @Override
+    public String obstacle() {
+        if (own != null) {
+            return own.obstacle();
+        }
+        return unanswered == null
+                ? null
+                : purged.getMessage() + ", and no feed process gives a state (" + unanswered + ")";
     }
 
     private int readEvents(long seq, long greatestSeq) {

@@ -303,6 +303,11 @@ public final class MarketFeed implements AutoCloseable {
         return isCaughtUp;
     }
 
+    /** {@return why it waits for a feed process, for the message of a caller that gives up; null where it does not} */
+    public String obstacle() {
+        return source == null ? null : source.obstacle();
+    }
+
     /**
      * An instrument and its book.
      *

@@ -2,6 +2,8 @@ package org.tallystick.client.market;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.tallystick.client.EventStreamConfig;
@@ -16,7 +18,8 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 
 /**
  * Follows the market as one participant may see it, at a feed process. Each connection brings a state, then the reports that
- * the listeners have missed, then every transaction. Where a feed process is lost, the next one is asked.
+ * the listeners have missed, then every transaction. Where a feed process is lost, the next one is asked, for as
+ * long as it takes.
  */
 final class OwnStream implements FeedSource {
     private static final int FRAMES_A_POLL = 64;
@@ -26,12 +29,17 @@ final class OwnStream implements FeedSource {
     private final ViewUpdates updates;
     private final EventStreamConfig config;
     private final EventStreamListener nodes;
-    private final long beganNs = System.nanoTime();
+
     private ReaderLink link;
     private int feed;
-    private long attemptNs = beganNs;
+    private long attemptNs = System.nanoTime();
     private int goneInARow;
-    private boolean hasRead;
+
+    /** Why each feed process was lost, since the last state. */
+    private final Map<String, String> losses = new LinkedHashMap<>();
+
+    private long oldestSeq = Long.MAX_VALUE;
+    private boolean hasState;
     private boolean isCaughtUp;
     private RuntimeException failure;
 
@@ -91,7 +99,9 @@ final class OwnStream implements FeedSource {
         switch (kind) {
             case STATE -> {
                 updates.load(link.copy());
-                hasRead = true;
+                hasState = true;
+                losses.clear();
+                oldestSeq = Long.MAX_VALUE;
                 goneInARow = 0;
                 nodes.onNode(config.feeds().get(feed), 0);
             }
@@ -106,12 +116,13 @@ final class OwnStream implements FeedSource {
         }
     }
 
-    private void onGone(long oldestSeq) throws IOException {
+    private void onGone(long firstKept) throws IOException {
         goneInARow++;
+        oldestSeq = Math.min(oldestSeq, firstKept);
         if (goneInARow >= config.feeds().size()) {
-            throw new EventsPurgedException(state.seq == 0 ? state.startSeq : state.seq + 1, oldestSeq);
+            throw EventsPurgedException.ofHistory(state.seq == 0 ? state.startSeq : state.seq + 1, oldestSeq);
         }
-        throw new IOException("its history begins with event " + oldestSeq);
+        throw new IOException("its history begins with event " + firstKept);
     }
 
     private void lose(String why) {
@@ -120,11 +131,17 @@ final class OwnStream implements FeedSource {
         feed = (feed + 1) % config.feeds().size();
         attemptNs = System.nanoTime() + (feed == 0 ? RETRY_NS : 0);
         nodes.onNodeLost(lost, why);
-        if (!hasRead
-                && feed == 0
-                && System.nanoTime() - beganNs > config.timeout().toNanos()) {
-            throw fail(AccessRefusedException.withoutFeed(config.key(), lost + ": " + why));
+        losses.put(lost, lost + ": " + why);
+    }
+
+    @Override
+    public String obstacle() {
+        if (hasState) {
+            return null;
         }
+        return losses.isEmpty()
+                ? "the feed process " + config.feeds().get(feed) + " has given no state yet"
+                : "no feed process answers (" + String.join("; ", losses.values()) + ")";
     }
 
     private RuntimeException fail(RuntimeException cause) {
@@ -142,6 +159,7 @@ final class OwnStream implements FeedSource {
     public void close() {
         CloseHelper.close(link);
         link = null;
+        hasState = false;
         isCaughtUp = false;
     }
 }

@@ -136,7 +136,7 @@ final class VenueMoney {
             this.fromSeq = fromSeq;
             this.lastSeq = lastSeq;
             this.result = result;
-            reader = new EventStreamReader(endpoint.eventStreamConfig().fromSeq(fromSeq), this);
+            reader = new EventStreamReader(endpoint.eventStreamConfig().startAt(Math.max(1, fromSeq)), this);
         }
 
         @SuppressWarnings("PMD.AvoidCatchingGenericException") // What the user's consumer throws belongs to the future.

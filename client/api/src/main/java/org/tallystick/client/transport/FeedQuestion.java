@@ -37,8 +37,9 @@ public final class FeedQuestion implements AutoCloseable {
                 return link.isReceiving() ? 1 : 0;
             }
             if (kind == ReaderFrame.GONE) {
-                oldestSeq = link.payload().getLong(0, ByteOrder.LITTLE_ENDIAN);
-                failures.add(config.feeds().get(feed) + ": its history begins with event " + oldestSeq);
+                long firstKept = link.payload().getLong(0, ByteOrder.LITTLE_ENDIAN);
+                oldestSeq = oldestSeq == 0 ? firstKept : Math.min(oldestSeq, firstKept);
+                failures.add(config.feeds().get(feed) + ": its history begins with event " + firstKept);
             } else {
                 answer = link.copy();
             }
@@ -74,7 +75,7 @@ public final class FeedQuestion implements AutoCloseable {
         return refusal;
     }
 
-    /** Where the history of a feed begins that has too little of it; else 0. */
+    /** Where the longest history begins, among the feeds that have too little of it; else 0. */
     public long oldestSeq() {
         return oldestSeq;
     }

@@ -2,6 +2,7 @@ package org.tallystick.flow.run;
 
 import java.io.IOException;
 import org.tallystick.client.EventStreamReader;
+import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
@@ -90,6 +91,11 @@ final class FlowEntry implements AutoCloseable {
             } else {
                 defineParticipant(operator);
             }
+        } catch (EventsPurgedException e) {
+            throw new IOException(
+                    "a flow reads all events of its exchange, and " + e.getMessage()
+                            + "; run the flow on a new cluster or folder",
+                    e);
         }
         client.close();
         client = new MarketClient(exchange, participant);

@@ -19,22 +19,27 @@ import org.tallystick.client.transport.FeedAddress;
  * exchange has another history than its folder, it makes everything anew.
  */
 public final class FeedServer implements AutoCloseable {
-    private static final int BACKLOG = 256;
+    private static final int BACKLOG = 4096;
 
     private final FeedConfig config;
     private final FeedFolder folder;
     private final ServerSocketChannel listener;
     private final Readers readers;
+    private final Logins logins;
+    private final Thread accepting;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "feed");
     private volatile boolean isClosed;
 
-    private FeedServer(FeedConfig config, FeedFolder folder, ServerSocketChannel listener) {
+    private FeedServer(FeedConfig config, FeedFolder folder, ServerSocketChannel listener, int mostLogins)
+            throws IOException {
         this.config = config;
         this.folder = folder;
         this.listener = listener;
         readers = new Readers(config);
+        logins = new Logins(listener, readers, mostLogins);
+        accepting = Readers.thread(logins, "feed-logins");
     }
 
     /**
@@ -43,26 +48,40 @@ public final class FeedServer implements AutoCloseable {
      * @throws UncheckedIOException where the port or the folder is taken
      */
     public static FeedServer launch(FeedConfig config) {
+        return launch(config, Logins.MOST);
+    }
+
+    static FeedServer launch(FeedConfig config, int mostLogins) {
         FeedFolder folder = null;
         ServerSocketChannel listener = null;
         try {
             folder = new FeedFolder(config.folder(), config.log());
             listener = ServerSocketChannel.open().setOption(StandardSocketOptions.SO_REUSEADDR, true);
             listener.bind(FeedAddress.resolve(config.address()), BACKLOG);
+            return new FeedServer(config, folder, listener, mostLogins).start();
         } catch (IOException e) {
             CloseHelper.quietCloseAll(listener, folder);
             String what = folder == null ? "keep the feed in " + config.folder() : "listen at " + config.address();
             throw new UncheckedIOException("cannot " + what + ": " + e.getMessage(), e);
         }
-        FeedServer server = new FeedServer(config, folder, listener);
-        server.thread.setUncaughtExceptionHandler((thread, failure) -> server.fail(failure));
-        server.thread.start();
-        server.readers.acceptAt(listener);
-        return server;
+    }
+
+    private FeedServer start() {
+        for (Thread each : List.of(thread, accepting)) {
+            each.setUncaughtExceptionHandler((failed, failure) -> fail(failure));
+            each.start();
+        }
+        return this;
+    }
+
+    private void stopServing() {
+        isClosed = true;
+        CloseHelper.quietCloseAll(listener, readers);
+        logins.wake();
     }
 
     private void fail(Throwable failure) {
-        CloseHelper.quietCloseAll(listener, readers);
+        stopServing();
         ready.completeExceptionally(failure);
         ended.completeExceptionally(failure);
     }
@@ -140,9 +159,14 @@ public final class FeedServer implements AutoCloseable {
     /** Saves its state, and stops. */
     @Override
     public void close() {
-        isClosed = true;
-        CloseHelper.quietCloseAll(listener, readers);
+        stopServing();
         ended.exceptionally(failure -> null).join();
+        try {
+            // The port is free only once the selector has let go of it.
+            accepting.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         folder.close();
     }
 }

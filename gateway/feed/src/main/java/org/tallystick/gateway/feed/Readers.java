@@ -1,55 +1,50 @@
 package org.tallystick.gateway.feed;
 
-import java.io.IOException;
-import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.codecs.keys.VerifyingKey;
 
 /**
- * The TCP connections of a feed process, and their bounds. Each has a thread, so that none delays another or the public feed.
- * For any thread.
+ * The admitted connections of a feed process, and their bounds. Each has a thread, so that none delays another or the public
+ * feed. For any thread.
  */
 final class Readers implements AutoCloseable {
-    /** Connections that have not proved a key yet. A new one pushes the oldest out. */
-    static final int MOST_STRANGERS = 64;
-
     static final int MOST_OF_PARTICIPANT = 32;
     private static final int MOST = 1024;
 
     /** Bytes of states that are being sent, beyond which no further one is made. */
     private static final long MOST_STATE_BYTES = 128 << 20;
 
+    /** The same for one participant. */
+    private static final long MOST_OWN_STATE_BYTES = 16 << 20;
+
     /** Bytes that wait for slow readers, beyond which the slowest is closed. */
     private static final long MOST_QUEUED_BYTES = 128 << 20;
 
-    private static final long SIGNATURE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long WATCH_INTERVAL_MS = 100;
 
     final FeedConfig config;
 
-    private final Set<ReaderSession> strangers = new LinkedHashSet<>();
     private final Set<ReaderSession> admitted = ConcurrentHashMap.newKeySet();
     private final Set<VerifyingKey> trusted;
-    private final ReentrantLock signatures = new ReentrantLock(true);
+    private final Map<Integer, ReentrantLock> searches = new ConcurrentHashMap<>();
     private final ScheduledExecutorService watch =
             Executors.newSingleThreadScheduledExecutor(task -> thread(task, "feed-watch"));
-    private long verifiedNs = System.nanoTime();
+
     private volatile ServedMarket market;
 
     Readers(FeedConfig config) {
@@ -59,54 +54,13 @@ final class Readers implements AutoCloseable {
         if (own != null) {
             trusted.add(own.publicKey());
         }
+        watch.scheduleWithFixedDelay(this::closeSlow, WATCH_INTERVAL_MS, WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
-    private static Thread thread(Runnable task, String name) {
+    static Thread thread(Runnable task, String name) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
-    }
-
-    void acceptAt(ServerSocketChannel listener) {
-        watch.scheduleWithFixedDelay(this::closeSlow, WATCH_INTERVAL_MS, WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
-        thread(() -> accept(listener), "feed-accept").start();
-    }
-
-    private void accept(ServerSocketChannel listener) {
-        while (listener.isOpen()) {
-            try {
-                ReaderSession session = new ReaderSession(listener.accept(), this);
-                add(session);
-                thread(session, "feed-reader").start();
-            } catch (IOException e) {
-                // The listener was closed, or the process has no descriptor left for the moment.
-                LockSupport.parkNanos(SIGNATURE_PAUSE_NS);
-            }
-        }
-    }
-
-    private synchronized void add(ReaderSession session) {
-        if (strangers.size() == MOST_STRANGERS) {
-            ReaderSession oldest = strangers.iterator().next();
-            strangers.remove(oldest);
-            oldest.close();
-        }
-        strangers.add(session);
-    }
-
-    /** Checks signatures one at a time, at most 250 a second. */
-    boolean verify(ReaderSession session, BooleanSupplier check) {
-        signatures.lock();
-        try {
-            if (session.isClosed()) {
-                return false;
-            }
-            LockSupport.parkNanos(verifiedNs + SIGNATURE_PAUSE_NS - System.nanoTime());
-            verifiedNs = System.nanoTime();
-            return check.getAsBoolean();
-        } finally {
-            signatures.unlock();
-        }
     }
 
     /** Whether a key that the exchange does not list is a bootstrap key, or this process's own. */
@@ -116,7 +70,6 @@ final class Readers implements AutoCloseable {
 
     /** Returns false where the holder of the key has too many connections, or all have. */
     synchronized boolean admit(ReaderSession session) {
-        strangers.remove(session);
         long own = admitted.stream()
                 .filter(each -> each.holderId() == session.holderId())
                 .count();
@@ -124,18 +77,18 @@ final class Readers implements AutoCloseable {
         return own < MOST_OF_PARTICIPANT && admitted.size() < (own == 0 ? MOST : MOST / 2) && admitted.add(session);
     }
 
-    synchronized void remove(ReaderSession session) {
-        strangers.remove(session);
+    void remove(ReaderSession session) {
         admitted.remove(session);
     }
 
-    private synchronized List<ReaderSession> all() {
-        return Stream.concat(strangers.stream(), admitted.stream()).toList();
+    /** Held while a connection reads the history. So a participant's searches use one core, however many there are. */
+    ReentrantLock searchOf(int holderId) {
+        return searches.computeIfAbsent(holderId, id -> new ReentrantLock(true));
     }
 
     private void closeSlow() {
         long nowNs = System.nanoTime();
-        all().stream().filter(session -> session.isOverdue(nowNs)).forEach(ReaderSession::close);
+        admitted.stream().filter(session -> session.isOverdue(nowNs)).forEach(ReaderSession::close);
         List<ReaderSession> open = new ArrayList<>(admitted);
         while (open.stream().mapToLong(ReaderSession::queuedBytes).sum() > MOST_QUEUED_BYTES) {
             ReaderSession slowest = Collections.max(open, Comparator.comparingLong(ReaderSession::queuedBytes));
@@ -144,8 +97,14 @@ final class Readers implements AutoCloseable {
         }
     }
 
-    boolean hasRoomForState() {
-        return admitted.stream().mapToLong(ReaderSession::stateBytes).sum() < MOST_STATE_BYTES;
+    /** The participant with the most bytes under way does not count, so that it cannot take the room of the others. */
+    boolean hasRoomForState(int holderId) {
+        Map<Integer, Long> held = admitted.stream()
+                .collect(Collectors.groupingBy(
+                        ReaderSession::holderId, Collectors.summingLong(ReaderSession::stateBytes)));
+        LongSummaryStatistics all = held.values().stream().collect(Collectors.summarizingLong(Long::longValue));
+        return held.getOrDefault(holderId, 0L) < MOST_OWN_STATE_BYTES
+                && all.getSum() - Math.max(0, all.getMax()) < MOST_STATE_BYTES;
     }
 
     void closeRevoked(KeyTable keys) {
@@ -156,7 +115,7 @@ final class Readers implements AutoCloseable {
     void serve(ServedMarket next) {
         market = next;
         if (next == null) {
-            all().forEach(ReaderSession::close);
+            admitted.forEach(ReaderSession::close);
         }
     }
 
@@ -167,6 +126,6 @@ final class Readers implements AutoCloseable {
     @Override
     public void close() {
         watch.shutdownNow();
-        all().forEach(ReaderSession::close);
+        admitted.forEach(ReaderSession::close);
     }
 }

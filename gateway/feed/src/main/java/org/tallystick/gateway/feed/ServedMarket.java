@@ -1,9 +1,7 @@
 package org.tallystick.gateway.feed;
 
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -26,6 +24,7 @@ final class ServedMarket implements AutoCloseable {
     // Saving takes at most one part in so many of the thread's time, and so does making states for readers.
     private static final int SAVE_SHARE = 20;
     private static final int STATE_SHARE = 5;
+    private static final long LEAST_STATE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     // For any thread.
     final KeyTable keys = new KeyTable();
@@ -39,7 +38,10 @@ final class ServedMarket implements AutoCloseable {
     private final PublicFeedPublisher publisher;
     private final Followers followers;
     private final Readers readers;
-    private final Queue<StateRequest> requests = new ConcurrentLinkedQueue<>();
+
+    /** By the participant of the key. Guarded by itself. */
+    private final Turns<StateRequest> requests = new Turns<>();
+
     private final long firstSeq;
     private long savedSeq;
     private long savedNs = System.nanoTime();
@@ -52,6 +54,7 @@ final class ServedMarket implements AutoCloseable {
     private volatile long checkedSeq;
 
     private volatile boolean isCaughtUp;
+    private volatile boolean hasRequests;
 
     /** The market that the feed has rebuilt is not the exchange's. */
     static final class WrongMarketException extends RuntimeException {
@@ -111,9 +114,9 @@ final class ServedMarket implements AutoCloseable {
             checkedSeq = feed.seq();
         }
         long nowNs = System.nanoTime();
-        if (!requests.isEmpty() && nowNs - stateDueNs >= 0 && readers.hasRoomForState()) {
-            answer(requests.poll());
-            stateDueNs = nowNs + STATE_SHARE * (System.nanoTime() - nowNs);
+        if (hasRequests && nowNs - stateDueNs >= 0) {
+            answer(nextRequest());
+            stateDueNs = nowNs + Math.max(LEAST_STATE_PAUSE_NS, STATE_SHARE * (System.nanoTime() - nowNs));
             work++;
         }
         if (isSaveDue(nowNs) && !folder.isSaving()) {
@@ -147,9 +150,17 @@ final class ServedMarket implements AutoCloseable {
         }
     }
 
+    private StateRequest nextRequest() {
+        synchronized (requests) {
+            hasRequests = requests.count() > 0;
+            return requests.next();
+        }
+    }
+
+    /** A request for which there is no room waits for its next turn. */
     private void answer(StateRequest request) {
         ReaderSession session = request == null ? null : request.session;
-        if (session == null || session.isClosed()) {
+        if (session == null || !readers.hasRoomForState(session.holderId())) {
             return;
         }
         byte[] saved = switch (request.kind) {
@@ -166,9 +177,16 @@ final class ServedMarket implements AutoCloseable {
 
     /** Asks for a state between two transactions. A participant's session gets all transactions after it. For any thread. */
     CompletableFuture<Cut> cut(ReaderSession session, ReaderRequestKind kind) {
-        requests.removeIf(request -> request.session.isClosed());
         StateRequest request = new StateRequest(session, kind, new CompletableFuture<>());
-        requests.add(request);
+        List<Integer> holder = List.of(session.holderId());
+        request.result.whenComplete((state, cancelled) -> {
+            synchronized (requests) {
+                requests.remove(holder, request);
+            }
+        });
+        synchronized (requests) {
+            hasRequests = requests.add(holder, request);
+        }
         return request.result;
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.gateway.feed;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,7 +17,9 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.AccessRefusedException;
@@ -218,6 +222,28 @@ class OwnViewTest {
         assertEquals(wholeReports.of(Venue.FIRST_FIRM + BOB), reports.of(Venue.FIRST_FIRM + BOB));
         assertEquals(Set.of(Venue.FIRST_FIRM + BOB), reports.byParticipant.keySet());
         assertEquals(whole.feed().ledger().balances(BOB + 1), resumed.ledger().balances());
+    }
+
+    @Test
+    void shouldWaitForAFeedProcessThatIsNotThereYet() {
+        server.close();
+        List<String> lost = new ArrayList<>();
+        MarketFeed bob = new MarketFeed().viewOf(Venue.FIRST_FIRM + BOB);
+        opened.add(bob);
+        Duration timeout = Duration.ofMillis(500);
+        bob.connect(config(venue.keys.get(BOB)).timeout(timeout), new EventStreamListener() {
+            @Override
+            public void onNodeLost(String place, String why) {
+                lost.add(place);
+            }
+        });
+
+        // It tries ten times a second, so this is beyond its time-out.
+        assertTrue(bob.pollUntil(() -> Collections.frequency(lost, address) > 7, Venue.TIMEOUT));
+        assertTrue(bob.obstacle().startsWith("no feed process answers (" + address), bob::obstacle);
+        startServer();
+        assertIsViewOf(BOB, bob);
+        assertNull(bob.obstacle());
     }
 
     @Test
@@ -423,7 +449,7 @@ class OwnViewTest {
         MarketFeed bob = connect(new MarketFeed(), venue.keys.get(BOB));
         level(bob);
         InetSocketAddress place = FeedAddress.resolve(address);
-        for (int i = 0; i < 2 * Readers.MOST_STRANGERS; i++) {
+        for (int i = 0; i < 8; i++) {
             Socket stranger = new Socket(place.getAddress(), place.getPort());
             opened.add(stranger);
             stranger.getOutputStream()
