@@ -51,7 +51,7 @@ final class BackupCheck {
                 run(run);
             } catch (StorageException e) {
                 if (run == 1) {
-                    throw new StorageException(cause(e) + ". No run of the backup is complete");
+                    throw new StorageException(cause(e) + ". No run of the backup is complete", e);
                 }
                 Manifest last = folder.manifest(run - 1);
                 progress.onNotice(Text.of(
@@ -108,9 +108,10 @@ final class BackupCheck {
         checkBegin(manifest, Manifest::log);
         try (LogReader reader = new LogReader(frames(log), Long.MAX_VALUE, () -> false)) {
             LogEntry entry = new LogEntry();
-            while (reader.next(entry)) {
-                // The reader checks each.
-            }
+            boolean hasEntry;
+            do {
+                hasEntry = reader.next(entry);
+            } while (hasEntry);
             if (reader.end() != log.stopPosition()) {
                 throw wrong(log, reader.end(), reader.damage() == null ? "it ends within an entry" : reader.damage());
             }
@@ -162,7 +163,8 @@ final class BackupCheck {
         try {
             StoredSnapshot.read(id -> parts.get((int) id), new LogEntries.Snapshot(snapshot.logPosition(), 0, 1));
         } catch (StorageException e) {
-            throw wrong(parts.get(1), parts.get(1).startPosition(), e.getMessage());
+            throw BackupFolder.damaged(
+                    folder.manifestFile(run), "names a snapshot that is not whole: " + e.getMessage(), e);
         }
     }
 
@@ -194,7 +196,7 @@ final class BackupCheck {
                         path, "was changed or replaced: its SHA-256 is " + found + ", expected " + file.sha256());
             }
         } catch (IOException e) {
-            throw BackupFolder.damaged(path, "cannot be read: " + e);
+            throw BackupFolder.damaged(path, "cannot be read: " + e, e);
         }
     }
 

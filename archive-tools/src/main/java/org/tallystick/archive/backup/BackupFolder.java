@@ -43,7 +43,11 @@ final class BackupFolder {
     }
 
     static StorageException damaged(Path file, String how) {
-        return new StorageException(file + " " + how + ADVICE);
+        return damaged(file, how, null);
+    }
+
+    static StorageException damaged(Path file, String how, Exception cause) {
+        return new StorageException(file + " " + how + ADVICE, cause);
     }
 
     Path manifestFile(long run) {
@@ -170,9 +174,9 @@ final class BackupFolder {
                                 length < expected ? "was cut off" : "is too long", length, expected));
             }
         } catch (NoSuchFileException e) {
-            throw damaged(file, "is missing");
+            throw damaged(file, "is missing", e);
         } catch (IOException e) {
-            throw damaged(file, "cannot be read: " + e);
+            throw damaged(file, "cannot be read: " + e, e);
         }
     }
 

@@ -27,9 +27,10 @@ final class BackupFrames extends RecordingFrames {
         BackupFolder.checkLength(span.file(), span.end() - span.begin());
         // A reader may have been told a position at which no frame begins; that is no damage of the file.
         try (RecordingFrames whole = new RecordingFrames(recording, span.begin(), span.end())) {
-            while (whole.next()) {
-                // To its end, or to the damage.
-            }
+            boolean hasFrame;
+            do {
+                hasFrame = whole.next();
+            } while (hasFrame);
             if (whole.end() < span.end()) {
                 throw BackupFolder.damaged(
                         span.file(),

@@ -90,7 +90,8 @@ public final class BackupWriter implements AutoCloseable {
                     e.getMessage()
                             .replace(
                                     BackupFolder.ADVICE,
-                                    ". Fetch the file again from another copy of the backup, or begin a new backup in another folder"));
+                                    ". Fetch the file again from another copy of the backup, or begin a new backup in another folder"),
+                    e);
         }
     }
 
@@ -271,7 +272,7 @@ public final class BackupWriter implements AutoCloseable {
             return DataFolder.take(path);
         } catch (IllegalStateException e) {
             throw new StorageException(
-                    "another 'tally backup create' is writing to " + path + ": wait for it, or stop it");
+                    "another 'tally backup create' is writing to " + path + ": wait for it, or stop it", e);
         }
     }
 }

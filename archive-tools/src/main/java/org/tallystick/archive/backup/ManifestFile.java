@@ -49,11 +49,11 @@ record ManifestFile(String sha256, Manifest manifest) {
             }
             return new ManifestFile(sha256, parse(file, JSON.readTree(bytes).path("manifest")));
         } catch (NoSuchFileException e) {
-            throw BackupFolder.damaged(file, "is missing");
+            throw BackupFolder.damaged(file, "is missing", e);
         } catch (JacksonException e) {
-            throw BackupFolder.damaged(file, "is no manifest: " + e.getOriginalMessage());
+            throw BackupFolder.damaged(file, "is no manifest: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw BackupFolder.damaged(file, "cannot be read: " + e);
+            throw BackupFolder.damaged(file, "cannot be read: " + e, e);
         }
     }
 

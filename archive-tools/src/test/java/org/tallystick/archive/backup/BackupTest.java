@@ -102,7 +102,7 @@ final class BackupTest {
             Backup part = new Backup(new BackupFolder(to()), run);
             try (LogReplay replay = LogReplay.fromBeginning(part, part.committed(), FrameHandler.NONE)) {
                 while (replay.next()) {
-                    // To the end of that run.
+                    assertTrue(replay.logPosition() <= part.committed());
                 }
                 assertEquals(part.mark().eventSeq(), replay.engine().eventSeq());
                 assertEquals(part.mark().runningHash(), replay.engine().runningHash());

@@ -77,7 +77,7 @@ final class BackupCommandsTest {
     @Test
     void shouldDumpReplayCompareAndVerifyABackup() throws IOException {
         done("log replay --dir " + backup);
-        done("log tail --last 0 --dir " + backup);
+        done("log tail -n 0 --dir " + backup);
         done("log dump events --out " + folder.resolve("of-backup") + " --dir " + backup);
         done("log dump events --out " + folder.resolve("of-node") + " --dir " + node);
         assertEquals(Files.readString(folder.resolve("of-node")), Files.readString(folder.resolve("of-backup")));
