@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.keys.VerifyingKey;
@@ -88,6 +89,13 @@ public final class FeedProcessCommand extends TallyCommand {
                     "Fill a new folder from the first event. Otherwise it starts from another feed process's state, if one"
                             + " answers, and lacks the reports before that.")
     private boolean wantsAllHistory;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "DIR",
+            description =
+                    "A backup, or a node's folder. It is read where the feed needs events that the nodes have purged.")
+    private Path backup;
 
     @Option(
             names = "--trust",
@@ -173,6 +181,7 @@ public final class FeedProcessCommand extends TallyCommand {
                 .open(needsNoKeys)
                 .keep(keep)
                 .fromPeer(!wantsAllHistory)
+                .backup(backup == null ? null : backupOf(RecordedStream.open(backup)))
                 .log(this::log);
         trusted.forEach(key -> config.trust(
                 key.matches("\\p{XDigit}{64}") ? VerifyingKey.parse(key) : VerifyingKey.read(Path.of(key))));
@@ -183,6 +192,19 @@ public final class FeedProcessCommand extends TallyCommand {
         log("starting at " + address
                 + (needsNoKeys ? "; anybody on this machine may read everything" : "; readers need keys"));
         return built;
+    }
+
+    private FeedConfig.Backup backupOf(RecordedStream stream) {
+        return (handler, hasEnough) -> {
+            try (RecordedStream.Reader reader = stream.read(handler)) {
+                while (!hasEnough.getAsBoolean() && reader.next()) {
+                    handler.onCheckpoint(reader.place());
+                }
+                if (reader.damage() != null) {
+                    log(backup + " cannot be read to its end: " + reader.damage());
+                }
+            }
+        };
     }
 
     private void log(String text) {

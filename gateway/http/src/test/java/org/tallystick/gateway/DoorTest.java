@@ -163,6 +163,11 @@ class DoorTest {
         assertEquals(
                 "403 MISSING_ROLE",
                 signed(one, register("VIEWER", KeyRole.VIEW), MAKE, BID).error());
+        ClientKey reader = register("READER", KeyRole.READ);
+        assertEquals("403 MISSING_ROLE", signed(one, reader, MAKE, BID).error());
+        one.signing(reader, nowMs.get(), "GET", "/positions", "")
+                .get("/positions")
+                .ok();
         assertEquals(
                 "OPERATOR",
                 signed(one, fixture.exchange().developmentKey(), "/session", "").text("user/participant"));

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.tallystick.client.EventHandler;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.keys.VerifyingKey;
@@ -21,6 +23,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
  * @param keep          how long it keeps past reports; null for ever
  * @param isFromPeer    whether a new folder starts from another feed process's state, and so lacks the history before that
  * @param log           takes what an operator should know
+ * @param backup has the events that the nodes have purged; null for none
  */
 public record FeedConfig(
         ExchangeEndpoint exchange,
@@ -31,7 +34,29 @@ public record FeedConfig(
         Set<VerifyingKey> bootstrapKeys,
         Duration keep,
         boolean isFromPeer,
-        Consumer<String> log) {
+        Consumer<String> log,
+        Backup backup) {
+    /** Recorded events, from the oldest on. Several threads may read at once. */
+    @FunctionalInterface
+    public interface Backup {
+        /** Tells the events and each place between transactions, up to the end or until the caller has enough. */
+        void read(EventHandler handler, BooleanSupplier hasEnough);
+    }
+
+    /** Without a backup. */
+    public FeedConfig(
+            ExchangeEndpoint exchange,
+            Path folder,
+            String address,
+            String channel,
+            boolean isOpen,
+            Set<VerifyingKey> bootstrapKeys,
+            Duration keep,
+            boolean isFromPeer,
+            Consumer<String> log) {
+        this(exchange, folder, address, channel, isOpen, bootstrapKeys, keep, isFromPeer, log, null);
+    }
+
     public FeedConfig {
         FeedAddress.check(address);
         if (keep != null && (keep.isNegative() || keep.isZero())) {
@@ -62,6 +87,7 @@ public record FeedConfig(
         private Duration keep;
         private boolean isFromPeer = true;
         private Consumer<String> log = System.err::println;
+        private Backup backup;
 
         private Builder(ExchangeEndpoint exchange, Path folder, String address) {
             this.exchange = exchange;
@@ -99,8 +125,14 @@ public record FeedConfig(
             return this;
         }
 
+        public Builder backup(Backup value) {
+            backup = value;
+            return this;
+        }
+
         public FeedConfig build() {
-            return new FeedConfig(exchange, folder, address, channel, isOpen, bootstrapKeys, keep, isFromPeer, log);
+            return new FeedConfig(
+                    exchange, folder, address, channel, isOpen, bootstrapKeys, keep, isFromPeer, log, backup);
         }
     }
 }

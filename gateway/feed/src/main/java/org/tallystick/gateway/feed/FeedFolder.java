@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -121,7 +119,7 @@ final class FeedFolder implements AutoCloseable {
         hasBegun = true;
         try {
             Files.createDirectories(start.getParent());
-            replace(start, (firstSeq + " " + new SecureRandom().nextLong() + "\n").getBytes(StandardCharsets.US_ASCII));
+            NumberFile.write(start, firstSeq, new SecureRandom().nextLong());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + start + ": " + e.getMessage(), e);
         }
@@ -129,10 +127,13 @@ final class FeedFolder implements AutoCloseable {
 
     HistoryStart history() {
         try {
-            String[] numbers = (Files.readString(start).strip() + " ").split(" ", -1);
-            return new HistoryStart(start.getParent(), Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
+            long[] numbers = NumberFile.read(start);
+            if (numbers.length != 2) {
+                throw new IOException("it does not hold two numbers");
+            }
+            return new HistoryStart(start.getParent(), numbers[0], numbers[1]);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + start, e);
+            throw new UncheckedIOException("cannot read " + start + ": " + e.getMessage(), e);
         }
     }
 
@@ -144,14 +145,12 @@ final class FeedFolder implements AutoCloseable {
         return !saving.isDone();
     }
 
-    /** Forces the files of the history and writes the state, on another thread. Then it runs the last argument there. */
-    void save(byte[] state, Collection<Path> written, Runnable afterwards) {
+    /** Writes the state between two other steps, on another thread. */
+    void save(Runnable before, byte[] state, Runnable afterwards) {
         saving = CompletableFuture.runAsync(
                 () -> {
+                    before.run();
                     try {
-                        for (Path file : written) {
-                            force(file);
-                        }
                         if (Files.exists(newer)) {
                             Files.move(newer, older, StandardCopyOption.ATOMIC_MOVE);
                         }
@@ -172,9 +171,11 @@ final class FeedFolder implements AutoCloseable {
         }
     }
 
-    private static void force(Path file) throws IOException {
+    static void force(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             channel.force(false);
+        } catch (NoSuchFileException ignored) {
+            // It was damaged, and has been removed.
         }
     }
 

@@ -6,6 +6,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ContradictingNodesException;
@@ -31,6 +32,10 @@ public final class FeedServer implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "feed");
     private volatile boolean isClosed;
+
+    // What it has tried against a purge since it was last caught up.
+    private boolean hasReadBackup;
+    private boolean hasAskedPeers;
 
     private FeedServer(FeedConfig config, FeedFolder folder, ServerSocketChannel listener, int mostLogins)
             throws IOException {
@@ -87,44 +92,68 @@ public final class FeedServer implements AutoCloseable {
     }
 
     private void run() {
-        boolean needsPeer = false;
+        EventsPurgedException purged = null;
         while (!isClosed) {
+            boolean readsBackup = purged != null && config.backup() != null && !hasReadBackup;
+            hasReadBackup |= readsBackup;
+            ReaderState state = purged == null || readsBackup ? begin() : beginAfter(purged);
+            purged = null;
             try {
-                serve(begin(needsPeer));
+                serve(state, readsBackup);
             } catch (ContradictingNodesException | ServedMarket.WrongMarketException e) {
                 config.log().accept(e.getMessage() + ". The feed drops its state and its history, and reads anew");
                 folder.clear();
             } catch (EventsPurgedException e) {
-                if (needsPeer) {
-                    throw e;
-                }
-                config.log().accept(e.getMessage() + ". The feed drops what it has, and asks another one for a state");
-                folder.clear();
-                needsPeer = true;
+                config.log().accept(e.getMessage());
+                purged = e;
             }
         }
         ended.complete(null);
     }
 
-    private ReaderState begin(boolean needsPeer) {
+    private ReaderState begin() {
+        folder.awaitSaved();
         ReaderState state = folder.load();
-        if (state != null) {
-            return state;
-        }
-        folder.clear();
-        EventStreamConfig events = config.exchange().eventStreamConfig();
-        List<String> peers = events.feeds().stream()
-                .filter(peer -> !peer.equals(config.address()))
-                .toList();
         // A state that was wrong may have come from a peer, which would give it again.
-        boolean asksPeers = needsPeer || config.isFromPeer() && !folder.hasDropped();
-        byte[] saved = asksPeers ? ReaderState.fetch(events.feeds(peers), needsPeer ? config.log() : why -> {}) : null;
-        state = saved == null ? new ReaderState() : ReaderState.restore(saved);
+        return state != null
+                ? state
+                : beginWith(config.isFromPeer() && !folder.hasDropped() ? askPeers(why -> {}) : null);
+    }
+
+    /** What the folder has stays until there is something better: a backup could still continue it. */
+    private ReaderState beginAfter(EventsPurgedException purged) {
+        byte[] saved = hasAskedPeers ? null : askPeers(config.log());
+        hasAskedPeers = true;
+        if (saved == null) {
+            throw new IllegalStateException(
+                    purged.getMessage() + ". Start the feed with --backup DIR, a backup that has the purged events,"
+                            + " or with --feed HOST:PORT, a feed process that runs",
+                    purged);
+        }
+        return beginWith(saved);
+    }
+
+    private byte[] askPeers(Consumer<String> log) {
+        EventStreamConfig events = config.exchange().eventStreamConfig();
+        return ReaderState.fetch(
+                events.feeds(events.feeds().stream()
+                        .filter(peer -> !peer.equals(config.address()))
+                        .toList()),
+                log);
+    }
+
+    /** Empties the folder for a state of another feed process, or with null for the first event. */
+    private ReaderState beginWith(byte[] saved) {
+        ReaderState state = saved == null ? new ReaderState() : ReaderState.restore(saved);
+        folder.clear();
         folder.beginHistory(state.feed().seq() + 1);
+        if (saved != null) {
+            folder.save(() -> {}, saved, () -> {});
+        }
         return state;
     }
 
-    private void serve(ReaderState state) {
+    private void serve(ReaderState state, boolean readsBackup) {
         config.log()
                 .accept(
                         state.feed().seq() == 0
@@ -133,8 +162,14 @@ public final class FeedServer implements AutoCloseable {
                                         + state.feed().seq());
         IdleStrategy idle = config.exchange().idleStrategy();
         try (ServedMarket market = new ServedMarket(config, state, folder, readers)) {
+            if (readsBackup) {
+                market.readBackup(() -> isClosed);
+            }
+            market.connect();
             while (!isClosed) {
                 idle.idle(market.poll());
+                hasReadBackup &= !market.isCaughtUp();
+                hasAskedPeers &= !market.isCaughtUp();
                 if (!ready.isDone() && state.feed().isCaughtUp()) {
                     config.log()
                             .accept("serving at " + config.address() + " from event "

@@ -2,34 +2,28 @@ package org.tallystick.gateway.feed;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.sbe.MessageDecoderFlyweight;
-import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
-import org.tallystick.codecs.TaggedTerms;
-import org.tallystick.codecs.entry.AlertReportDecoder;
-import org.tallystick.codecs.entry.ExecutionReportDecoder;
-import org.tallystick.codecs.entry.MassCancelReportDecoder;
-import org.tallystick.codecs.entry.MessageHeaderDecoder;
-import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
-import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
-import org.tallystick.codecs.entry.TradeBustReportDecoder;
-import org.tallystick.codecs.schema.WireMessage;
 
-/** The past reports and money events of all participants, each in a folder of its own. The feed's thread appends to it. */
+/**
+ * The past reports and money events of all participants, each in a folder of its own. The feed's thread appends to it, and
+ * cuts off what searches have found damaged.
+ */
 final class History {
     static final int SEGMENT_LENGTH = 32 << 20;
 
@@ -42,37 +36,71 @@ final class History {
     /** Keys of all indexes in memory, at about 32 bytes each. Beyond that, segments are ended early. */
     private static final int MOST_KEYS = 1 << 21;
 
-    /** In a participant's folder: the first event that it still covers, once older segments were removed. */
-    private static final String KEPT_FROM = "kept-from";
+    /** Has the event of the last state, and then each participant with the end that its history had at that event. */
+    private static final String ENDS = "ends";
 
-    private final FeedFolder.HistoryStart start;
+    final FeedFolder.HistoryStart start;
+
     private final long stateSeq;
     private final int segmentLength;
+    private final Wanted wanted;
     private final Map<Integer, ParticipantHistory> byId = new ConcurrentHashMap<>();
+    private final Map<Integer, ParticipantHistory.End> savedEnds = new HashMap<>();
+    private final Map<Integer, DamageException> damages = new ConcurrentHashMap<>();
+    private final Set<Integer> withGaps = ConcurrentHashMap.newKeySet();
     private final AtomicInteger keys = new AtomicInteger();
+
+    /** Which records it keeps. */
+    @FunctionalInterface
+    interface Wanted {
+        boolean has(int participantId, long seq);
+    }
 
     /** The feed goes on after the event of its state. */
     History(FeedFolder.HistoryStart start, long stateSeq, int segmentLength) {
+        this(start, stateSeq, segmentLength, (participantId, seq) -> true);
+    }
+
+    History(FeedFolder.HistoryStart start, long stateSeq, int segmentLength, Wanted wanted) {
         this.start = start;
         this.stateSeq = stateSeq;
         this.segmentLength = segmentLength;
+        this.wanted = wanted;
+        readEnds();
     }
 
-    private Path folderOf(int participantId) {
+    private void readEnds() {
+        try {
+            long[] numbers = NumberFile.read(start.folder().resolve(ENDS));
+            for (int i = 1; numbers[0] == stateSeq && i + 2 < numbers.length; i += 3) {
+                savedEnds.put((int) numbers[i], new ParticipantHistory.End(numbers[i + 1], numbers[i + 2]));
+            }
+        } catch (IOException e) {
+            // Without it, the numbers of the reports still show what is missing among those.
+            savedEnds.clear();
+        }
+    }
+
+    Path folderOf(int participantId) {
         return start.folder().resolve(Integer.toString(participantId));
     }
 
     /** Opens a participant's history when it is first needed. For any thread. */
-    private ParticipantHistory of(int participantId) {
+    ParticipantHistory of(int participantId) {
         ParticipantHistory open = byId.get(participantId);
         return open != null ? open : byId.computeIfAbsent(participantId, this::open);
     }
 
     private ParticipantHistory open(int participantId) {
         try {
-            ParticipantHistory history =
-                    new ParticipantHistory(folderOf(participantId), start.salt(), segmentLength, stateSeq);
+            ParticipantHistory history = new ParticipantHistory(
+                    folderOf(participantId), start, segmentLength, stateSeq, savedEnds.get(participantId));
             keys.addAndGet(history.keys());
+            if (history.damage() != null) {
+                report(participantId, history.damage());
+            } else if (history.gap() != null) {
+                withGaps.add(participantId);
+            }
             return history;
         } catch (IOException e) {
             throw failure(e);
@@ -85,35 +113,84 @@ final class History {
 
     void append(int participantId, long seq, long timeNs, int topic, DirectBuffer message) {
         try {
-            keys.addAndGet(of(participantId).append(seq, timeNs, topic, message, keys.get() > MOST_KEYS));
-        } catch (IOException e) {
-            throw failure(e);
-        }
-    }
-
-    /** Writes what is pending, and returns the files that must be forced before a state of this moment counts. */
-    Collection<Path> flush() {
-        List<Path> changed = new ArrayList<>();
-        try {
-            for (ParticipantHistory each : byId.values()) {
-                each.flushInto(changed);
+            if (wanted.has(participantId, seq)) {
+                keys.addAndGet(of(participantId).append(seq, timeNs, topic, message, keys.get() > MOST_KEYS));
             }
         } catch (IOException e) {
             throw failure(e);
         }
-        return changed;
+    }
+
+    /** Writes what is pending. The result must have run, on any thread, before a state after this event counts. */
+    Runnable flush(long seq) {
+        List<Path> changed = new ArrayList<>();
+        Map<Integer, ParticipantHistory.End> ends = new HashMap<>(savedEnds);
+        try {
+            for (Map.Entry<Integer, ParticipantHistory> each : byId.entrySet()) {
+                each.getValue().flushInto(changed);
+                Optional.ofNullable(each.getValue().end()).ifPresent(end -> ends.put(each.getKey(), end));
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+        return () -> force(changed, seq, ends);
+    }
+
+    private void force(List<Path> changed, long seq, Map<Integer, ParticipantHistory.End> ends) {
+        LongStream.Builder numbers = LongStream.builder().add(seq);
+        ends.forEach((participantId, end) ->
+                numbers.add(participantId).add(end.firstSeq()).add(end.length()));
+        try {
+            for (Path file : changed) {
+                FeedFolder.force(file);
+            }
+            NumberFile.write(start.folder().resolve(ENDS), numbers.build().toArray());
+        } catch (IOException e) {
+            throw failure(e);
+        }
     }
 
     /** A search in a participant's history. For any thread. */
     HistorySearch search(int participantId) throws IOException {
-        ParticipantHistory history = of(participantId);
-        List<Segment> segments = history.segments();
-        Path keptFrom = folderOf(participantId).resolve(KEPT_FROM);
-        long firstSeq = Files.exists(keptFrom)
-                ? Long.parseLong(Files.readString(keptFrom).strip())
-                : start.firstSeq();
-        segments.removeIf(segment -> segment.firstSeq() < firstSeq);
-        return new HistorySearch(history, segments, firstSeq, start.salt());
+        return of(participantId).search();
+    }
+
+    /** Has the feed's thread cut damage off. For any thread. */
+    void report(int participantId, DamageException damage) {
+        damages.putIfAbsent(participantId, damage);
+    }
+
+    /** To be called between two transactions of the feed. */
+    void cutOffDamage(MarketFeed feed, Consumer<String> log) {
+        if (damages.isEmpty()) {
+            return;
+        }
+        for (int participantId : List.copyOf(damages.keySet())) {
+            DamageException damage = damages.get(participantId);
+            try {
+                keys.addAndGet(-of(participantId)
+                        .cutOff(damage.segment, feed.seq() + 1, feed.dropCopy().lastReportSeq(participantId)));
+            } catch (IOException e) {
+                throw failure(e);
+            }
+            log.accept(damage.getMessage() + ". That part is rebuilt");
+            damages.remove(participantId);
+            withGaps.add(participantId);
+        }
+    }
+
+    boolean hasNewGaps() {
+        return !withGaps.isEmpty();
+    }
+
+    /** The gaps that have come up since the last call, by participant. */
+    Map<Integer, HistoryRebuild.Gap> takeGaps() {
+        Map<Integer, HistoryRebuild.Gap> gaps = new HashMap<>();
+        for (int participantId : List.copyOf(withGaps)) {
+            withGaps.remove(participantId);
+            gaps.compute(participantId, (id, none) -> of(id).gap());
+        }
+        return gaps;
     }
 
     /** Removes the segments that were last written longer ago than this, but never a participant's last two. Null keeps all. */
@@ -124,82 +201,16 @@ final class History {
         Instant oldest = Instant.now().minus(keep);
         try (Stream<Path> folders = Files.list(start.folder())) {
             for (Path folder : folders.toList()) {
+                String name = folder.getFileName().toString();
                 List<Segment> segments = Segment.in(folder);
-                for (int i = 0; i + 2 < segments.size() && isBefore(segments.get(i), oldest); i++) {
-                    FeedFolder.replace(
-                            folder.resolve(KEPT_FROM),
-                            (segments.get(i + 1).firstSeq() + "\n").getBytes(StandardCharsets.US_ASCII));
-                    segments.get(i).delete();
+                if (name.matches("\\d{1,9}")
+                        && segments.size() > 2
+                        && segments.get(0).isWrittenBefore(oldest)) {
+                    of(Integer.parseInt(name)).expire(oldest);
                 }
             }
         } catch (IOException e) {
             throw failure(e);
-        }
-    }
-
-    private static boolean isBefore(Segment segment, Instant time) throws IOException {
-        return Files.getLastModifiedTime(segment.file()).toInstant().isBefore(time);
-    }
-
-    /** What keeps all reports of a feed's drop copy. */
-    DropCopyListener reportsOf(MarketFeed feed) {
-        return new Reports(feed);
-    }
-
-    private final class Reports implements DropCopyListener {
-        private final MarketFeed feed;
-        private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
-
-        Reports(MarketFeed feed) {
-            this.feed = feed;
-        }
-
-        /** A report of the drop copy has its SBE header before it. */
-        private void keep(int participantId, MessageDecoderFlyweight report, int groupLength) {
-            int offset = report.offset() - MessageHeaderDecoder.ENCODED_LENGTH;
-            int blockLength = WireMessage.blockLength(report.buffer(), offset);
-            message.wrap(report.buffer(), offset, MessageHeaderDecoder.ENCODED_LENGTH + blockLength + groupLength);
-            if (participantId > 0) {
-                append(participantId, feed.seq(), feed.timeNs(), 0, message);
-            }
-        }
-
-        @Override
-        public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
-            int group = report.offset() + ExecutionReportDecoder.BLOCK_LENGTH;
-            keep(
-                    participantId,
-                    report,
-                    report.actingVersion() < TaggedTerms.VERSION
-                            ? 0
-                            : WireMessage.GROUP_HEADER_LENGTH
-                                    + WireMessage.groupCount(report.buffer(), group)
-                                            * WireMessage.groupEntryLength(report.buffer(), group));
-        }
-
-        @Override
-        public void onOrderCancelReject(int participantId, OrderCancelRejectDecoder reject) {
-            keep(participantId, reject, 0);
-        }
-
-        @Override
-        public void onOrderMassCancelReport(int participantId, OrderMassCancelReportDecoder report) {
-            keep(participantId, report, 0);
-        }
-
-        @Override
-        public void onAlertReport(int participantId, AlertReportDecoder report) {
-            keep(participantId, report, 0);
-        }
-
-        @Override
-        public void onMassCancelReport(int participantId, MassCancelReportDecoder report) {
-            keep(participantId, report, 0);
-        }
-
-        @Override
-        public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
-            keep(participantId, report, 0);
         }
     }
 }

@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -33,6 +32,8 @@ final class HistorySearch {
     private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
     private long batchSeq;
     private long reportSeq;
+    private Segment reading;
+    private boolean isAtState;
 
     /** Takes records that end with all of their last event. */
     @FunctionalInterface
@@ -62,10 +63,15 @@ final class HistorySearch {
         }
         reportSeq = 0;
         for (int i = 0; i < segments.size() && reportSeq == 0; i++) {
-            segments.get(i).scan((found, offset) -> {
+            Segment segment = segments.get(i);
+            long length = history.lengthOf(segment);
+            int end = segment.scan((found, offset) -> {
                 reportSeq = found.reportSeq();
                 return reportSeq == 0;
             });
+            if (reportSeq == 0 && end < length) {
+                throw segment.damageAt(end);
+            }
         }
         return reportSeq > 0 && reportSeq <= request.fromReportSeq();
     }
@@ -78,12 +84,17 @@ final class HistorySearch {
         }
         reportSeq = segments.isEmpty() ? 0 : segments.get(first).firstReportSeq() - 1;
         for (Segment segment : segments.subList(first, segments.size())) {
-            int end = segment.scan((found, offset) -> found.seq() <= state.seq() && take(found, request, sink));
-            if (!segment.equals(segments.get(segments.size() - 1))
-                    && segment.firstSeq() <= state.seq()
-                    && reportSeq < state.reportSeq()
-                    && end < Files.size(segment.file())) {
-                throw damage(segment.file().getFileName() + " is damaged at byte " + end);
+            reading = segment;
+            long length = history.lengthOf(segment);
+            int end = segment.scan((found, offset) -> {
+                isAtState = found.seq() > state.seq();
+                return !isAtState && take(found, request, sink);
+            });
+            if (isAtState) {
+                break;
+            }
+            if (end < length) {
+                throw segment.damageAt(end);
             }
             if (batch.size() == 0) {
                 // The reader hears that the search goes on.
@@ -91,7 +102,7 @@ final class HistorySearch {
             }
         }
         if (reportSeq != state.reportSeq() && (reportSeq > 0 || firstSeq == 1)) {
-            throw damage("it ends with report " + reportSeq + " of " + state.reportSeq());
+            throw new DamageException(null, "it ends with report " + reportSeq + " of " + state.reportSeq());
         }
         sink.accept(batch.toByteArray());
     }
@@ -104,7 +115,8 @@ final class HistorySearch {
     private boolean take(Records found, ReaderRequestDecoder request, Sink sink) throws IOException {
         long number = found.reportSeq();
         if (number > 0 && reportSeq > 0 && number != reportSeq + 1) {
-            throw damage("report " + number + " follows report " + reportSeq);
+            throw new DamageException(
+                    reading, "report " + number + " follows report " + reportSeq + " in " + reading.file());
         }
         reportSeq = number > 0 ? number : reportSeq;
         if (found.seq() >= request.fromSeq() && number >= request.fromReportSeq()) {
@@ -116,20 +128,6 @@ final class HistorySearch {
             found.copyTo(batch);
         }
         return true;
-    }
-
-    private static IOException damage(String what) {
-        return new DamageException(
-                "its history is damaged: " + what + "; remove the feed's folder, and it is made anew");
-    }
-
-    /** The files are not as they were written. */
-    static final class DamageException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        DamageException(String message) {
-            super(message);
-        }
     }
 
     /** The records of the order that a request names, the oldest first. Null where older history might have it, or more of it. */
@@ -186,7 +184,7 @@ final class HistorySearch {
                     ByteBuffer bytes = Segment.read(channel, Math.max(0, offset), Records.MAX_LENGTH);
                     if (!record.wrap(new UnsafeBuffer(bytes.array()), 0).isWhole(bytes.limit())
                             || record.key(chain, salt) != key) {
-                        throw damage(segment.file().getFileName() + " has no such record at byte " + offset);
+                        throw segment.damageAt(offset);
                     }
                     byte[] whole = Arrays.copyOf(bytes.array(), record.length());
                     if (isLast.test(whole)) {

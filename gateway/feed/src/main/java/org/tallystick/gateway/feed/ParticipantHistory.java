@@ -5,11 +5,14 @@ import java.io.OutputStream;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -21,6 +24,9 @@ import org.tallystick.codecs.feed.OwnRecordEncoder;
  * is cut back to the feed's state, and its index is made anew. Readers' threads ask it where things are.
  */
 final class ParticipantHistory {
+    /** Has the first event that it still covers once segments were removed, and then the one from which it is being rebuilt. */
+    private static final String KEPT_FROM = "kept-from";
+
     private final Path folder;
     private final long salt;
     private final int segmentLength;
@@ -39,13 +45,26 @@ final class ParticipantHistory {
     private long lastSeq;
     private long lastReportSeq;
 
-    /** Opens the folder, and drops what it has after an event. */
-    ParticipantHistory(Path folder, long salt, int segmentLength, long stateSeq) throws IOException {
+    private long firstSeq;
+
+    /** From which event the part before {@link #firstSeq} is to be rebuilt; 0 where none is. */
+    private long rebuildSeq;
+
+    /** What was found when it was opened; null once that is cut off. */
+    private DamageException damage;
+
+    /** The last segment, by its first event, and how long it is. Zeros for none. */
+    record End(long firstSeq, long length) {}
+
+    /** Opens the folder, and drops what it has after an event. It must then end as it did at that event, where this is known. */
+    ParticipantHistory(Path folder, FeedFolder.HistoryStart start, int segmentLength, long stateSeq, End saved)
+            throws IOException {
         this.folder = folder;
-        this.salt = salt;
+        this.salt = start.salt();
         this.segmentLength = segmentLength;
+        readKeptFrom(start.firstSeq(), stateSeq);
         for (Segment segment : Segment.in(folder)) {
-            if (segment.firstSeq() > stateSeq) {
+            if (segment.firstSeq() > stateSeq || segment.firstSeq() < firstSeq) {
                 segment.delete();
             } else {
                 last = segment;
@@ -59,15 +78,38 @@ final class ParticipantHistory {
                 channel.truncate(length);
             }
         }
+        if (saved != null && saved.firstSeq >= firstSeq && damage == null && !saved.equals(end())) {
+            damage = last == null
+                    ? new DamageException(null, folder + " lacks its last segment")
+                    : last.damageAt(length);
+        }
+    }
+
+    private void readKeptFrom(long startSeq, long stateSeq) throws IOException {
+        firstSeq = startSeq;
+        try {
+            long[] numbers = NumberFile.read(folder.resolve(KEPT_FROM));
+            firstSeq = numbers[0];
+            rebuildSeq = numbers.length > 1 ? numbers[1] : 0;
+        } catch (NoSuchFileException e) {
+            return;
+        } catch (DamageException e) {
+            damage = e;
+        }
+        if (firstSeq > stateSeq + 1) {
+            // The feed reads these events again.
+            keepFrom(stateSeq + 1, rebuildSeq);
+        }
+    }
+
+    private void keepFrom(long seq, long rebuildFrom) throws IOException {
+        NumberFile.write(Files.createDirectories(folder).resolve(KEPT_FROM), seq, rebuildFrom);
+        firstSeq = seq;
+        rebuildSeq = rebuildFrom;
     }
 
     private boolean note(Records found, int offset) {
-        for (int i = 0; i < Records.Chain.ALL.size(); i++) {
-            long key = found.key(Records.Chain.ALL.get(i), salt);
-            if (key != Records.NONE) {
-                offsets.put(key, offset);
-            }
-        }
+        found.putKeys(offsets, offset, salt);
         lastSeq = found.seq();
         lastReportSeq = Math.max(lastReportSeq, found.reportSeq());
         return true;
@@ -79,7 +121,7 @@ final class ParticipantHistory {
         int keys = offsets.size();
         if (last != null && seq != lastSeq && (length >= segmentLength || isMemoryShort && keys > History.FEW_KEYS)) {
             flush();
-            last.writeIndex(offsets);
+            new SegmentIndex(last).write(offsets, length);
             written.add(last.index());
             offsets = new Long2LongHashMap(Records.NONE);
             last = null;
@@ -130,12 +172,39 @@ final class ParticipantHistory {
         written.clear();
     }
 
-    /** Its segments, the oldest first, with all records so far in their files. */
-    List<Segment> segments() throws IOException {
+    /** Null while it has damage that the next start must find again. */
+    synchronized End end() {
+        return damage == null ? new End(last == null ? 0 : last.firstSeq(), last == null ? 0 : length) : null;
+    }
+
+    synchronized DamageException damage() {
+        return damage;
+    }
+
+    /** A search in all records so far. */
+    HistorySearch search() throws IOException {
+        long fromSeq;
         synchronized (this) {
+            if (damage != null) {
+                throw damage;
+            }
             flush();
+            fromSeq = firstSeq;
         }
-        return Segment.in(folder);
+        List<Segment> segments = Segment.in(folder);
+        segments.removeIf(segment -> segment.firstSeq() < fromSeq);
+        return new HistorySearch(this, segments, fromSeq, salt);
+    }
+
+    /** How many bytes a segment must have. */
+    long lengthOf(Segment segment) throws IOException {
+        synchronized (this) {
+            if (segment.equals(last)) {
+                flush();
+                return length;
+            }
+        }
+        return new SegmentIndex(segment).segmentLength();
     }
 
     /** Where the newest record with a key begins in a segment, or {@link Records#NONE}. */
@@ -146,7 +215,68 @@ final class ParticipantHistory {
                 return (int) offsets.get(key);
             }
         }
-        return segment.find(key);
+        SegmentIndex index = new SegmentIndex(segment);
+        OptionalInt found = index.find(key);
+        return found.isPresent() ? found.getAsInt() : (int) index.rebuild(salt).get(key);
+    }
+
+    /** Removes the segments that were last written before a time, but never the last two. */
+    void expire(Instant oldest) throws IOException {
+        List<Segment> segments = Segment.in(folder);
+        for (int i = 0; i + 2 < segments.size() && segments.get(i).isWrittenBefore(oldest); i++) {
+            synchronized (this) {
+                keepFrom(Math.max(firstSeq, segments.get(i + 1).firstSeq()), 0);
+            }
+            segments.get(i).delete();
+        }
+    }
+
+    /**
+     * Removes a damaged segment and those before it, which are then missing until they are rebuilt. To be called between two
+     * transactions. Returns by how many keys its index in memory has shrunk.
+     *
+     * @param damaged null for all
+     * @param nextSeq the feed's next event
+     * @param reportSeq the participant's last report so far
+     */
+    synchronized int cutOff(Segment damaged, long nextSeq, long reportSeq) throws IOException {
+        flush();
+        List<Segment> segments = Segment.in(folder);
+        long fromSeq = segments.stream()
+                .mapToLong(Segment::firstSeq)
+                .filter(seq -> damaged != null && damage == null && seq > damaged.firstSeq())
+                .findFirst()
+                .orElse(nextSeq);
+        keepFrom(Math.max(firstSeq, fromSeq), rebuildSeq == 0 ? firstSeq : rebuildSeq);
+        for (Segment segment : segments) {
+            if (segment.firstSeq() < firstSeq) {
+                segment.delete();
+                written.removeAll(List.of(segment.file(), segment.index()));
+            }
+        }
+        damage = null;
+        int keys = offsets.size();
+        if (firstSeq == nextSeq) {
+            last = null;
+            offsets = new Long2LongHashMap(Records.NONE);
+            lastReportSeq = reportSeq;
+        }
+        return keys - offsets.size();
+    }
+
+    /** The events whose records are to be rebuilt; null for none. */
+    synchronized HistoryRebuild.Gap gap() {
+        return rebuildSeq == 0 ? null : new HistoryRebuild.Gap(rebuildSeq, firstSeq);
+    }
+
+    /** Takes the segments of a gap, unless it has another gap by now. */
+    synchronized void fill(HistoryRebuild.Gap gap, List<Segment> rebuilt) throws IOException {
+        if (gap.equals(gap())) {
+            for (Segment segment : rebuilt) {
+                segment.moveTo(folder);
+            }
+            keepFrom(gap.fromSeq(), 0);
+        }
     }
 
     synchronized int keys() {

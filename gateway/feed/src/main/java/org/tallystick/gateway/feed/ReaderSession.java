@@ -86,9 +86,9 @@ final class ReaderSession implements Runnable {
             try {
                 socket.configureBlocking(true);
                 answer();
-            } catch (HistorySearch.DamageException e) {
-                readers.config.log().accept("participant " + participantId() + ": " + e.getMessage());
-                sendText(e.getMessage());
+            } catch (DamageException e) {
+                market.history.report(participantId(), e);
+                sendText("its history is damaged, and is being rebuilt");
             } catch (UnavailableException e) {
                 sendText(e.getMessage());
             }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -130,6 +131,16 @@ final class Records {
 
     private boolean isReport(int templateId) {
         return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && header.templateId() == templateId;
+    }
+
+    /** Notes the record in an index, under each of its keys. */
+    void putKeys(Long2LongHashMap offsets, int at, long salt) {
+        for (int i = 0; i < Chain.ALL.size(); i++) {
+            long key = key(Chain.ALL.get(i), salt);
+            if (key != NONE) {
+                offsets.put(key, at);
+            }
+        }
     }
 
     /** {@link #NONE} where the record is not found by that name. */

@@ -6,6 +6,8 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,21 +16,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
-import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One file of a participant's history: its records, one behind the other. A full segment has an index beside it, a hash table
- * from each key to the newest record that has it.
+ * One file of a participant's history: its records, one behind the other. A full segment has a {@link SegmentIndex}.
  *
  * @param firstSeq       the event of its first record
  * @param firstReportSeq the least drop copy number that it can hold
  */
 record Segment(Path folder, long firstSeq, long firstReportSeq) {
     private static final Pattern NAME = Pattern.compile("(\\d{1,18})-(\\d{1,18})\\.reports");
-    private static final int SLOT = Long.BYTES + Integer.BYTES;
-    private static final int SLOTS_A_READ = 64;
 
     /** The oldest first. */
     static List<Segment> in(Path folder) throws IOException {
@@ -52,45 +49,8 @@ record Segment(Path folder, long firstSeq, long firstReportSeq) {
         return folder.resolve(firstSeq + "-" + firstReportSeq + ".index");
     }
 
-    /** The file has the number of slots, then key and offset for each. A key takes the first free slot from its own on. */
-    void writeIndex(Long2LongHashMap offsets) throws IOException {
-        int slots = offsets.size() + offsets.size() / 2 + 1;
-        ExpandableArrayBuffer table = new ExpandableArrayBuffer(Integer.BYTES + (slots + SLOTS_A_READ) * SLOT);
-        table.putInt(0, slots, ByteOrder.LITTLE_ENDIAN);
-        offsets.forEachLong((key, offset) -> {
-            int at = placeOf(key, slots);
-            while (table.getLong(at) != 0) {
-                at += SLOT;
-                table.checkLimit(at + SLOT);
-            }
-            table.putLong(at, key, ByteOrder.LITTLE_ENDIAN);
-            table.putInt(at + Long.BYTES, (int) offset, ByteOrder.LITTLE_ENDIAN);
-        });
-        Files.write(index(), table.byteArray());
-    }
-
-    private static int placeOf(long key, int slots) {
-        return Integer.BYTES + (int) ((key >>> 1) % slots) * SLOT;
-    }
-
-    /** Where the newest record with a key begins, or {@link Records#NONE}. */
-    int find(long key) throws IOException {
-        try (FileChannel channel = FileChannel.open(index())) {
-            ByteBuffer count = read(channel, 0, Integer.BYTES);
-            if (count.remaining() < Integer.BYTES || count.getInt(0) <= 0) {
-                throw new IOException(index() + " is damaged");
-            }
-            for (long at = placeOf(key, count.getInt(0)); at < channel.size(); at += SLOTS_A_READ * SLOT) {
-                for (ByteBuffer slots = read(channel, at, SLOTS_A_READ * SLOT); slots.remaining() >= SLOT; ) {
-                    long found = slots.getLong();
-                    int offset = slots.getInt();
-                    if (found == key || found == 0) {
-                        return found == key ? offset : Records.NONE;
-                    }
-                }
-            }
-            return Records.NONE;
-        }
+    DamageException damageAt(int offset) {
+        return new DamageException(this, file() + " has no whole record at byte " + offset);
     }
 
     /** Fewer bytes where the file ends before. */
@@ -129,6 +89,18 @@ record Segment(Path folder, long firstSeq, long firstReportSeq) {
                     return begin;
                 }
                 begin += at;
+            }
+        }
+    }
+
+    boolean isWrittenBefore(Instant time) throws IOException {
+        return Files.getLastModifiedTime(file()).toInstant().isBefore(time);
+    }
+
+    void moveTo(Path otherFolder) throws IOException {
+        for (Path each : List.of(file(), index())) {
+            if (Files.exists(each)) {
+                Files.move(each, otherFolder.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
             }
         }
     }

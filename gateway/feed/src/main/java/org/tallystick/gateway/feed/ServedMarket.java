@@ -3,6 +3,7 @@ package org.tallystick.gateway.feed;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventStreamConfig;
@@ -37,6 +38,7 @@ final class ServedMarket implements AutoCloseable {
     private final MarketFeed feed;
     private final PublicFeedPublisher publisher;
     private final Followers followers;
+    private final HistoryRebuild rebuild;
     private final Readers readers;
 
     /** By the participant of the key. Guarded by itself. */
@@ -79,16 +81,33 @@ final class ServedMarket implements AutoCloseable {
         firstSeq = feed.seq();
         savedSeq = firstSeq;
         history = new History(folder.history(), firstSeq, History.SEGMENT_LENGTH);
+        rebuild = new HistoryRebuild(config, history);
         followers = new Followers(state, history);
         state.kept().replay(keys);
         feed.tap(keys)
                 .tap((seq, topic, templateId, buffer, offset, length) -> onEvent(seq, templateId, buffer, offset))
                 .tap(followers);
-        feed.dropCopy().subscribeAll(history.reportsOf(feed));
-        EventStreamConfig events = config.exchange().eventStreamConfig().feeds(List.of());
+        feed.dropCopy().subscribeAll(new HistoryReports(feed, history));
+        EventStreamConfig events = config.exchange().eventStreamConfig();
         publisher = new PublicFeedPublisher(state, events.aeronFolder(), config.channel(), events.idle());
-        feed.connect(events);
+    }
+
+    /** Begins to follow the exchange. */
+    void connect() {
+        feed.connect(config.exchange().eventStreamConfig().feeds(List.of()));
         readers.serve(this);
+    }
+
+    /** Takes the events that the backup has after its state, and saves the result. */
+    void readBackup(BooleanSupplier isStopped) {
+        config.backup().read(feed.input(), () -> {
+            tellProgress(System.nanoTime());
+            return isStopped.getAsBoolean();
+        });
+        config.log().accept("the backup has brought it to event " + feed.seq());
+        if (feed.seq() > savedSeq) {
+            save();
+        }
     }
 
     private void onEvent(long seq, int templateId, DirectBuffer buffer, int offset) {
@@ -108,6 +127,8 @@ final class ServedMarket implements AutoCloseable {
     int poll() {
         int work = feed.poll() + publisher.poll();
         followers.handOver();
+        history.cutOffDamage(feed, config.log());
+        rebuild.poll();
         isCaughtUp = feed.isCaughtUp();
         hasCaughtUp |= isCaughtUp;
         if (checkedSeq != feed.seq() && (isCaughtUp || feed.seq() > firstSeq)) {
@@ -124,11 +145,15 @@ final class ServedMarket implements AutoCloseable {
             savedNs = nowNs;
             saveDueNs = nowNs + SAVE_SHARE * (System.nanoTime() - nowNs);
         }
+        tellProgress(nowNs);
+        return work;
+    }
+
+    private void tellProgress(long nowNs) {
         if (!hasCaughtUp && nowNs - toldNs >= PROGRESS_INTERVAL_NS) {
             toldNs = nowNs;
             config.log().accept(feed.seq() > firstSeq ? "has read " + feed.seq() + " events" : "waiting for events");
         }
-        return work;
     }
 
     private boolean isSaveDue(long nowNs) {
@@ -139,7 +164,7 @@ final class ServedMarket implements AutoCloseable {
 
     private void save() {
         savedSeq = feed.seq();
-        folder.save(state.save(), history.flush(), () -> history.expire(config.keep()));
+        folder.save(history.flush(savedSeq), state.save(), () -> history.expire(config.keep()));
     }
 
     void saveLast() {
@@ -208,6 +233,6 @@ final class ServedMarket implements AutoCloseable {
     @Override
     public void close() {
         readers.serve(null);
-        CloseHelper.closeAll(publisher, feed);
+        CloseHelper.closeAll(rebuild, publisher, feed);
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.feed;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -16,8 +17,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +33,7 @@ import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.types.ExecType;
+import org.tallystick.testing.Damage;
 
 /** A history of many small segments. Report N is of event 10 N. Order K is entered by report 2 K - 1, and ended 101 later. */
 class HistoryTest {
@@ -55,7 +61,7 @@ class HistoryTest {
             report.execType(isNew ? ExecType.NEW : ExecType.CANCELED);
             history.append(FIRM, 10L * number, 0, 0, bytes);
         }
-        history.flush();
+        history.flush(10L * to).run();
         return history;
     }
 
@@ -133,8 +139,63 @@ class HistoryTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
 
-        assertThrows(HistorySearch.DamageException.class, () -> past(history, 1_000, terms -> terms.fromSeq(1)));
+        assertThrows(DamageException.class, () -> past(history, 1_000, terms -> terms.fromSeq(1)));
         assertEquals(range(900, 1_000), past(history, 1_000, terms -> terms.fromSeq(9_000)));
+    }
+
+    @Test
+    void shouldNeverMisreadAFileThatIsCutOffOrHasAWrongByte() throws IOException {
+        long seed = Long.getLong("seed", 1);
+        Random random = new Random(seed);
+        append(open(0), 1, 200);
+        Map<Path, byte[]> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                files.put(file, Files.readAllBytes(file));
+            }
+        }
+        int refused = 0;
+        for (int round = 0; round < 8; round++) {
+            for (Map.Entry<Path, byte[]> victim : files.entrySet()) {
+                Files.write(victim.getKey(), Damage.of(victim.getValue(), random));
+                refused += isRefused("seed " + seed + ", round " + round + ", " + victim.getKey()) ? 1 : 0;
+                for (Map.Entry<Path, byte[]> file : files.entrySet()) {
+                    Files.write(file.getKey(), file.getValue());
+                }
+            }
+        }
+
+        assertEquals(
+                8 * Segment.in(folder.resolve("3")).size(), refused, "all segments, and no index, which is rebuilt");
+    }
+
+    private boolean isRefused(String what) throws IOException {
+        History history = open(2_000);
+        try {
+            for (long id = 1; id <= 50; id++) {
+                long orderId = id;
+                assertEquals(List.of(2 * id - 1, 2 * id + 100), order(history, terms -> terms.orderId(orderId)), what);
+            }
+            assertEquals(range(1, 200), past(history, 200, terms -> terms.fromSeq(1)), what);
+            return false;
+        } catch (DamageException e) {
+            return true;
+        }
+    }
+
+    @Test
+    void shouldRefuseEveryDamageOfAFileOfNumbers() throws IOException {
+        Path file = folder.resolve("start");
+        NumberFile.write(file, 1, -1_234_567);
+        byte[] bytes = Files.readAllBytes(file);
+        Random random = new Random(1);
+        for (int round = 0; round < 500; round++) {
+            Files.write(file, Damage.of(bytes, random));
+            assertThrows(DamageException.class, () -> NumberFile.read(file));
+        }
+
+        Files.writeString(file, "1 -5\n");
+        assertArrayEquals(new long[] {1, -5}, NumberFile.read(file), "as the first release wrote it");
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -68,6 +69,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Damage;
 import org.tallystick.testing.Polling;
 
 /** A feed process beside an exchange, and readers with all kinds of keys. */
@@ -434,6 +436,39 @@ class OwnViewTest {
         startServer();
         assertTrue(log.stream().anyMatch(line -> line.contains("does not match its checksum")), log::toString);
         assertHasAllReports();
+    }
+
+    @Test
+    void shouldRefuseDamagedStatesAndRebuildADamagedHistoryWhileItServes() throws IOException {
+        venue.trade(100);
+        assertHasAllReports();
+        server.close();
+        Random random = new Random(Long.getLong("seed", 1));
+        byte[] state = Files.readAllBytes(folder.resolve("state"));
+        for (int round = 0; round < 500; round++) {
+            assertThrows(IllegalArgumentException.class, () -> ReaderState.restore(Damage.of(state, random)));
+            assertThrows(
+                    IllegalArgumentException.class,
+                    () -> MarketFeed.restore(Damage.of(ReaderState.feedOf(state), random)));
+        }
+        Path segment =
+                Segment.in(folder.resolve("history/" + Venue.FIRST_FIRM)).get(0).file();
+        Files.write(segment, Damage.of(Files.readAllBytes(segment), random));
+
+        startServer();
+        venue.trade(30);
+        Polling.await("the rebuild", () -> log.contains("the history of the participants [2] is rebuilt"));
+        venue.trade(30);
+        assertHasAllReports();
+        long first = wholeReports.owners.keySet().stream()
+                .filter(id -> id > 0 && wholeReports.owners.get(id) == Venue.FIRST_FIRM)
+                .min(Long::compare)
+                .orElseThrow();
+        assertEquals(wholeReports.byOrder.get(first), find(OrderHistory.byId(first), ALICE));
+        server.close();
+        startServer();
+        assertHasAllReports();
+        assertEquals(1, log.stream().filter(line -> line.contains("damaged")).count(), log::toString);
     }
 
     private void assertHasAllReports() {

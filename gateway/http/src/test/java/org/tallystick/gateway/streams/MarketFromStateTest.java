@@ -2,6 +2,7 @@ package org.tallystick.gateway.streams;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -9,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.fail;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -39,6 +42,7 @@ import org.tallystick.gateway.market.OwnTransaction;
 import org.tallystick.gateway.market.SavedMarket;
 import org.tallystick.gateway.market.Sparse;
 import org.tallystick.gateway.socket.SocketLimits;
+import org.tallystick.testing.Damage;
 
 /** A market and a store that begin with a state, beside ones that have read every event. */
 final class MarketFromStateTest {
@@ -99,6 +103,25 @@ final class MarketFromStateTest {
             }
         }
         assertEquals(List.of(), log);
+    }
+
+    @Test
+    void shouldRefuseASavedMarketThatIsCutOffOrHasAWrongByte() throws Exception {
+        SavedMarket saved = new SavedMarket(folder, log::add);
+        Path file = folder.resolve("market.state");
+        try (StreamServer server = new StreamServer(busyDay(), WINDOW, SocketLimits.DEFAULT)) {
+            saved.save(server.market);
+            byte[] bytes = Files.readAllBytes(file);
+            Random random = new Random(Long.getLong("seed", 1));
+            for (int round = 1; round <= 200; round++) {
+                Files.write(file, Damage.of(bytes, random));
+                assertNull(saved.load(WINDOW));
+                assertTrue(log.size() == round && log.get(round - 1).contains("is refused and rebuilt"), log::toString);
+            }
+
+            saved.save(server.market);
+            assertEquals(server.market.seq(), saved.load(WINDOW).seq());
+        }
     }
 
     private static List<String> everything(StreamServer server) {

@@ -1,0 +1,104 @@
+package org.tallystick.gateway.feed;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReaderState;
+
+/**
+ * Fills the gaps that damage has left in a history. It reads the events from the first one, on a thread of its own, while the
+ * feed goes on serving.
+ */
+final class HistoryRebuild implements AutoCloseable {
+    private final FeedConfig config;
+    private final History history;
+    private final Path folder;
+    private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+    private volatile boolean isClosed;
+
+    /** The events from one number up to another, which is not included. */
+    record Gap(long fromSeq, long untilSeq) {
+        boolean has(long seq) {
+            return seq >= fromSeq && seq < untilSeq;
+        }
+    }
+
+    HistoryRebuild(FeedConfig config, History history) {
+        this.config = config;
+        this.history = history;
+        folder = history.start.folder().resolve("rebuilt");
+    }
+
+    /** Begins with the new gaps, unless it is still at earlier ones. */
+    void poll() {
+        if (history.hasNewGaps() && running.isDone()) {
+            Map<Integer, Gap> gaps = history.takeGaps();
+            running = CompletableFuture.runAsync(
+                            () -> run(gaps),
+                            task -> Readers.thread(task, "feed-rebuild").start())
+                    .exceptionally(failure -> {
+                        config.log()
+                                .accept("the history of the participants " + gaps.keySet() + " stays shorter: "
+                                        + failure.getCause().getMessage() + ". A start with --backup tries again");
+                        return null;
+                    });
+        }
+    }
+
+    private void run(Map<Integer, Gap> gaps) {
+        IoUtil.delete(folder.toFile(), true);
+        try {
+            History rebuilt = new History(
+                    new FeedFolder.HistoryStart(Files.createDirectories(folder), 1, history.start.salt()),
+                    0,
+                    History.SEGMENT_LENGTH,
+                    (participantId, seq) -> gaps.containsKey(participantId)
+                            && gaps.get(participantId).has(seq));
+            long lastSeq = gaps.values().stream().mapToLong(Gap::untilSeq).max().orElse(1) - 1;
+            if (read(rebuilt, lastSeq)) {
+                rebuilt.flush(lastSeq).run();
+                for (Map.Entry<Integer, Gap> each : gaps.entrySet()) {
+                    history.of(each.getKey()).fill(each.getValue(), Segment.in(rebuilt.folderOf(each.getKey())));
+                }
+                config.log().accept("the history of the participants " + gaps.keySet() + " is rebuilt");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            IoUtil.delete(folder.toFile(), true);
+        }
+    }
+
+    /** Returns false where it was closed first. */
+    private boolean read(History rebuilt, long lastSeq) {
+        ReaderState state = new ReaderState();
+        state.kept().takeOrders();
+        try (MarketFeed feed = state.feed()) {
+            feed.tap(new Followers(state, rebuilt)).dropCopy().subscribeAll(new HistoryReports(feed, rebuilt));
+            BooleanSupplier isOver = () -> isClosed || feed.seq() >= lastSeq;
+            if (config.backup() != null) {
+                config.backup().read(feed.input(), isOver);
+            }
+            feed.connect(config.exchange().eventStreamConfig().feeds(List.of()));
+            IdleStrategy idle = config.exchange().idleStrategy();
+            while (!isOver.getAsBoolean()) {
+                idle.idle(feed.poll());
+            }
+        }
+        return !isClosed;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        running.join();
+    }
+}
