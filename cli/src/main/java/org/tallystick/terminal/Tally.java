@@ -40,6 +40,7 @@ import org.tallystick.terminal.reference.CalendarCommand;
 import org.tallystick.terminal.reference.DictionaryCommand;
 import org.tallystick.terminal.reference.InstrumentCommand;
 import org.tallystick.terminal.reference.ParticipantCommand;
+import org.tallystick.terminal.seal.SealCommand;
 import org.tallystick.terminal.shell.ShellCommand;
 import org.tallystick.terminal.view.BookCommand;
 import org.tallystick.terminal.view.WatchCommand;
@@ -77,6 +78,7 @@ import picocli.CommandLine.TypeConversionException;
             OrderCommand.class,
             PaperCommand.class,
             ParticipantCommand.class,
+            SealCommand.class,
             ShellCommand.class,
             WatchCommand.class
         },

@@ -18,7 +18,7 @@ public interface EventHandler {
      * @param seq        its number, without gaps
      * @param topic      what it is about, a value of the schema's {@code Topic}
      * @param templateId of its message in the schema of events
-     * @param buffer     holding the event
+     * @param buffer     holding the event; the readers of the event stream pass its whole frame
      * @param offset     of its SBE message header
      * @param length     in bytes, header included
      */

@@ -1,0 +1,61 @@
+package org.tallystick.archive.seal;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealState;
+import org.tallystick.client.seal.ConsistencyProof;
+import org.tallystick.client.seal.InclusionProof;
+import org.tallystick.client.seal.SealException;
+import org.tallystick.client.seal.SealKey;
+import org.tallystick.client.seal.SealText;
+import org.tallystick.client.seal.SignedCheckpoint;
+
+/**
+ * Checkpoints with good signatures, by rising size, and what is needed to compare a record with them.
+ *
+ * @param folder of their seal; null where only its public key and its salt are at hand
+ */
+public record Checkpoints(List<SignedCheckpoint> all, byte[] salt, SealFolder folder) {
+    /** Checkpoints of a seal whose folder is at hand; without files, its newest one. */
+    public static Checkpoints read(Path seal, List<Path> files) {
+        SealFolder folder = SealFolder.openNamed(seal);
+        if (folder.state().saltCheck() != SealState.checkOf(folder.salt())) {
+            throw new SealException(seal.resolve(SealFolder.SALT) + " is not the salt of this seal");
+        }
+        folder.key().verify(folder.checkpoint());
+        return new Checkpoints(
+                files.isEmpty() ? List.of(folder.checkpoint()) : verified(files, folder.key()), folder.salt(), folder);
+    }
+
+    public static Checkpoints read(Path publicKey, Path salt, List<Path> files) {
+        return new Checkpoints(
+                verified(files, SealText.read(publicKey, SealKey::parse)), SealFolder.readSalt(salt), null);
+    }
+
+    /** The checkpoint in a file, which may also be a proof. */
+    public static SignedCheckpoint verified(Path file, SealKey key) {
+        return SealText.read(file, text -> {
+            SignedCheckpoint checkpoint = text.startsWith(InclusionProof.HEAD)
+                    ? InclusionProof.parse(text).checkpoint()
+                    : text.startsWith(ConsistencyProof.HEAD)
+                            ? ConsistencyProof.parse(text).checkpoint()
+                            : SignedCheckpoint.parse(text);
+            key.verify(checkpoint);
+            return checkpoint;
+        });
+    }
+
+    private static List<SignedCheckpoint> verified(List<Path> files, SealKey key) {
+        return files.stream()
+                .map(file -> verified(file, key))
+                .sorted(Comparator.comparingLong(SignedCheckpoint::size))
+                .toList();
+    }
+
+    /** Size of the last one. */
+    public long lastSize() {
+        return all.get(all.size() - 1).size();
+    }
+}

@@ -1,0 +1,41 @@
+package org.tallystick.archive.seal;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.tallystick.archive.proof.EventRange;
+import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventsPurgedException;
+import org.tallystick.node.storage.StorageException;
+
+/** Takes the events of a proof from the first node or backup that has them all. */
+public record RecordedRange(List<Supplier<NodeSource>> nodes) implements EventRange {
+    @Override
+    public void read(long firstSeq, long lastSeq, EventHandler handler) {
+        RuntimeException failure = null;
+        for (Supplier<NodeSource> opener : nodes) {
+            try (NodeSource node = opener.get();
+                    EventReader reader = new EventReader(node, handler)) {
+                long oldestSeq = reader.firstSeq();
+                if (oldestSeq > firstSeq) {
+                    failure = new EventsPurgedException(firstSeq, oldestSeq);
+                    continue;
+                }
+                reader.seekSeq(firstSeq);
+                while (reader.nextSeq() <= lastSeq && reader.next()) {
+                    // The handler takes them.
+                }
+                if (reader.nextSeq() > lastSeq) {
+                    return;
+                }
+            } catch (NodeLostException | StorageException e) {
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package org.tallystick.archive.seal;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.archive.proof.SealState;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.Text;
+import org.tallystick.client.ContradictingNodesException;
+import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.EventStreamException;
+import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.FrameReader;
+import org.tallystick.codecs.events.BlockEndedDecoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.GenesisAppliedDecoder;
+import org.tallystick.codecs.schema.Names;
+
+/**
+ * Seals the events that a majority of its sources has. It signs at the end of a block, and when it ends. Every checkpoint
+ * costs disk for ever, so blocks in which nothing else happened share one checkpoint a minute.
+ */
+public final class Sealer {
+    private static final long LEAST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long IDLE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** When no block ends for so long, the exchange has stopped, and its last events are signed as they are. */
+    private static final long NO_BLOCK_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long PROGRESS_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final SealWriter writer;
+    private final Duration patience;
+    private final JobProgress progress;
+    private final FrameReader frames = new FrameReader(new Events());
+    private long position;
+    private long logTimeNs;
+    private long clusterId;
+    private boolean hasBlockEnded;
+    private boolean hasNews;
+    private long signedNs = System.nanoTime() - IDLE_INTERVAL_NS;
+    private long blockNs = System.nanoTime();
+    private long shownNs = blockNs;
+    private volatile boolean isStopped;
+
+    /** Without a majority for so long, a single run fails, and one that follows says so. */
+    public Sealer(SealWriter writer, Duration patience, JobProgress progress) {
+        this.writer = writer;
+        this.patience = patience;
+        this.progress = progress;
+        SealState state = writer.state();
+        if (state != null) {
+            position = state.place().position();
+            logTimeNs = state.logTimeNs();
+            frames.continueAt(state.place().nextSeq(), state.place().runningHash());
+        }
+    }
+
+    /** Ends a run from another thread. */
+    public void stop() {
+        isStopped = true;
+    }
+
+    /** Seals from running nodes. If they have purged the next event, it first seals what the backups have. */
+    public void run(List<SealSource> nodes, List<SealSource> backups, boolean isFollowing) {
+        try {
+            try {
+                seal(nodes, isFollowing);
+            } catch (EventsPurgedException e) {
+                if (backups.isEmpty()) {
+                    throw e;
+                }
+                progress.onNotice(
+                        "the nodes have purged event " + frames.nextSeq() + "; reading " + backups.get(0).name);
+                seal(backups, false);
+                seal(nodes, isFollowing);
+            }
+        } catch (EventsPurgedException e) {
+            throw new IllegalStateException(
+                    "the seal needs the events from " + frames.nextSeq() + " on, and those before " + e.oldestSeq()
+                            + " were purged. Name a backup that has them with --dir",
+                    e);
+        } catch (ContradictingNodesException e) {
+            throw new IllegalStateException(
+                    e.getMessage() + ". The seal stops at event " + (frames.nextSeq() - 1)
+                            + ", and its checkpoints stand."
+                            + " If this is the right exchange and it was restored, tell the participants, and begin a new"
+                            + " tree: run this command with --generation " + (writer.generation() + 1),
+                    e);
+        }
+    }
+
+    private void seal(List<SealSource> sources, boolean isFollowing) {
+        IdleStrategy idle = new BackoffIdleStrategy(0, 0, 10_000, LONGEST_PAUSE_NS);
+        try (Majority majority = new Majority(sources, progress)) {
+            long heardNs = System.nanoTime();
+            boolean isWaitTold = false;
+            RuntimeException failure = null;
+            while (!isStopped && failure == null) {
+                long nowNs = System.nanoTime();
+                int work = majority.poll(place(), logTimeNs, nowNs);
+                if (addAgreed(majority)) {
+                    heardNs = System.nanoTime();
+                    isWaitTold = false;
+                }
+                signIfDue(nowNs, nowNs - blockNs >= NO_BLOCK_NS);
+                show(majority, nowNs);
+                failure = failureOf(majority, isFollowing);
+                if (!isFollowing && majority.isAtEnd(frames.nextSeq())) {
+                    break;
+                }
+                if (!isWaitTold && work == 0 && nowNs - heardNs >= patience.toNanos()) {
+                    isWaitTold = true;
+                    String wait = "no majority has given event " + frames.nextSeq() + " for " + patience.toSeconds()
+                            + " s (" + majority.describe() + ")";
+                    if (isFollowing) {
+                        progress.onNotice(wait + "; waiting");
+                    } else {
+                        failure = new IllegalStateException(wait + ". Stopped nodes are sealed with --dir");
+                    }
+                }
+                idle.idle(work);
+            }
+            sign();
+            if (failure != null) {
+                throw failure;
+            }
+            if (majority.lastSeq() > 0 && majority.lastSeq() < frames.nextSeq() - 1 && !isFollowing) {
+                progress.onNotice("this record ends at event " + majority.lastSeq() + ", before the end of the seal");
+            }
+        }
+    }
+
+    /** One that follows waits for nodes that are only unreadable. */
+    private static RuntimeException failureOf(Majority majority, boolean isFollowing) {
+        RuntimeException failure = majority.failureOfMost(ContradictingNodesException.class);
+        failure = failure == null ? majority.failureOfMost(EventsPurgedException.class) : failure;
+        if (failure == null && !isFollowing && majority.failureOfMost(RuntimeException.class) != null) {
+            return new IllegalStateException("too few nodes can be read (" + majority.describe() + ")");
+        }
+        return failure;
+    }
+
+    private boolean addAgreed(Majority majority) {
+        long before = frames.nextSeq();
+        for (Transactions next = majority.next(before); next != null; next = majority.next(frames.nextSeq())) {
+            try {
+                position = next.readFirst(frames);
+            } catch (EventStreamException e) {
+                throw (ContradictingNodesException) new ContradictingNodesException(e.getMessage()).initCause(e);
+            }
+            if (hasBlockEnded) {
+                hasBlockEnded = false;
+                blockNs = System.nanoTime();
+                signIfDue(blockNs, true);
+            }
+        }
+        return frames.nextSeq() > before;
+    }
+
+    private void signIfDue(long nowNs, boolean isGoodPlace) {
+        if (isGoodPlace && nowNs - signedNs >= (hasNews ? LEAST_INTERVAL_NS : IDLE_INTERVAL_NS)) {
+            sign();
+        }
+    }
+
+    /** The origin names the cluster, so nothing is signed before its genesis. */
+    private void sign() {
+        SealState state = writer.state();
+        if (state == null ? clusterId != 0 : frames.nextSeq() - 1 > state.size()) {
+            writer.sign(clusterId, place(), logTimeNs);
+            hasNews = false;
+            signedNs = System.nanoTime();
+        }
+    }
+
+    private Checkpoint place() {
+        return new Checkpoint(position, frames.nextSeq(), frames.runningHash());
+    }
+
+    private void show(Majority majority, long nowNs) {
+        if (nowNs - shownNs >= PROGRESS_NS) {
+            shownNs = nowNs;
+            long done = frames.nextSeq() - 1;
+            if (majority.lastSeq() > done) {
+                progress.onProgress("sealing", "events", done, majority.lastSeq());
+            } else {
+                progress.onProgress("sealing, at event " + Text.count(done), "", done, 0);
+            }
+        }
+    }
+
+    private final class Events implements EventHandler {
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer frame, int offset, int length) {
+            writer.add(seq, topic, frame, offset, length);
+            hasBlockEnded |= templateId == BlockEndedDecoder.TEMPLATE_ID;
+            hasNews |= templateId != BlockEndedDecoder.TEMPLATE_ID;
+            if (templateId == GenesisAppliedDecoder.TEMPLATE_ID) {
+                Names names = new Names();
+                names.learn(templateId, frame, offset);
+                clusterId = names.clusterId();
+            }
+        }
+
+        @Override
+        public void onCommit(FrameHeaderDecoder header) {
+            logTimeNs = header.logTime();
+        }
+    }
+}

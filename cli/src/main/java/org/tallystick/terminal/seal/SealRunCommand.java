@@ -1,0 +1,166 @@
+package org.tallystick.terminal.seal;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.proof.SealState;
+import org.tallystick.archive.seal.SealSource;
+import org.tallystick.archive.seal.SealTerms;
+import org.tallystick.archive.seal.SealWriter;
+import org.tallystick.archive.seal.Sealer;
+import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.node.ClientDriver;
+import org.tallystick.node.Threading;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.LocalNode;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tally seal run}: adds new events to the seal, once or until Ctrl-C. */
+@Command(
+        name = "run",
+        description = {
+            "Adds the new events to the seal's tree, and signs a checkpoint.",
+            "An event counts once most of the named nodes have given the same bytes. The command may be killed",
+            "at any moment, and goes on from its last checkpoint. docs/audit.md says what a seal proves."
+        },
+        exitCodeList = {
+            "0:the events so far are sealed",
+            "1:no majority agrees, or the record does not continue the seal",
+            "130:stopped by Ctrl-C"
+        },
+        footer = {
+            "  tally seal run --cluster target/c3 --follow",
+            "  tally seal run --cluster target/c3 --dir /backup/c3 --follow",
+            "  tally seal run --members a:9000,b:9000,c:9000 --key view.key --seal seal --name exchange.example.com"
+        })
+final class SealRunCommand extends TallyCommand {
+    @Mixin
+    private SealOptions options;
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "Go on until Ctrl-C, with a checkpoint at the end of each block.")
+    private boolean isFollowing;
+
+    @Option(
+            names = "--signing-key",
+            paramLabel = "FILE",
+            description =
+                    "The seal's private key, as 'tally keys new' writes it; default: one in the seal's folder, made at first use.")
+    private Path signingKey;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Begins the origin of a new seal; default: tallystick.")
+    private String name;
+
+    @Option(
+            names = "--generation",
+            paramLabel = "N",
+            description =
+                    "After a restore: begin a new tree as this generation, unless that was done. The old one stays in a folder.")
+    private Integer generation;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "How long to wait for a majority; default: ${DEFAULT-VALUE}.")
+    private int timeout = 15;
+
+    @Override
+    public Integer call() throws Exception {
+        options.requireEvents();
+        check(generation == null || generation > 0, "--generation " + generation + ": expected 1 or more");
+        check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
+        Path folder = options.folder();
+        SealTerms terms =
+                checked("", () -> new SealTerms(folder, signingKey, name, generation == null ? 0 : generation));
+        checkFolders();
+        List<SealSource> named = folders(options.dirs());
+        LocalCluster local = options.local();
+        if (local != null && !isFollowing && !local.isAnyRunning()) {
+            return seal(
+                    terms, folders(local.nodes().stream().map(LocalNode::folder).toList()), named);
+        }
+        List<ArchiveAddress> archives = options.archives();
+        if (archives.isEmpty()) {
+            return seal(terms, named, List.of());
+        }
+        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
+            EventStreamConfig config = EventStreamConfig.of(
+                            driver.folder(),
+                            archives.stream().map(ArchiveAddress::channel).toList())
+                    .key(archives.get(0).key())
+                    .responsesTo(replyChannel(archives));
+            return seal(terms, SealSource.ofNodes(() -> config), named);
+        }
+    }
+
+    /** One host that is unknown at present must not keep the others from being read. */
+    private static String replyChannel(List<ArchiveAddress> archives) {
+        for (ArchiveAddress archive : archives.subList(1, archives.size())) {
+            try {
+                return archive.replyChannel();
+            } catch (NodeLostException e) {
+                // The next may have a route.
+            }
+        }
+        return archives.get(0).replyChannel();
+    }
+
+    private void checkFolders() throws IOException {
+        Set<Path> seen = new HashSet<>();
+        for (Path dir : options.dirs()) {
+            SealOptions.open(dir).close();
+            check(seen.add(dir.toRealPath()), "--dir " + dir + " is named twice, and would count twice");
+        }
+    }
+
+    private static List<SealSource> folders(List<Path> dirs) {
+        return dirs.stream()
+                .map(dir -> SealSource.of(dir.toString(), () -> SealOptions.open(dir)))
+                .toList();
+    }
+
+    private int seal(SealTerms terms, List<SealSource> nodes, List<SealSource> backups) throws Exception {
+        try (SealWriter writer = SealWriter.open(terms)) {
+            Progress progress = progress("sealing", "events");
+            long before = writer.state() == null ? 0 : writer.state().size();
+            Sealer sealer = new Sealer(writer, Duration.ofSeconds(timeout), progress);
+            if (isFollowing) {
+                say("Sealing into %s from event %,d on. Ctrl-C stops it.", terms.folder(), before + 1);
+            }
+            return untilCtrlC(sealer::stop, Duration.ofSeconds(10), () -> {
+                try (progress) {
+                    sealer.run(nodes, backups, isFollowing);
+                }
+                report(writer, before);
+                return ExitCodes.DONE;
+            });
+        }
+    }
+
+    private void report(SealWriter writer, long before) {
+        SealState state = writer.state();
+        if (state == null) {
+            say("Nothing is sealed: the exchange has no genesis yet.");
+            return;
+        }
+        say("Sealed      %,d events, %,d of them new", state.size(), state.size() - before);
+        say("Origin      %s", state.checkpoint().origin());
+        say("Checkpoint  %s", writer.folder().resolve(SealFolder.CHECKPOINT));
+        say("Public key  %s", writer.folder().resolve(SealFolder.PUBLIC_KEY));
+    }
+}

@@ -1,0 +1,136 @@
+package org.tallystick.terminal.seal;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.archive.seal.Checkpoints;
+import org.tallystick.archive.source.Text;
+import org.tallystick.client.EventText;
+import org.tallystick.client.seal.ConsistencyProof;
+import org.tallystick.client.seal.InclusionProof;
+import org.tallystick.client.seal.Proven;
+import org.tallystick.client.seal.SealException;
+import org.tallystick.client.seal.SealKey;
+import org.tallystick.client.seal.SealText;
+import org.tallystick.client.seal.SignedCheckpoint;
+import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Failures;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tally seal verify}: checks checkpoints and proofs without a connection, and says what they show. */
+@Command(
+        name = "verify",
+        description = {
+            "Checks checkpoints and proofs, and says what they show.",
+            "It needs only the files and the seal's public key, and connects to nothing."
+        },
+        exitCodeList = {"0:all are valid", "1:one is not valid, or cannot be read"},
+        footer = {
+            "  tally seal verify --public-key public-key fill-4711.tlog-proof",
+            "  tally seal verify --public-key public-key --since kept-checkpoint consistency"
+        })
+final class SealVerifyCommand extends TallyCommand {
+    @Option(
+            names = "--public-key",
+            paramLabel = "FILE",
+            required = true,
+            description = "The seal's public key, as you got and kept it.")
+    private Path keyFile;
+
+    @Option(
+            names = "--since",
+            paramLabel = "FILE",
+            description = "For a consistency proof: the checkpoint that you kept, or a proof that holds it.")
+    private Path keptFile;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "A checkpoint, the proof of an event, or a consistency proof.")
+    private List<Path> files = List.of();
+
+    @Override
+    public Integer call() {
+        SealKey key = SealText.read(keyFile, SealKey::parse);
+        SignedCheckpoint kept = keptFile == null ? null : Checkpoints.verified(keptFile, key);
+        int exitCode = ExitCodes.DONE;
+        for (Path file : files) {
+            try {
+                List<String> lines = SealText.read(file, text -> verify(text, key, kept));
+                say("VALID %s", file);
+                lines.forEach(line -> say("  %s", line));
+            } catch (SealException | UncheckedIOException e) {
+                say("NOT VALID %s", Failures.messageOf(e));
+                exitCode = ExitCodes.FAILED;
+            }
+        }
+        return exitCode;
+    }
+
+    private static List<String> verify(String text, SealKey key, SignedCheckpoint kept) {
+        if (text.startsWith(ConsistencyProof.HEAD)) {
+            ConsistencyProof proof = ConsistencyProof.parse(text);
+            if (kept == null) {
+                throw new SealException(
+                        "is a consistency proof: name your checkpoint of " + proof.oldSize() + " events with --since");
+            }
+            proof.verify(key, kept);
+            return List.of(
+                    signed(proof.checkpoint()),
+                    Text.of(
+                            "It begins with the %,d events of the kept checkpoint, unchanged and in order.",
+                            kept.size()));
+        }
+        if (kept != null) {
+            throw new SealException("is no consistency proof, so it shows nothing about the checkpoint of --since");
+        }
+        if (!text.startsWith(InclusionProof.HEAD)) {
+            SignedCheckpoint checkpoint = SignedCheckpoint.parse(text);
+            key.verify(checkpoint);
+            return List.of(signed(checkpoint));
+        }
+        InclusionProof proof = InclusionProof.parse(text);
+        Proven proven = proof.verify(key);
+        List<String> lines = new ArrayList<>(List.of(
+                signed(proof.checkpoint()),
+                Text.of("It has event %d, at %s:", proven.seq(), EngineTime.text(proven.engineTimeNs()))));
+        lines.addAll(proven instanceof Proven.Fill fill ? describe(fill) : describe((Proven.Event) proven));
+        lines.add("Prices, quantities and amounts are in their smallest units, without a decimal point.");
+        return lines;
+    }
+
+    private static String signed(SignedCheckpoint checkpoint) {
+        return Text.of("%s has signed a record of %,d events.", checkpoint.origin(), checkpoint.size());
+    }
+
+    private static List<String> describe(Proven.Fill fill) {
+        return List.of(
+                Text.of(
+                        "  In trade %d, account %d %s %d of instrument %d at %d%s.",
+                        fill.tradeId(),
+                        fill.accountId(),
+                        fill.isBuy() ? "bought" : "sold",
+                        fill.quantity(),
+                        fill.instrumentId(),
+                        fill.price(),
+                        fill.fee() == 0 ? "" : ", for a fee of " + fill.fee()),
+                Text.of(
+                        "  Its order %d, client id %s, had %d left. The proof does not show the other side.",
+                        fill.orderId(),
+                        fill.clOrdText().isEmpty() ? fill.clOrdId() : fill.clOrdText(),
+                        fill.leavesQty()));
+    }
+
+    private static List<String> describe(Proven.Event event) {
+        UnsafeBuffer message = new UnsafeBuffer(event.message());
+        int templateId = new MessageHeaderDecoder().wrap(message, 0).templateId();
+        return List.of("  " + new EventText().event(templateId, message, 0));
+    }
+}

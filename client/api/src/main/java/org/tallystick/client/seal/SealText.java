@@ -1,0 +1,114 @@
+package org.tallystick.client.seal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Function;
+
+/** Reads the texts of a seal, also after an editor or a shell has changed their encoding or their line ends. */
+public final class SealText {
+    private static final int MAX_FILE_BYTES = 256 << 10;
+    private static final int MAX_HASHES = 64;
+    private static final int MAX_QUOTED = 50;
+
+    private SealText() {}
+
+    /**
+     * {@return what a parser makes of a file}
+     *
+     * @param <T>    a key, a checkpoint or a proof
+     * @param file   in UTF-8, or in UTF-16 with a byte order mark
+     * @param parser gets the text without blanks around its lines
+     * @throws SealException with the name of the file, if it is malformed
+     */
+    public static <T> T read(Path file, Function<String, T> parser) {
+        if (Files.isDirectory(file)) {
+            throw new SealException(file + ": is a folder, expected a file");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+            if (bytes.length > MAX_FILE_BYTES) {
+                throw new SealException("is larger than any key, checkpoint or proof");
+            }
+            boolean isUtf16 = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE;
+            String text = new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+            return parser.apply(String.join("\n", lines(text)) + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (SealException e) {
+            throw new SealException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** There is at least one. Signatures are checked on these lines, so nothing that is removed here is believed. */
+    static List<String> lines(String text) {
+        String plain = (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+        if (plain.isEmpty()) {
+            throw new SealException("is empty");
+        }
+        if (plain.startsWith("{")) {
+            throw new SealException("is JSON, perhaps the refusal of a gateway: read it, and ask again");
+        }
+        return plain.lines().map(String::strip).toList();
+    }
+
+    static long number(String text, String what) {
+        if (!text.matches("0|[1-9][0-9]{0,17}")) {
+            throw new SealException("expected " + what + " as a number, found " + quote(text));
+        }
+        return Long.parseLong(text);
+    }
+
+    static byte[] bytes(String text, String what) {
+        try {
+            return Base64.getDecoder().decode(text);
+        } catch (IllegalArgumentException e) {
+            throw new SealException("expected " + what + " in base64, found " + quote(text), e);
+        }
+    }
+
+    static String base64(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    static byte[] hash(String text) {
+        byte[] hash = bytes(text, "a hash");
+        if (hash.length != TreeHasher.LENGTH) {
+            throw new SealException("expected a hash of 32 bytes, found " + quote(text));
+        }
+        return hash;
+    }
+
+    /** The hashes from a line up to the empty line before the checkpoint. */
+    static List<byte[]> hashes(List<String> lines, int first) {
+        int end = lines.indexOf("");
+        if (end < first) {
+            throw new SealException("has no checkpoint after an empty line: it is cut off");
+        }
+        if (end - first > MAX_HASHES) {
+            throw new SealException("has more than " + MAX_HASHES + " hashes");
+        }
+        return lines.subList(first, end).stream().map(SealText::hash).toList();
+    }
+
+    /** The checkpoint that ends a proof. */
+    static SignedCheckpoint checkpoint(List<String> lines) {
+        return SignedCheckpoint.parse(String.join("\n", lines.subList(lines.indexOf("") + 1, lines.size())));
+    }
+
+    static String proof(String head, List<byte[]> hashes, SignedCheckpoint checkpoint) {
+        StringBuilder text = new StringBuilder(head).append('\n');
+        hashes.forEach(hash -> text.append(base64(hash)).append('\n'));
+        return text.append('\n').append(checkpoint.text()).toString();
+    }
+
+    static String quote(String text) {
+        String shown = text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text;
+        return "'" + shown.replaceAll("\\p{C}", "?") + "'";
+    }
+}
