@@ -99,6 +99,14 @@ public enum Problem {
             DIFFERENCE,
             "a part of the record is in no backup and on no node",
             "name the backup that holds it; if there is none, begin a new backup now, and keep the old one"),
+    SEAL_BROKEN(
+            DIFFERENCE,
+            "the events are not the sealed ones",
+            "make sure that the salt is that of the checkpoint's generation. If it is, the record was changed or restored after it was signed: keep the folder and the checkpoint as evidence"),
+    SEALED_EVENTS_MISSING(
+            DIFFERENCE,
+            "sealed events are missing",
+            "if this is a backup or a node that is behind, name a current node as well. Else the record was cut off or restored after it was signed"),
     TAIL_UNCOMMITTED(
             NOTE,
             "log that is not known to be committed",

@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.seal.Checkpoints;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.node.storage.StorageException;
 
@@ -30,6 +31,7 @@ public final class RecordVerification {
     private final JobProgress progress;
     private final Work work = new Work();
     private boolean takesLastComplete;
+    private Checkpoints checkpoints;
 
     /** Prepares to verify the folders of nodes or backups, one or more; a quick verification does not replay the log. */
     public RecordVerification(List<Path> folders, boolean isQuick, JobProgress progress) {
@@ -47,6 +49,12 @@ public final class RecordVerification {
         return this;
     }
 
+    /** Also compares each record with the checkpoints of a seal; null for none. */
+    public RecordVerification against(Checkpoints signed) {
+        checkpoints = signed;
+        return this;
+    }
+
     /** Checks everything. A {@link StorageException} names a folder that is none of a node. */
     public VerifyReport run() {
         if (Thread.currentThread().isInterrupted()) {
@@ -61,11 +69,14 @@ public final class RecordVerification {
                     .toList();
             runAll(nodes.stream().flatMap(node -> node.summing().stream()).toList(), executor);
             runAll(nodes.stream().flatMap(node -> node.reading().stream()).toList(), executor);
-            List<Runnable> tasks = new ArrayList<>();
+            List<SealCheck> seal = checkpoints == null ? List.of() : List.of(new SealCheck(checkpoints, nodes, work));
+            List<Runnable> tasks = new ArrayList<>(seal);
             nodes.forEach(node -> tasks.addAll(node.replaying(isQuick)));
             List<CheckRun> across = nodes.size() > 1 ? new NodesComparison().run(nodes, work, tasks) : List.of();
             runAll(tasks, executor);
             progress.onProgress("verifying", "bytes", work.planned(), work.planned());
+            nodes.forEach(NodeExamination::finish);
+            seal.forEach(SealCheck::finish);
             return report(nodes, across, System.nanoTime() - beganNs);
         } finally {
             work.cancel();
@@ -119,7 +130,6 @@ public final class RecordVerification {
 
     private VerifyReport report(List<NodeExamination> nodes, List<CheckRun> across, long tookNs) {
         List<Finding> findings = new ArrayList<>();
-        nodes.forEach(NodeExamination::finish);
         nodes.forEach(node -> node.results.forEach(run -> findings.addAll(run.findings())));
         across.forEach(run -> findings.addAll(run.findings()));
         return new VerifyReport(

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.archive.seal.Checkpoints;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportJson;
 import org.tallystick.archive.verify.ReportText;
@@ -51,12 +52,46 @@ final class LogVerifyCommand extends TallyCommand {
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the report to this file.")
     private Path json;
 
+    @Option(
+            names = "--checkpoint",
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "Also check the events against these signed checkpoints; a proof holds one, too.")
+    private List<Path> checkpointFiles = new ArrayList<>();
+
+    @Option(
+            names = "--seal",
+            paramLabel = "DIR",
+            description = "Folder of their seal. Without --checkpoint, its newest one is checked.")
+    private Path seal;
+
+    @Option(names = "--public-key", paramLabel = "FILE", description = "Instead of --seal: the seal's public key.")
+    private Path publicKey;
+
+    @Option(names = "--salt", paramLabel = "FILE", description = "Instead of --seal: the seal's file 'salt'.")
+    private Path salt;
+
+    private Checkpoints checkpoints() {
+        if (seal != null) {
+            check(
+                    publicKey == null && salt == null,
+                    "--seal has the public key and the salt: leave out --public-key and --salt");
+            return Checkpoints.read(seal, checkpointFiles);
+        }
+        boolean isAsked = !checkpointFiles.isEmpty();
+        check(
+                isAsked == (publicKey != null) && isAsked == (salt != null),
+                "--checkpoint needs --seal DIR, or --public-key and --salt; these two need --checkpoint");
+        return isAsked ? Checkpoints.read(publicKey, salt, checkpointFiles) : null;
+    }
+
     @Override
     public Integer call() throws IOException {
         VerifyReport report;
         try (Progress progress = Progress.on(err(), "verifying", "bytes", 0)) {
             report = new RecordVerification(dirs, isQuick, progress)
                     .lastComplete(takesLastComplete)
+                    .against(checkpoints())
                     .run();
         }
         sayAll(ReportText.lines(report));
