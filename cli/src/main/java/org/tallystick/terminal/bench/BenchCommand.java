@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
             ClusterBenchCommands.Snapshot.class,
             ClusterBenchCommands.Recovery.class,
             EngineCommands.Replay.class,
+            SealBenchCommand.class,
             ClusterBenchCommands.SlowClient.class,
             ClusterBenchCommands.Flood.class,
             ClusterBenchCommands.GatewayLoad.class,

@@ -49,7 +49,7 @@ public record ReplayBenchmark(MixChoice mix, long commands, int rounds) implemen
         }
     }
 
-    private void write(Path node, Listener listener) throws IOException {
+    void write(Path node, Listener listener) throws IOException {
         EmbeddedDeployment deployment = new EmbeddedDeployment(node, Durability.MEMORY, null, true);
         try (Entrant entrant = Entrant.exchange(BenchRun.EXCHANGE, deployment, mix, 1, true)) {
             SteadyLoad.send(entrant.enter(1), entrant.idle(), commands, listener);
