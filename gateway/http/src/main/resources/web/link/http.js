@@ -41,7 +41,8 @@ export async function request(method, path, body, { headers, timeoutMs = TIMEOUT
       headers: { ...headers, ...(body && { "Content-Type": "application/json" }) },
       body: JSON.stringify(body),
     });
-    answer = await response.json();
+    const isText = response.ok && response.headers.get("Content-Type")?.startsWith("text/plain");
+    answer = await (isText ? response.text() : response.json());
   } catch {
     throw new RequestError(0, { message: "The gateway did not answer." });
   } finally {

@@ -4,16 +4,18 @@ import { byId, element, setText } from "../base/dom.js";
 import { describe, isAlert, terms } from "../base/order.js";
 import { dateAndClock, words } from "../base/words.js";
 import { read } from "../link/http.js";
+import { proofOffer } from "./proof.js";
 
 let asked;
 
-function toItem({ seq, time, event, text, rules = [] }) {
+function toItem({ seq, time, event, text, rules = [] }, order) {
   return element(
     "li",
     {},
     element("p", { className: "muted" }, `${dateAndClock(time)} · event ${seq} · ${words(event)}`),
     element("p", {}, text),
     element("small", { className: "muted" }, rules.join(" · ")),
+    ...(event === "TRADE" ? [proofOffer(seq, order.side)] : []),
   );
 }
 
@@ -29,7 +31,7 @@ async function load(orderID, query = "") {
       byId("why-order"),
       `Order ${orderID}: ${describe(page.order)}${clientOrderID ? `, client id ${clientOrderID}` : ""}`,
     );
-    byId("story").prepend(...page.steps.map(toItem));
+    byId("story").prepend(...page.steps.map((step) => toItem(step, page.order)));
     byId("why-earlier").hidden = page.next === undefined;
     byId("why-earlier").onclick = () => load(orderID, `?before=${encodeURIComponent(page.next)}`);
   } catch (error) {

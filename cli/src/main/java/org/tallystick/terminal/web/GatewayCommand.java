@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
+import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.Gateway;
@@ -140,6 +141,12 @@ public final class GatewayCommand extends TallyCommand {
             description = "Memory of that database, beside the heap; default: ${DEFAULT-VALUE}.")
     private int historyMemoryMb = RowStore.CACHE_MB;
 
+    @Option(
+            names = "--seal",
+            paramLabel = "DIR",
+            description = "Serve the checkpoints and proofs of this seal; default: 'seal' in the cluster's folder.")
+    private Path seal;
+
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private SSLContext tls;
 
@@ -150,6 +157,9 @@ public final class GatewayCommand extends TallyCommand {
                 : Secrets.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
         // Wrong options are told before anything is reached.
         configure(GatewayConfig.ofRecorded(recorded, data));
+        check(
+                seal == null || recorded == null,
+                "--seal is for a live exchange; 'tally seal prove' reads a recorded day");
         return untilCtrlC(
                 () -> stop.complete(null),
                 timeout.plusSeconds(10),
@@ -167,12 +177,22 @@ public final class GatewayCommand extends TallyCommand {
             String principal = connection.participant(exchange);
             return serve(
                     GatewayConfig.of(
-                            exchange,
-                            principal,
-                            data != null ? data : connection.folder().resolve(FOLDER)),
+                                    exchange,
+                                    principal,
+                                    data != null ? data : connection.folder().resolve(FOLDER))
+                            .seal(sealFolder()),
                     "with a key file, or with a token from: tally gateway token new " + principal
                             + (data != null ? " --data " + data : " --cluster " + connection.folder()));
         }
+    }
+
+    private Path sealFolder() {
+        if (seal != null && !SealFolder.exists(seal)) {
+            warn(seal + " has no checkpoint yet; proofs are served once 'tally seal run' has signed one");
+        }
+        return seal != null || connection.folder() == null
+                ? seal
+                : connection.folder().resolve(SealFolder.NAME);
     }
 
     private int serveRecorded() throws IOException {

@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.IoUtil;
+import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
@@ -91,16 +92,18 @@ public final class WebDemo implements Callable<Integer> {
         return ExitCodes.DONE;
     }
 
-    private void run(Path folder, String token) throws InterruptedException {
+    private void run(Path folder, String token) throws IOException, InterruptedException {
         Map<String, List<String>> users =
                 new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, DemoCrowd.OPERATOR, ApiTokens.ROLES));
         try (EmbeddedExchange exchange =
                 EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY))) {
             ExchangeEndpoint admin = exchange.withKey(exchange.developmentKey());
             try (DemoCrowd crowd = new DemoCrowd(admin, seed);
+                    DemoSeal seal = new DemoSeal(admin, folder.resolve(SealFolder.NAME), this::tell);
                     Gateway gateway = Gateway.launch(GatewayConfig.of(admin, DemoCrowd.OPERATOR, folder)
                             .port(port)
                             .demoUsers(users)
+                            .seal(seal.folder())
                             .log(this::tell)
                             .build())) {
                 port = gateway.address().getPort();
@@ -116,6 +119,7 @@ public final class WebDemo implements Callable<Integer> {
                         "ALICE and BOB have limits. A market order for 8,000 ABC reaches the price band, and starts a volatility auction.",
                         "AUCT has an auction every minute, and XYZ closes and opens every hour.",
                         "ETH-USD and the perpetual ETH-PERP move money. Each user has 10,000 USD and 5 ETH, and OPERATOR can deposit more.",
+                        "The record is sealed every second. 'Why' beside a fill offers its proof.",
                         "Ctrl-C ends the demo."));
                 CompletableFuture<Void> ended = gateway.ended();
                 while (!stopped.await(STEP_MS, TimeUnit.MILLISECONDS)) {

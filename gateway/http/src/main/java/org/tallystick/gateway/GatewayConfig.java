@@ -40,6 +40,7 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param socketLimits   bounds of the WebSocket
  * @param keepHistory    how long the store keeps rows, in engine time; null for ever
  * @param historyMemoryMb megabytes of memory that the store may use
+ * @param seal           folder of the seal whose proofs are served; null for none
  */
 public record GatewayConfig(
         ExchangeEndpoint exchange,
@@ -63,7 +64,8 @@ public record GatewayConfig(
         int window,
         SocketLimits socketLimits,
         Duration keepHistory,
-        int historyMemoryMb) {
+        int historyMemoryMb,
+        Path seal) {
     private static final int MIN_HISTORY_MB = 128;
 
     /** Refuses what would open the exchange wider than was asked for. */
@@ -75,6 +77,9 @@ public record GatewayConfig(
         require(
                 historyMemoryMb >= MIN_HISTORY_MB,
                 "--history-memory " + historyMemoryMb + ": expected " + MIN_HISTORY_MB + " or more");
+        require(
+                seal == null || recorded == null,
+                "--seal is for a live exchange; 'tally seal prove' reads a recorded day");
         require(rateLimit > 0, "--rate-limit " + rateLimit + ": expected 1 or more");
         require(maxConnections > 0, "--max-connections " + maxConnections + ": expected 1 or more");
         require(timeout.toMillis() > 0 && timeout.toSeconds() <= 60, "--answer-timeout: expected 1ms to 60s");
@@ -91,6 +96,56 @@ public record GatewayConfig(
         require(
                 cookieDomain == null || url != null && ("." + url.getHost()).endsWith("." + cookieDomain),
                 "--cookie-domain " + cookieDomain + " must be the end of the host in --url");
+    }
+
+    /** A gateway without a seal. */
+    public GatewayConfig(
+            ExchangeEndpoint exchange,
+            String principal,
+            Path recorded,
+            Path folder,
+            String host,
+            int port,
+            URI url,
+            List<URI> peers,
+            String cookieDomain,
+            SSLContext tls,
+            boolean allowPlain,
+            TrustedProxies proxies,
+            int rateLimit,
+            int maxConnections,
+            Duration timeout,
+            Map<String, List<String>> demoUsers,
+            Clock clock,
+            Consumer<String> log,
+            int window,
+            SocketLimits socketLimits,
+            Duration keepHistory,
+            int historyMemoryMb) {
+        this(
+                exchange,
+                principal,
+                recorded,
+                folder,
+                host,
+                port,
+                url,
+                peers,
+                cookieDomain,
+                tls,
+                allowPlain,
+                proxies,
+                rateLimit,
+                maxConnections,
+                timeout,
+                demoUsers,
+                clock,
+                log,
+                window,
+                socketLimits,
+                keepHistory,
+                historyMemoryMb,
+                null);
     }
 
     /** A gateway that keeps all history, with the default memory for it. */
@@ -179,6 +234,7 @@ public record GatewayConfig(
         private SocketLimits socketLimits = SocketLimits.DEFAULT;
         private Duration keepHistory;
         private int historyMemoryMb = RowStore.CACHE_MB;
+        private Path seal;
 
         private Builder(ExchangeEndpoint exchange, String principal, Path recorded, Path folder) {
             this.exchange = exchange;
@@ -277,6 +333,11 @@ public record GatewayConfig(
             return this;
         }
 
+        public Builder seal(Path value) {
+            seal = value;
+            return this;
+        }
+
         public GatewayConfig build() {
             return new GatewayConfig(
                     exchange,
@@ -300,7 +361,8 @@ public record GatewayConfig(
                     window,
                     socketLimits,
                     keepHistory,
-                    historyMemoryMb);
+                    historyMemoryMb,
+                    seal);
         }
     }
 }

@@ -41,6 +41,7 @@ import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.SavedMarket;
 import org.tallystick.gateway.market.Sparse;
 import org.tallystick.gateway.market.StreamProbe;
+import org.tallystick.gateway.seal.SealRoutes;
 import org.tallystick.gateway.socket.SocketHub;
 
 /** All that a gateway makes of one history of the exchange: market, keys, store, sessions, sockets and routes. */
@@ -99,6 +100,7 @@ final class MarketService implements AutoCloseable {
         new OrderRequests(link, trail, market, new History(market, store)).addTo(routes);
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
+        own(new SealRoutes(config, market)).addTo(routes);
         sockets = own(new SocketHub(market, day, loss, config.socketLimits(), config.log(), this::onFailure));
         routes.get("/ws", RouteRole.PUBLIC, sockets::upgrade);
         return new Dispatcher(

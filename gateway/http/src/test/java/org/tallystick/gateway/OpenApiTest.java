@@ -117,7 +117,9 @@ class OpenApiTest {
         user.post("/admin/limit", BODIES.get("limit")).ok();
         user.post("/admin/block", BODIES.get("block")).ok();
         user.post("/assets/ABC/admin/protection", BODIES.get("protection")).ok();
+        // SealRoutesTest covers the routes that answer with text.
         assertAll(gateway.routes().all().stream()
+                .filter(route -> !route.path().matches(".*/(seal/\\w+|proof)"))
                 .filter(route -> !route.path().endsWith("/ws"))
                 .map(route -> () -> check(route)));
     }

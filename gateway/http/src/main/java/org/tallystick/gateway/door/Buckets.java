@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A token bucket for each name. Beyond a bound, the one that was not used for the longest time is forgotten. */
-final class Buckets {
+public final class Buckets {
     private static final int MAX_NAMES = 20_000;
 
     private record Level(double tokens, long timeMs) {}
@@ -15,7 +15,7 @@ final class Buckets {
     private final long size;
     private final Clock clock;
 
-    Buckets(int perSecond, long size, Clock clock) {
+    public Buckets(int perSecond, long size, Clock clock) {
         this.perSecond = perSecond;
         this.size = size;
         this.clock = clock;
@@ -33,7 +33,7 @@ final class Buckets {
     }
 
     /** {@return whether there was a token to take} */
-    synchronized boolean take(String name) {
+    public synchronized boolean take(String name) {
         double tokens = left(name);
         if (tokens < 1) {
             return false;

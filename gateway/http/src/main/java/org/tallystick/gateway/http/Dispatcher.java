@@ -3,6 +3,7 @@ package org.tallystick.gateway.http;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -139,10 +140,14 @@ public final class Dispatcher extends Handler.Abstract {
         if (answer == Call.ANSWERED) {
             return;
         }
-        byte[] bytes = answer instanceof byte[] json ? json : ApiJson.bytes(answer);
+        byte[] bytes = answer instanceof PlainText plain
+                ? plain.text().getBytes(StandardCharsets.UTF_8)
+                : answer instanceof byte[] json ? json : ApiJson.bytes(answer);
         response.setStatus(status);
         HttpFields.Mutable headers = response.getHeaders()
-                .put(HttpHeader.CONTENT_TYPE, "application/json")
+                .put(
+                        HttpHeader.CONTENT_TYPE,
+                        answer instanceof PlainText ? "text/plain; charset=utf-8" : "application/json")
                 .put(HttpHeader.CACHE_CONTROL, "no-store");
         switch (status) {
             case 401 -> headers.put(HttpHeader.WWW_AUTHENTICATE, "Bearer");

@@ -17,7 +17,7 @@ public final class OpenApi {
 
     public static ObjectNode describe(Routes routes) throws IOException {
         ObjectNode all = ApiJson.object();
-        for (String part : List.of("entry", "market", "protection", "money")) {
+        for (String part : List.of("entry", "market", "protection", "money", "seal")) {
             try (InputStream in = OpenApi.class.getResourceAsStream("/openapi/" + part + ".json")) {
                 ApiJson.MAPPER.readerForUpdating(all).readValue(in);
             }

@@ -9,7 +9,7 @@ public final class Route {
     @FunctionalInterface
     public interface Action {
         /**
-         * {@return what jackson can write, bytes of JSON, a {@code CompletionStage} of either, or {@link Call#ANSWERED}}
+         * {@return what jackson can write, bytes of JSON, {@link PlainText}, a {@code CompletionStage} of these, or {@link Call#ANSWERED}}
          *
          * @throws ApiException to refuse the request
          */

@@ -1,0 +1,4 @@
+package org.tallystick.gateway.http;
+
+/** An answer in a format of its own, which is sent as it is and not as JSON. */
+public record PlainText(String text) {}
