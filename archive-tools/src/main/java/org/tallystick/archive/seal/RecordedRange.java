@@ -24,8 +24,9 @@ public record RecordedRange(List<Supplier<NodeSource>> nodes) implements EventRa
                     continue;
                 }
                 reader.seekSeq(firstSeq);
-                while (reader.nextSeq() <= lastSeq && reader.next()) {
-                    // The handler takes them.
+                boolean hasMore = true;
+                while (hasMore && reader.nextSeq() <= lastSeq) {
+                    hasMore = reader.next();
                 }
                 if (reader.nextSeq() > lastSeq) {
                     return;

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.archive.proof.EventRange;
 import org.tallystick.archive.proof.NoProofException;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.source.EventReader;
@@ -38,6 +39,7 @@ import org.tallystick.archive.source.PurgedNode;
 import org.tallystick.archive.verify.Finding;
 import org.tallystick.archive.verify.Problem;
 import org.tallystick.archive.verify.RecordVerification;
+import org.tallystick.archive.verify.ReportText;
 import org.tallystick.client.seal.ConsistencyProof;
 import org.tallystick.client.seal.InclusionProof;
 import org.tallystick.client.seal.Leaves;
@@ -64,7 +66,7 @@ final class SealTest {
 
     /** Each round is two orders and their trade. Days with the same price begin alike. */
     private static Scenario day(int rounds, long price) {
-        Scenario node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 3);
+        Scenario node = new Scenario(ClockMode.LOG).open(ClearedDay::withClearing);
         ScenarioClient ops = node.client(Scenario.OPERATOR, "desk").instrument(1, "ABC");
         ops.tradingPhase(1, TradingPhase.CONTINUOUS);
         ops.defineAccount(1, 1, "seller");
@@ -213,7 +215,7 @@ final class SealTest {
         assertEquals(List.of(), sealProblems(node));
         List<Frame> frames = new ArrayList<>(StoredRecording.frames(node.events(), 0));
         switch (forgery) {
-            case "changed" -> frames.get(150).data()[90] ^= 1;
+            case "changed" -> Arrays.fill(frames.get(150).data(), 90, 91, (byte) 1);
             case "removed" -> frames.remove(150);
             case "inserted" ->
                 frames.add(150, new Frame(0, frames.get(150).data().clone()));
@@ -224,6 +226,20 @@ final class SealTest {
         long end = StoredRecording.rechain(node.events(), frames, 0, 0, 0);
         node.catalog().writeStopPosition(node.events(), end);
         assertFalse(sealProblems(node).isEmpty());
+    }
+
+    @Test
+    void shouldPlaceADifferenceWithTheSealsHashes() throws IOException {
+        StoredNode node = new StoredNode(day(300, 100).writeTo(folder.resolve("node")));
+        seal(NodeFolder.open(node.path));
+        StoredNode other = new StoredNode(day(300, 101).writeTo(folder.resolve("other")));
+        Checkpoints checkpoints = Checkpoints.read(folder.resolve("seal"), List.of());
+        String report = String.join(
+                "\n",
+                ReportText.lines(new RecordVerification(List.of(other.path), true, JobProgress.NONE)
+                        .against(checkpoints)
+                        .run()));
+        assertTrue(report.contains("the events 1 to 256 give another hash"), report);
     }
 
     /** With the public key and the salt alone, as an auditor has them. */

@@ -13,6 +13,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
  * @param origin names the seal, as {@code NAME/CLUSTER-ID/GENERATION}; it is also the name of the key
  * @param key    verifies the checkpoints of that origin
  */
+@SuppressWarnings("PMD.DanglingJavadoc") // PMD does not see that a compact constructor has Javadoc.
 public record SealKey(String origin, VerifyingKey key) {
     private static final byte ED25519 = 1;
     private static final int ID_LENGTH = 4;

@@ -11,7 +11,9 @@ public final class TreeHasher {
     /** Bytes of a hash. */
     public static final int LENGTH = 32;
 
+    @SuppressWarnings("PMD.AvoidMessageDigestField") // One thread uses it, for millions of hashes.
     private final MessageDigest digest;
+
     private final byte[] pair = new byte[1 + 2 * LENGTH];
 
     /** A hasher with a digest of its own. */

@@ -2,14 +2,22 @@ package org.tallystick.gateway.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.net.HttpCookie;
 import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.CloseHelper;
+import org.tallystick.archive.seal.SealSource;
+import org.tallystick.archive.seal.SealTerms;
+import org.tallystick.archive.seal.SealWriter;
+import org.tallystick.archive.seal.Sealer;
+import org.tallystick.archive.source.JobProgress;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.gateway.door.ApiTokens;
@@ -34,7 +42,19 @@ final class Floor implements AutoCloseable {
     }
 
     private Gateway start(int port) {
-        return fixture.start(config -> config.port(port).demoUsers(USERS));
+        return fixture.start(config -> config.port(port).demoUsers(USERS).seal(sealFolder()));
+    }
+
+    private Path sealFolder() {
+        return fixture.folder().resolveSibling("seal");
+    }
+
+    /** Seals the events so far. */
+    void seal() throws IOException {
+        try (SealWriter writer = SealWriter.open(SealTerms.in(sealFolder()))) {
+            new Sealer(writer, Duration.ofMinutes(1), JobProgress.NONE)
+                    .run(SealSource.ofNodes(fixture.admin()::eventStreamConfig), List.of(), false);
+        }
     }
 
     void stopGateway(int index) {

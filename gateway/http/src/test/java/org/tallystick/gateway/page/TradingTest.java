@@ -41,6 +41,18 @@ class TradingTest extends InBrowser {
     }
 
     @Test
+    void shouldOfferTheProofOfAFill() throws IOException {
+        alice.shows("#send", "Buy 1 " + ticker + " at 10.05").click("#send").wasTold("Bought 1 at 10.05. Filled");
+        floor.seal();
+        alice.run("HTMLAnchorElement.prototype.click = function () { window.saved = this.download; }");
+        alice.click("#tab-fills")
+                .click("#fills [name=why]")
+                .click("#story [name=proof]")
+                .shows("#story", "tally seal verify");
+        assertEquals(true, alice.run("return /^fill-[0-9]+[.]tlog-proof$/.test(window.saved)"));
+    }
+
+    @Test
     void shouldPlaceDragAndCancel() {
         alice.click("#bids [value='9.95']").press("30", Keys.ENTER).shows("#bids", "30 9.95 130 2");
         alice.dragLine(PointerInput.Kind.MOUSE, "9.95", "9.98").drop().shows("#bids", "30 9.98 30 1");
