@@ -325,6 +325,7 @@ public final class ExchangeService implements ClusteredService {
                 this::onSnapshotWhole,
                 this::giveWay);
         if (snapshotImage != null) {
+            marks.onSnapshotLoaded(cluster.logPosition());
             cluster.forEachClientSession(session -> gate.throttle().onConnection(engine, session.id()));
             engine.resumeEgress();
         }

@@ -7,6 +7,7 @@ import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.NodeStorage;
+import org.tallystick.node.storage.LogEntries;
 
 /** Finds places of the log that are worth noting: applied, and recorded by the node's archive with their events. */
 final class HighWaterMarkSampler {
@@ -19,6 +20,7 @@ final class HighWaterMarkSampler {
     private final EventPublication events;
     private long leadershipTermId = -1;
     private int logSessionId;
+    private boolean hasSeenTerm;
     private int logCounterId = CountersReader.NULL_COUNTER_ID;
     private long logRecordingId;
     private HighWaterMark pending;
@@ -35,10 +37,21 @@ final class HighWaterMarkSampler {
         lastNs = System.nanoTime() - INTERVAL_NS;
     }
 
+    /** The node starts from a snapshot. If it joins the leader of that time, it sees no term begin. */
+    void onSnapshotLoaded(long logPosition) {
+        for (LogEntries.Entry term : storage.logEntries().terms()) {
+            if (term.termBase() < logPosition) {
+                leadershipTermId = term.termId();
+                logRecordingId = term.recordingId();
+            }
+        }
+    }
+
     /** A leader's term begins in the log: its log has this session id, here and in the recording. */
     void onNewTerm(long termId, int sessionId) {
         leadershipTermId = termId;
         logSessionId = sessionId;
+        hasSeenTerm = true;
         logCounterId = CountersReader.NULL_COUNTER_ID;
     }
 
@@ -91,7 +104,9 @@ final class HighWaterMarkSampler {
     /** How far this node's archive has the log; -1 while it does not record it, as in a replay. */
     private long recordedLogPosition() {
         if (logCounterId == CountersReader.NULL_COUNTER_ID) {
-            logCounterId = RecordingPos.findCounterIdBySession(counters, logSessionId, events.archiveId());
+            logCounterId = hasSeenTerm
+                    ? RecordingPos.findCounterIdBySession(counters, logSessionId, events.archiveId())
+                    : RecordingPos.findCounterIdByRecording(counters, logRecordingId, events.archiveId());
             if (logCounterId == CountersReader.NULL_COUNTER_ID) {
                 return -1;
             }
