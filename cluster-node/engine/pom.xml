@@ -13,6 +13,11 @@
   <name>tallystick-engine</name>
   <description>The deterministic exchange, from command bytes to event-frame bytes.</description>
 
+  <properties>
+    <!-- Its random flows run long enough to gain from the second compiler. -->
+    <test.jvm/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import org.tallystick.archive.backup.Manifest.DataFile;
-import org.tallystick.node.storage.FrameWriter;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.RecordingWriter;
 
 /** A data file that is being written under a temporary name. */
 final class Draft implements AutoCloseable {
@@ -17,7 +17,7 @@ final class Draft implements AutoCloseable {
     private final Manifest.Stream stream;
     private final Disk disk;
     private final WritableByteChannel out;
-    private final FrameWriter writer;
+    private final RecordingWriter writer;
     private DataFile file;
 
     Draft(Path path, String kind, Manifest.Stream stream, long from, Disk disk) throws IOException {
@@ -27,7 +27,7 @@ final class Draft implements AutoCloseable {
         this.from = from;
         this.disk = disk;
         this.out = disk.create(path);
-        this.writer = new FrameWriter(stream.recording(0, from, from, null), from, out);
+        this.writer = new RecordingWriter(stream.recording(0, from, from, null), from, out);
     }
 
     void write(Frames frame) throws IOException {

@@ -29,7 +29,7 @@ final class Definitions {
     private Definitions() {}
 
     static void before(NodeSource node, long seq, Names names, JobProgress progress) {
-        if (seq <= 1) {
+        if (seq <= 1 && !isPurged(node)) {
             return;
         }
         long next = fromSnapshot(node, seq, names);
@@ -51,6 +51,7 @@ final class Definitions {
 
     /** Number of the first event whose definitions are not in the snapshot that was read. */
     private static long fromSnapshot(NodeSource node, long seq, Names names) {
+        Names oldest = null;
         for (LogEntries.Snapshot snapshot : node.snapshots()) {
             Recording recording = node.recording(snapshot.serviceRecordingId());
             Names found = new Names();
@@ -59,8 +60,17 @@ final class Definitions {
                 names.add(found);
                 return last + 1;
             }
+            oldest = last == DAMAGED ? oldest : found;
+        }
+        if (oldest != null && isPurged(node)) {
+            // The definitions' own events are gone, but a later snapshot still has them.
+            names.add(oldest);
         }
         return 1;
+    }
+
+    private static boolean isPurged(NodeSource node) {
+        return node.events() != null && node.events().startPosition() > 0;
     }
 
     /** Number of the last event before a snapshot; {@link #DAMAGED} where it cannot be read to its end. */

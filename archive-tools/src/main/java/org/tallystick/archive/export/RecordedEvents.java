@@ -43,6 +43,11 @@ public record RecordedEvents(NodeSource node) {
     }
 
     private void seek(EventReader reader, ExportCheckpoint to) {
+        if (to.lastSeq() + 1 < reader.firstSeq()) {
+            throw new ExportException("the export needs the events from " + (to.lastSeq() + 1) + " on, and "
+                    + node.name() + " has purged those before " + reader.firstSeq()
+                    + ". Export a backup with --dir first, then go on here");
+        }
         if (to.lastSeq() == 0) {
             return;
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeArchive;
@@ -26,18 +27,19 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
 
     /** The seal that was named, else the one in the folder of a local cluster, else null. */
     public static Path sealOf(Path named, Path cluster) {
-        return named == null && cluster != null && Files.isDirectory(cluster.resolve("seal"))
-                ? cluster.resolve("seal")
+        return named == null && cluster != null && Files.isDirectory(cluster.resolve(SealFolder.NAME))
+                ? cluster.resolve(SealFolder.NAME)
                 : named;
     }
 
     /** Returns what was removed, or would be. */
     public PurgePlan run(Backup backup, boolean isDryRun, JobProgress progress) {
+        List<PurgePlan.Reader> readers = readers();
         for (int attempt = 1; ; attempt++) {
             List<NodeArchive> members = new ArrayList<>();
             try {
                 exchange.members().forEach(member -> members.add(connect(members.size(), member)));
-                PurgePlan plan = PurgePlan.of(members, backup, keep, readers(), progress);
+                PurgePlan plan = PurgePlan.of(members, backup, keep, readers, progress);
                 if (!isDryRun) {
                     plan.run(members);
                 }
@@ -71,6 +73,11 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
                         ? "the oldest state of a feed process"
                         : "new readers, because no feed process offers them a state",
                 oldest.orElse(0)));
+        if (seal != null) {
+            readers.add(new PurgePlan.Reader(
+                    "the seal in " + seal,
+                    SealFolder.exists(seal) ? SealFolder.open(seal).checkpoint().size() : 0));
+        }
         return readers;
     }
 }

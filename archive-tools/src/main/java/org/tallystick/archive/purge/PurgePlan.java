@@ -44,11 +44,7 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
      * @throws StorageException where the backup does not hold that, or something is damaged
      */
     public static PurgePlan of(
-            List<? extends NodeSource> members,
-            Backup backup,
-            KeptPart keep,
-            List<Reader> readers,
-            JobProgress progress) {
+            List<NodeArchive> members, Backup backup, KeptPart keep, List<Reader> readers, JobProgress progress) {
         List<Bound> bounds = new ArrayList<>();
         for (int id = 0; id < members.size(); id++) {
             bounds.add(ofSnapshots(id, members.get(id)));
@@ -84,7 +80,8 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
         removals.forEach(removal -> members.get(removal.member).purge(removal.recording, removal.to));
     }
 
-    private static Bound ofSnapshots(int id, NodeSource member) {
+    private static Bound ofSnapshots(int id, NodeArchive member) {
+        member.refresh();
         if (member.log() == null || member.events() == null) {
             throw new StorageException("nothing is purged: member " + id + " has recorded nothing yet");
         }
@@ -115,14 +112,21 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
         }
     }
 
-    private static void checkMember(int id, NodeSource member, Backup backup) {
-        List<LogEntries.Snapshot> snapshots = member.snapshots().subList(0, SNAPSHOTS_NEEDED);
-        for (LogEntries.Snapshot snapshot : snapshots) {
+    private static void checkMember(int id, NodeArchive member, Backup backup) {
+        // Newer snapshots may have replaced those that gave the bound. They need less.
+        member.refresh();
+        List<LogEntries.Snapshot> snapshots = member.snapshots();
+        if (snapshots.size() < SNAPSHOTS_NEEDED) {
+            throw new StorageException("nothing is purged: member " + id + " has lost a snapshot meanwhile");
+        }
+        for (LogEntries.Snapshot snapshot : List.of(snapshots.get(1), snapshots.get(0))) {
             try {
                 member.read(snapshot);
             } catch (StorageException e) {
-                throw new StorageException("nothing is purged: the snapshot of member " + id + " at log position "
-                        + snapshot.logPosition() + " cannot be read: " + e.getMessage() + ". Take a new one");
+                throw new StorageException(
+                        "nothing is purged: the snapshot of member " + id + " at log position " + snapshot.logPosition()
+                                + " cannot be read: " + e.getMessage() + ". Take a new one",
+                        e);
             }
         }
         long position =

@@ -48,7 +48,9 @@ public final class LostEvents {
         LostEvents lost = new LostEvents();
         long from = span.eventsTo().eventSeq() + 1;
         long clusterId = EventReader.clusterId(record);
-        try (EventReader reader = new EventReader(record, lost::onEvent)) {
+        try (EventReader reader = new EventReader(
+                record,
+                (seq, topic, templateId, buffer, offset, length) -> lost.onEvent(seq, templateId, buffer, offset))) {
             reader.seekEnd();
             long end = reader.nextSeq();
             reader.seekSeq(from);
@@ -70,7 +72,7 @@ public final class LostEvents {
         return lost;
     }
 
-    private void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+    private void onEvent(long seq, int templateId, DirectBuffer buffer, int offset) {
         firstSeq = firstSeq == 0 ? seq : firstSeq;
         lastSeq = seq;
         String kind = switch (templateId) {

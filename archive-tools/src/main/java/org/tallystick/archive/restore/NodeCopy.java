@@ -29,11 +29,11 @@ import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.EventChain;
 import org.tallystick.node.storage.EventStreamPoint;
-import org.tallystick.node.storage.FrameWriter;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.RecordingWriter;
 import org.tallystick.node.storage.StorageException;
 
 /**
@@ -191,7 +191,7 @@ final class NodeCopy implements AutoCloseable {
         long before = done;
         try (Frames frames = source.frames(from, to.startPosition(), to.stopPosition());
                 SegmentFiles files = new SegmentFiles(to)) {
-            FrameWriter writer = new FrameWriter(to, to.startPosition(), files);
+            RecordingWriter writer = new RecordingWriter(to, to.startPosition(), files);
             for (long count = 0; frames.next(); count++) {
                 check.accept(frames);
                 writer.write(frames);

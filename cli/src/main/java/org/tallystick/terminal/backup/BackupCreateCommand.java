@@ -106,6 +106,8 @@ final class BackupCreateCommand extends TallyCommand {
     @Mixin
     private RetentionOptions retention;
 
+    private volatile boolean isStopping;
+
     @Override
     public Integer call() throws Exception {
         check(follows || interval == null && metrics == null, "--interval and --metrics need --follow");
@@ -117,7 +119,11 @@ final class BackupCreateCommand extends TallyCommand {
                 Progress progress = progress("copying", "bytes")) {
             BackupJob job =
                     new BackupJob(writer, sources, progress, (backup, result) -> afterRun(backup, result, progress));
-            return untilCtrlC(job::stop, STOP_TIMEOUT, () -> {
+            Runnable stop = () -> {
+                isStopping = true;
+                job.stop();
+            };
+            return untilCtrlC(stop, STOP_TIMEOUT, () -> {
                 run(job, metricsAddress);
                 sum(job.status(), progress);
                 if (!follows && writer.backup() != null) {
@@ -160,7 +166,7 @@ final class BackupCreateCommand extends TallyCommand {
         if (lateBegin != null) {
             progress.onNotice(lateBegin);
         }
-        if (follows) {
+        if (follows && !isStopping) {
             retention.purgeIfDue(backup, progress, line -> say("%s", line));
         }
     }

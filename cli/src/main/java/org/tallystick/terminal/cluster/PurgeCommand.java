@@ -59,9 +59,9 @@ final class PurgeCommand extends TallyCommand {
 
     @Override
     public Integer call() {
-        try (Backup held = Backup.open(backup);
-                RemoteExchange exchange = connection.open();
-                Progress progress = progress("purging", "bytes")) {
+        try (Progress progress = progress("purging", "bytes");
+                Backup held = Backup.open(backup, false, progress);
+                RemoteExchange exchange = connection.open()) {
             PurgePlan plan = new PurgeJob(exchange, PurgeJob.sealOf(seal, connection.folder()), keep)
                     .run(held, isDryRun, progress);
             progress.clear();

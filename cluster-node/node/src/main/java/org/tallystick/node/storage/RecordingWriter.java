@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Writes frames as an archive records them, with header, checksum and padding. A replay over the network hands over neither
  * checksums nor padding, so all of that is made anew. The bytes are then the same from every source.
  */
-public final class FrameWriter {
+public final class RecordingWriter {
     private static final int BUFFER_LENGTH = 1 << 20;
     private static final int HEADER_LENGTH = RecordingBytes.HEADER_LENGTH;
 
@@ -28,7 +28,7 @@ public final class FrameWriter {
     private long position;
 
     /** Writes the bytes of a recording from the begin of a frame on. The channel stays open. */
-    public FrameWriter(Recording recording, long from, WritableByteChannel out) {
+    public RecordingWriter(Recording recording, long from, WritableByteChannel out) {
         this.recording = recording;
         this.position = from;
         this.out = out;
