@@ -19,8 +19,10 @@ import org.tallystick.archive.restore.RecordSpan;
 import org.tallystick.archive.restore.Restore;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.node.Durability;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
@@ -66,6 +68,18 @@ final class RestoreCommand extends TallyCommand {
     private Integer nodes;
 
     @Option(
+            names = "--durability",
+            paramLabel = "LEVEL",
+            description = "For a new cluster: disk or memory; default: disk.")
+    private Durability durability;
+
+    @Option(
+            names = "--threading",
+            paramLabel = "PROFILE",
+            description = "For a new cluster: local, quiet or dedicated; default: local.")
+    private Threading threading;
+
+    @Option(
             names = "--node",
             paramLabel = "CONFIG",
             description = "Or the settings of one node on its own machine. Restore every member in the same way.")
@@ -101,7 +115,9 @@ final class RestoreCommand extends TallyCommand {
         check(cluster == null || nodeFile == null, "--cluster and --node: name one of them");
         cluster = cluster == null && nodeFile == null ? new ConnectionOptions().folder() : cluster;
         check(cluster != null || nodeFile != null, "Restore where? Give --cluster DIR or --node CONFIG");
-        check(nodes == null || cluster != null, "--nodes goes with --cluster");
+        check(
+                cluster != null || nodes == null && durability == null && threading == null,
+                "--nodes, --durability and --threading go with --cluster");
         check(toEvent == null || toTimeNs == null, "--to-event and --to-time: name one of them");
         check(toEvent == null || toEvent > 0, "--to-event " + toEvent + ": expected 1 or more");
         NodeConfig node = nodeFile == null
@@ -111,7 +127,11 @@ final class RestoreCommand extends TallyCommand {
                 ? null
                 : checked(
                         "--nodes: ",
-                        () -> LocalClusterConfig.builder(cluster).nodes(nodes).build());
+                        () -> LocalClusterConfig.builder(cluster)
+                                .nodes(nodes)
+                                .durability(durability)
+                                .threading(threading)
+                                .build());
         try (Progress progress = progress("restoring", "bytes");
                 Backup backup = from.verified(progress)) {
             RecordSpan span = span(backup, progress);
