@@ -106,8 +106,6 @@ final class BackupCreateCommand extends TallyCommand {
     @Mixin
     private RetentionOptions retention;
 
-    private volatile boolean isStopping;
-
     @Override
     public Integer call() throws Exception {
         check(follows || interval == null && metrics == null, "--interval and --metrics need --follow");
@@ -120,7 +118,7 @@ final class BackupCreateCommand extends TallyCommand {
             BackupJob job =
                     new BackupJob(writer, sources, progress, (backup, result) -> afterRun(backup, result, progress));
             Runnable stop = () -> {
-                isStopping = true;
+                purges.stop();
                 job.stop();
             };
             return untilCtrlC(stop, STOP_TIMEOUT, () -> {
@@ -166,7 +164,7 @@ final class BackupCreateCommand extends TallyCommand {
         if (lateBegin != null) {
             progress.onNotice(lateBegin);
         }
-        if (follows && !isStopping) {
+        if (follows) {
             retention.purgeIfDue(backup, progress, line -> say("%s", line));
         }
     }

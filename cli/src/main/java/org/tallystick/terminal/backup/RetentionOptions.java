@@ -51,6 +51,7 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
     private long triedBytes = -1;
     private long triedNs;
     private String told = "";
+    private volatile boolean isStopping;
 
     /** Prepares to purge a local cluster, or the one with these members. Both are null where single nodes were named. */
     void open(Path localCluster, String members, Path keyFile) {
@@ -93,9 +94,10 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
     /** Purges if a whole file could have become free. A failure is told once, and the backup goes on. */
     void purgeIfDue(Backup backup, Progress progress, Consumer<String> say) {
         long bytes = backup.log().stopPosition() + backup.events().stopPosition();
-        if (triedBytes >= 0
-                && bytes - triedBytes < backup.log().segmentLength()
-                && System.nanoTime() - triedNs < INTERVAL_NS) {
+        if (isStopping
+                || triedBytes >= 0
+                        && bytes - triedBytes < backup.log().segmentLength()
+                        && System.nanoTime() - triedNs < INTERVAL_NS) {
             return;
         }
         triedBytes = bytes;
@@ -103,8 +105,13 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
         try {
             purge(backup, progress, say);
         } catch (RuntimeException e) {
-            tell(Failures.messageOf(e), progress);
+            tell(isStopping ? "" : Failures.messageOf(e), progress);
         }
+    }
+
+    /** The process ends, so a purge that fails now is no news. For any thread. */
+    void stop() {
+        isStopping = true;
     }
 
     private void tell(String problem, Progress progress) {

@@ -16,7 +16,7 @@ import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Option;
 
-/** How a stopped node is reseeded, on this machine's cluster or on its own machine; a {@link Mixin} of both commands. */
+/** How a stopped node is reseeded, on this machine's cluster or on its own machine; a mixin of both commands. */
 final class ReseedOptions extends SharedOptions {
     @Option(
             names = "--from",
