@@ -56,7 +56,7 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
 
     private NodeArchive connect(int id, Member member) {
         try {
-            return NodeArchive.connect(ArchiveAddress.of(member, exchange.key()));
+            return NodeArchive.administer(ArchiveAddress.of(member, exchange.key()));
         } catch (NodeLostException e) {
             throw new IllegalStateException(
                     "nothing is purged: member " + id + " at " + member

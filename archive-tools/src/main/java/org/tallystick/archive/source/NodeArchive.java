@@ -69,9 +69,18 @@ public final class NodeArchive implements NodeSource {
     }
 
     public static NodeArchive connect(ArchiveAddress address) {
+        return connect(address, ClientCredentials.ofReader(address.key()));
+    }
+
+    /** Connects so that it may {@link #purge}, if the key allows that. */
+    public static NodeArchive administer(ArchiveAddress address) {
+        return connect(address, ClientCredentials.ofAdministrator(address.key()));
+    }
+
+    private static NodeArchive connect(ArchiveAddress address, ClientCredentials credentials) {
         NodeArchive node = new NodeArchive(address);
         try {
-            node.connect();
+            node.connect(credentials);
             return node;
         } catch (Throwable e) {
             node.close();
@@ -79,7 +88,7 @@ public final class NodeArchive implements NodeSource {
         }
     }
 
-    private void connect() {
+    private void connect(ClientCredentials credentials) {
         aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.folder())
                 .clientName("tallystick-archive")
@@ -92,7 +101,7 @@ public final class NodeArchive implements NodeSource {
                     .ownsAeronClient(false)
                     .errorHandler(this::onError)
                     .controlRequestChannel(address.channel())
-                    .credentialsSupplier(ClientCredentials.ofReader(address.key()))
+                    .credentialsSupplier(credentials)
                     .controlResponseChannel(replyChannel)
                     .messageTimeoutNs(TIMEOUT_NS)
                     .idleStrategy(new BackoffIdleStrategy(100, 10, 1_000, 1_000_000)));

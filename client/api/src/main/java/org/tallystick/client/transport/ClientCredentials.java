@@ -31,6 +31,11 @@ public final class ClientCredentials implements CredentialsSupplier {
         return new ClientCredentials(key, "", true);
     }
 
+    /** As {@link #ofReader}, but the archive asks for the proof even where it requires no keys. */
+    public static ClientCredentials ofAdministrator(ClientKey key) {
+        return new ClientCredentials(key, key == null ? "" : "administrator", true);
+    }
+
     /** The refusal behind a failure to connect to an archive, or null. */
     public static AccessRefusedException refusalOfReader(AeronException failure, ClientKey key) {
         if (key == null

@@ -65,7 +65,9 @@ public final class ArchiveAuthenticator extends KeyAuthenticator implements Auth
         if (MessageDigest.isEqual(secret, credentials)) {
             return secret;
         }
-        return gate.areKeysRequired() ? null : new byte[0];
+        // A reader's hello has no name. One with a name wants its key to count, in order to purge.
+        Handshake.Hello hello = Handshake.Hello.decode(credentials);
+        return gate.areKeysRequired() || hello != null && !hello.name().isEmpty() ? null : new byte[0];
     }
 
     @Override

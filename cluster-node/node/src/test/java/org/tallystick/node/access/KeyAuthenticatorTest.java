@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.archive.codecs.PurgeSegmentsRequestDecoder;
 import io.aeron.archive.codecs.ReplayRequestDecoder;
 import io.aeron.archive.codecs.TruncateRecordingRequestDecoder;
 import io.aeron.cluster.codecs.AdminRequestDecoder;
@@ -177,6 +178,7 @@ class KeyAuthenticatorTest {
         byte[] viewer = new Client("", FIRM).sign(FIRM).principal;
         assertTrue(archive.isAuthorised(0, ReplayRequestDecoder.TEMPLATE_ID, null, viewer));
         assertFalse(archive.isAuthorised(0, TruncateRecordingRequestDecoder.TEMPLATE_ID, null, viewer));
+        assertFalse(archive.isAuthorised(0, PurgeSegmentsRequestDecoder.TEMPLATE_ID, null, viewer));
         register(KeyRole.VIEW, true);
         assertFalse(archive.isAuthorised(0, ReplayRequestDecoder.TEMPLATE_ID, null, viewer));
     }
