@@ -65,7 +65,7 @@ public final class ImportedMarket implements AutoCloseable {
     }
 
     /** Defines an instrument and returns its index. */
-    int define(InstrumentSpec spec) {
+    public int define(InstrumentSpec spec) {
         books.add(new RecordedBook());
         return instruments.add(spec);
     }
@@ -101,13 +101,13 @@ public final class ImportedMarket implements AutoCloseable {
     }
 
     /** Price of an order, 0 if it is not in the book. */
-    long price(int instrument, long id) {
+    public long price(int instrument, long id) {
         RecordedOrder order = books.get(instrument).getOpen(id);
         return order == null ? 0 : order.price();
     }
 
     /** Open quantity of an order, 0 if it is not in the book. */
-    long qty(int instrument, long id) {
+    public long qty(int instrument, long id) {
         RecordedOrder order = books.get(instrument).getOpen(id);
         return order == null ? 0 : order.qty();
     }
@@ -128,7 +128,7 @@ public final class ImportedMarket implements AutoCloseable {
     }
 
     /** Recorded ids of the orders of a price, first in the queue first. */
-    long[] ordersAt(int instrument, Side side, long price) {
+    public long[] ordersAt(int instrument, Side side, long price) {
         return books.get(instrument).ordersAt(side, price);
     }
 
@@ -195,7 +195,7 @@ public final class ImportedMarket implements AutoCloseable {
         return Outcome.MAPPED;
     }
 
-    Outcome cancel(int instrument, long id) {
+    public Outcome cancel(int instrument, long id) {
         return reduce(instrument, id, Long.MAX_VALUE);
     }
 
@@ -203,7 +203,7 @@ public final class ImportedMarket implements AutoCloseable {
      * Gives an order another price, quantity or side. It keeps its priority only if nothing but the quantity changes, and
      * that shrinks. An order that is not in the book is added.
      */
-    Outcome modify(int instrument, long id, Side side, long price, long qty) {
+    public Outcome modify(int instrument, long id, Side side, long price, long qty) {
         RecordedBook book = books.get(instrument);
         RecordedOrder order = book.getOpen(id);
         if (order == null) {
@@ -244,7 +244,7 @@ public final class ImportedMarket implements AutoCloseable {
      * Executes an order; the price is the one that was recorded. An order of ours would trade with the first order of the
      * best price: where that is another one, the quantity is only taken off.
      */
-    Outcome execute(int instrument, long id, long price, long qty) {
+    public Outcome execute(int instrument, long id, long price, long qty) {
         if (qty <= 0) {
             return Outcome.NO_QUANTITY;
         }
@@ -337,7 +337,7 @@ public final class ImportedMarket implements AutoCloseable {
     }
 
     /** Removes all orders of an instrument. */
-    Outcome clear(int instrument) {
+    public Outcome clear(int instrument) {
         RecordedBook book = books.get(instrument);
         if (book.phase == null) {
             return Outcome.NO_EFFECT;
