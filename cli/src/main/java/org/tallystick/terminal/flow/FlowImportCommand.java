@@ -155,9 +155,7 @@ public final class FlowImportCommand extends TallyCommand {
         }
         Verification verification = summary.verification();
         boolean isEnough = verification == null
-                || (least == null
-                        ? verification.reproduced() == verification.recorded()
-                        : verification.percent().compareTo(least) >= 0);
+                || verification.percent().compareTo(least == null ? BigDecimal.valueOf(100) : least) >= 0;
         return isEnough ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
@@ -212,6 +210,10 @@ public final class FlowImportCommand extends TallyCommand {
         note(counts.executionsAtOtherPrices, "executions at another price than the order's, which the flow has");
         note(counts.executionsOutsideTrading, "executions outside continuous trading, taken off their orders");
         note(counts.executionsOutOfTurn, "executions out of turn, taken off their orders: other orders were first");
+        note(counts.executionsOfReserves, "executions of more than the order displayed, which was raised first");
+        note(counts.callPhasesInferred, "call phases that a crossed book showed");
+        note(counts.executionsInAuctions, "executions in auctions");
+        note(counts.staleOrders, "orders cancelled because they must be gone, though their end is not recorded");
         note(counts.ordersWithNewIds, "orders with an id of the importer's own");
         note(counts.timesMovedForward, "rows whose time ran backwards, at the time of the row in front");
         counts.remarks.forEach(remark -> say("%s", remark));
@@ -234,7 +236,7 @@ public final class FlowImportCommand extends TallyCommand {
                 verification.percent().stripTrailingZeros().toPlainString(),
                 verification.different(),
                 verification.missing());
-        note(verification.otherTrades(), "trades that were not recorded");
+        note(verification.otherTrades(), "trades that were not recorded, which count against the result");
         note(verification.rejectedRows(), "rows that the engine refused");
         if (verification.firstDifference() != null) {
             say("first difference: %s", verification.firstDifference());

@@ -14,7 +14,6 @@ import org.agrona.collections.Object2LongHashMap;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.InstrumentSpec;
-import org.tallystick.flow.Instruments;
 import org.tallystick.flow.imports.CoinbaseMessage.Field;
 import org.tallystick.flow.imports.CoinbaseMessage.Resting;
 import org.tallystick.flow.imports.CoinbaseMessage.Type;
@@ -167,7 +166,7 @@ public final class CoinbaseImporter extends Importer {
         String symbol = message.text(Field.PRODUCT_ID);
         Product product = products.get(symbol);
         if (product == null) {
-            if (symbol == null || !Instruments.isSymbol(symbol)) {
+            if (symbol == null || !isRecordedSymbol(symbol)) {
                 throw message.unexpected(Field.PRODUCT_ID, SYMBOL_EXPECTED);
             }
             product = new Product(symbol, symbols.isEmpty() || symbols.contains(symbol));

@@ -75,7 +75,7 @@ final class DbnMetadata {
                     + " can be read: save it as CSV with Databento's program dbn");
         }
         long length = bytes.unsignedInt(4);
-        end = PRELUDE_LENGTH + length;
+        end = bytes.end() + length;
         if (length < FIXED_LENGTH) {
             throw bytes.fault("metadata of " + length + " bytes, but they have " + FIXED_LENGTH + " at least");
         }

@@ -35,7 +35,7 @@ final class DbnReader implements MboSource {
     private static final int TS_OUT_LENGTH = 8;
 
     private final DbnBytes bytes;
-    private final DbnMetadata metadata;
+    private DbnMetadata metadata;
     private MboRecord record;
     private long number;
     private int publisherId = -1;
@@ -88,6 +88,12 @@ final class DbnReader implements MboSource {
 
     @Override
     public boolean next(MboRecord into) throws IOException {
+        // Files of single days may be joined, each with its metadata. No record begins with these letters.
+        while (bytes.ahead(MAGIC.length()) == MAGIC.length()
+                && bytes.unsignedByte(0) == MAGIC.charAt(0)
+                && MAGIC.equals(bytes.text(0, MAGIC.length()))) {
+            metadata = DbnMetadata.read(bytes);
+        }
         if (bytes.ahead(1) == 0) {
             return false;
         }
@@ -178,6 +184,7 @@ final class DbnReader implements MboSource {
             throw fault("time", "neither that of the venue nor that of the receipt is defined");
         }
         long day = (receivedNs == MboRecord.NO_TIME ? eventNs : receivedNs) / TimeUnit.DAYS.toNanos(1);
+        record.instrumentId = bytes.unsignedInt(4);
         record.symbol = metadata.symbols.get(bytes.signedInt(4), day);
         int id = bytes.unsignedShort(2);
         if (id != publisherId) {

@@ -8,7 +8,9 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.agrona.IoUtil;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.flow.CsvFile;
@@ -110,7 +112,7 @@ public final class FlowImport {
     }
 
     /**
-     * Recorded executions of displayed orders in continuous trading: how many came out again as one trade with the
+     * Recorded executions of displayed orders: how many came out again as one trade with the
      * same resting order, price and quantity, how many traded otherwise, and how many did not. Others are trades
      * without a recorded execution.
      */
@@ -124,26 +126,31 @@ public final class FlowImport {
             String firstDifference) {
         private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
-        /** Share of the recorded executions that were reproduced, in per cent, rounded down. */
+        /**
+         * Share of the reproduced executions in the recorded ones and the other trades together, in per cent. It is rounded
+         * down, so it is 100 only if the flow trades exactly what was recorded.
+         */
         @JsonProperty
         @JsonFormat(shape = JsonFormat.Shape.STRING)
         public BigDecimal percent() {
-            return recorded == 0
+            long all = recorded + otherTrades;
+            return all == 0
                     ? HUNDRED
                     : HUNDRED.multiply(BigDecimal.valueOf(reproduced))
-                            .divide(BigDecimal.valueOf(recorded), 4, RoundingMode.DOWN);
+                            .divide(BigDecimal.valueOf(all), 4, RoundingMode.DOWN);
         }
     }
 
     /** Runs an imported flow through the engine, and compares its trades with the recorded executions one by one. */
     static final class Verifier {
         /** Columns of the file of executions, which are in the order of the flow. */
-        static final List<String> EXECUTION = List.of("aggressor", "resting", "price", "qty");
+        static final List<String> EXECUTION = List.of("aggressor", "resting", "price", "qty", "auction");
 
         private static final int AGGRESSOR = 0;
         private static final int RESTING = 1;
         private static final int RECORDED_PRICE = 2;
         private static final int RECORDED_QTY = 3;
+        private static final int IS_AUCTION = 4;
 
         private static final List<String> TRADE =
                 List.of("symbol", "price", "qty", "buy_cl_ord_id", "sell_cl_ord_id", "aggressor");
@@ -169,6 +176,11 @@ public final class FlowImport {
 
         private String traded;
 
+        /** What orders traded in auctions beyond the executions judged so far. */
+        private final Map<OrderAtPrice, Long> auctioned = new LinkedHashMap<>();
+
+        private record OrderAtPrice(long order, long price) {}
+
         Verifier(FlowRun run, Path log, FlowRun.Listener listener) {
             this.run = run;
             this.log = log;
@@ -186,9 +198,14 @@ public final class FlowImport {
                 boolean isThere = executions.next();
                 while (rows.next()) {
                     String side = rows.text(SIDE);
-                    long aggressor = side.equals("N") ? 0 : rows.wholeNumber(side.equals("B") ? BUY_ID : SELL_ID);
+                    if (side.equals("N")) {
+                        noteAuctionTrade(rows, instruments);
+                        continue;
+                    }
+                    long aggressor = rows.wholeNumber(side.equals("B") ? BUY_ID : SELL_ID);
                     if (aggressor < ImportedMarket.FIRST_AGGRESSOR_ID || aggressor >= ImportedMarket.FIRST_NEW_ID) {
                         otherTrades++;
+                        differ("made, but not recorded: a trade of order " + aggressor);
                         continue;
                     }
                     for (; isThere && executions.wholeNumber(AGGRESSOR) < aggressor; isThere = executions.next()) {
@@ -204,7 +221,40 @@ public final class FlowImport {
                 }
                 missing += recorded - executions.row();
             }
+            // A trade has two orders.
+            otherTrades += (auctioned.size() + 1) / 2;
+            auctioned
+                    .keySet()
+                    .forEach(left -> differ("made, but not recorded: an auction's trade of order " + left.order()));
             return new Verification(recorded, reproduced, different, missing, otherTrades, rejected, firstDifference);
+        }
+
+        private void noteAuctionTrade(CsvRows rows, Instruments instruments) {
+            InstrumentSpec instrument = instruments.get(instruments.find(rows.userText(SYMBOL)));
+            long price = DecimalText.parse(rows.text(PRICE), instrument.priceDecimals());
+            long qty = DecimalText.parse(rows.text(QTY), instrument.qtyDecimals());
+            auctioned.merge(new OrderAtPrice(rows.wholeNumber(BUY_ID), price), qty, Long::sum);
+            auctioned.merge(new OrderAtPrice(rows.wholeNumber(SELL_ID), price), qty, Long::sum);
+        }
+
+        /** The venue does not say who traded with whom in an auction, so only the order's total counts. */
+        private void judgeAuction(long order, long price, long qty) {
+            OrderAtPrice key = new OrderAtPrice(order, price);
+            long made = auctioned.getOrDefault(key, 0L);
+            auctioned.compute(key, (same, all) -> made > qty ? made - qty : null);
+            if (made >= qty) {
+                reproduced++;
+            } else {
+                missing += made == 0 ? 1 : 0;
+                different += made > 0 ? 1 : 0;
+                differ("auction, in smallest units: recorded " + text(order, price, qty) + "; traded " + made);
+            }
+        }
+
+        private void differ(String difference) {
+            if (firstDifference == null) {
+                firstDifference = difference;
+            }
         }
 
         private static String text(CsvRows rows, Instruments instruments, long resting) {
@@ -221,10 +271,14 @@ public final class FlowImport {
 
         /** Judges an execution of which all trades have been seen. */
         private void judge(CsvRows execution) {
-            String recorded = text(
-                    execution.wholeNumber(RESTING),
-                    execution.decimal(RECORDED_PRICE, 0),
-                    execution.wholeNumber(RECORDED_QTY));
+            long resting = execution.wholeNumber(RESTING);
+            long price = execution.decimal(RECORDED_PRICE, 0);
+            long qty = execution.wholeNumber(RECORDED_QTY);
+            if (execution.wholeNumber(IS_AUCTION) == 1) {
+                judgeAuction(resting, price, qty);
+                return;
+            }
+            String recorded = text(resting, price, qty);
             boolean isReproduced = trades == 1 && recorded.equals(traded);
             reproduced += isReproduced ? 1 : 0;
             missing += trades == 0 ? 1 : 0;

@@ -11,9 +11,19 @@ import org.tallystick.flow.FlowAction;
 /** Counts what an import reads and writes. */
 public final class ImportCounts {
     private static final int TYPES = 1 << Byte.SIZE;
+    private static final int RENAMINGS_TOLD = 10;
 
-    /** Executions of displayed orders in continuous trading, those of unknown orders included. */
+    /** Executions of displayed orders in continuous trading and in crossed books, those of unknown orders included. */
     public long executions;
+
+    /** Executions of market by order in a crossed book, one for each order of an auction. */
+    public long executionsInAuctions;
+
+    /** Executions of more than the order displayed: the flow first gives it that quantity. */
+    public long executionsOfReserves;
+
+    /** Call phases that no status announced, but an order that crossed the book. */
+    public long callPhasesInferred;
 
     /** Executions in continuous trading whose order is not in the book: they are not in the flow. */
     public long executionsOfUnknownOrders;
@@ -25,13 +35,19 @@ public final class ImportCounts {
     public long executionsOutsideTrading;
 
     /**
-     * Executions in continuous trading of an order that was not the first of its side: the flow takes their quantity off
-     * the order.
+     * Executions of an order that was not the first of its side, or that an uncross cannot make: the flow takes their
+     * quantity off the order.
      */
     public long executionsOutOfTurn;
 
     /** Orders that got another id, because theirs was taken or no id of a flow. */
     public long ordersWithNewIds;
+
+    /** Orders that the flow cancels because the recording shows that they are gone, though not their end. */
+    public long staleOrders;
+
+    /** Instruments whose recorded symbol is not that of the flow. */
+    public long symbolsRenamed;
 
     /** Rows whose recorded time lies before that of the row in front of them, which they got. */
     public long timesMovedForward;
@@ -56,6 +72,16 @@ public final class ImportCounts {
 
     public void message(int type, Outcome outcome) {
         messages[type & TYPES - 1][outcome.ordinal()]++;
+    }
+
+    /** A file of options has thousands of such symbols, so only the first ones get a line. */
+    void renamed(String recorded, String symbol) {
+        symbolsRenamed++;
+        if (symbolsRenamed <= RENAMINGS_TOLD) {
+            remarks.add("renamed the symbol \"" + recorded + "\" to " + symbol);
+        } else if (symbolsRenamed == RENAMINGS_TOLD + 1) {
+            remarks.add("renamed more symbols: the instruments file has each recorded one in its column name");
+        }
     }
 
     void row(FlowAction action) {

@@ -34,6 +34,7 @@ public final class ImportedMarket implements AutoCloseable {
     /** In place of a price where there is no level. */
     public static final long NO_LEVEL = RecordedBook.NO_LEVEL;
 
+    private static final long NS_A_DAY = TimeUnit.DAYS.toNanos(1);
     private static final long END_OF_1970_NS = TimeUnit.DAYS.toNanos(365);
 
     final Instruments instruments = new Instruments(List.of());
@@ -64,10 +65,19 @@ public final class ImportedMarket implements AutoCloseable {
         return define(new InstrumentSpec(symbol, priceDecimals, 1, 0, 1));
     }
 
-    /** Defines an instrument and returns its index. */
+    /**
+     * Defines an instrument and returns its index. A symbol that the exchange would refuse, or that is taken, is replaced
+     * and becomes the instrument's name.
+     */
     public int define(InstrumentSpec spec) {
         books.add(new RecordedBook());
-        return instruments.add(spec);
+        String symbol = FlowSymbols.of(spec.symbol(), taken -> instruments.find(taken) >= 0);
+        if (symbol.equals(spec.symbol())) {
+            return instruments.add(spec);
+        }
+        String recorded = FlowSymbols.shown(spec.symbol());
+        counts.renamed(recorded, symbol);
+        return instruments.add(with(spec, symbol, recorded, spec.kind()));
     }
 
     /** The instruments as the engine has to know them: prices of zero and below need the kind {@code SPREAD}. */
@@ -75,16 +85,16 @@ public final class ImportedMarket implements AutoCloseable {
         Instruments all = new Instruments(List.of());
         for (int i = 0; i < books.size(); i++) {
             InstrumentSpec spec = instruments.get(i);
-            all.add(books.get(i).isSpread ? spread(spec) : spec);
+            all.add(books.get(i).isSpread ? with(spec, spec.symbol(), spec.name(), InstrumentKind.SPREAD) : spec);
         }
         return all;
     }
 
-    private static InstrumentSpec spread(InstrumentSpec spec) {
+    private static InstrumentSpec with(InstrumentSpec spec, String symbol, String name, InstrumentKind kind) {
         return new InstrumentSpec(
-                spec.symbol(),
-                spec.name(),
-                InstrumentKind.SPREAD,
+                symbol,
+                name,
+                kind,
                 spec.priceDecimals(),
                 spec.tickSize(),
                 spec.qtyDecimals(),
@@ -95,7 +105,7 @@ public final class ImportedMarket implements AutoCloseable {
     }
 
     /** Side of an order, null if it is not in the book. */
-    Side side(int instrument, long id) {
+    public Side side(int instrument, long id) {
         RecordedOrder order = books.get(instrument).getOpen(id);
         return order == null ? null : order.side();
     }
@@ -112,6 +122,22 @@ public final class ImportedMarket implements AutoCloseable {
         return order == null ? 0 : order.qty();
     }
 
+    /** When an order that is in the book took its place there. */
+    public long enteredNs(int instrument, long id) {
+        return books.get(instrument).getOpen(id).enteredNs;
+    }
+
+    /** Whether {@link #fill} has ended an order, and the format has yet to say so. */
+    public boolean isJustFilled(int instrument, long id) {
+        RecordedOrder order = books.get(instrument).get(id);
+        return order != null && !order.isOpen();
+    }
+
+    /** Recorded id of the order that trades first on a side that is not empty. */
+    public long firstOrder(int instrument, Side side) {
+        return books.get(instrument).first(side).id;
+    }
+
     /** Open quantity of all orders of a price, 0 if there is none. */
     long levelQty(int instrument, Side side, long price) {
         return books.get(instrument).levelQty(side, price);
@@ -123,7 +149,7 @@ public final class ImportedMarket implements AutoCloseable {
     }
 
     /** The next price with orders that is worse than this one, {@link #NO_LEVEL} if there is none. */
-    long nextPrice(int instrument, Side side, long price) {
+    public long nextPrice(int instrument, Side side, long price) {
         return books.get(instrument).nextPrice(side, price);
     }
 
@@ -132,6 +158,7 @@ public final class ImportedMarket implements AutoCloseable {
         return books.get(instrument).ordersAt(side, price);
     }
 
+    /** Sets the phase. {@code CLOSED} ends the day: all orders expire, and the next day may use their ids. */
     public void phase(int instrument, TradingPhase phase) {
         RecordedBook book = books.get(instrument);
         if (book.phase != phase) {
@@ -139,13 +166,20 @@ public final class ImportedMarket implements AutoCloseable {
             begin(FlowAction.PHASE, instrument);
             row.phase = phase;
             write();
+            if (phase == TradingPhase.CLOSED) {
+                forgetOrders(book);
+            }
         }
     }
 
-    /** Adds an order that rests; {@link FlowRow#ABSENT} is no price, zero and below are. */
+    /**
+     * Adds an order that rests; {@link FlowRow#ABSENT} is no price, zero and below are. Venues use ids again on another
+     * day, so an order of an earlier day with this id has expired.
+     */
     public Outcome add(int instrument, long id, Side side, long price, long qty) {
         RecordedBook book = books.get(instrument);
-        if (book.getOpen(id) != null) {
+        RecordedOrder old = book.getOpen(id);
+        if (old != null && old.enteredNs / NS_A_DAY >= timeNs / NS_A_DAY) {
             return Outcome.ID_IN_USE;
         }
         if (qty <= 0) {
@@ -154,8 +188,12 @@ public final class ImportedMarket implements AutoCloseable {
         if (!isPrice(book, price)) {
             return Outcome.NO_PRICE;
         }
+        if (old != null) {
+            cancelStale(instrument, id);
+        }
         letOrdersIn(instrument, book);
         RecordedOrder order = book.add(id, clOrdId(id), side, price, qty);
+        order.enteredNs = timeNs;
         begin(FlowAction.NEW, instrument);
         row.side = side;
         write(order.clOrdId, price, qty);
@@ -184,7 +222,7 @@ public final class ImportedMarket implements AutoCloseable {
     }
 
     /** Takes a quantity off an order, except for what {@link #fill} took off already. */
-    Outcome settle(int instrument, long id, long qty) {
+    public Outcome settle(int instrument, long id, long qty) {
         RecordedOrder order = books.get(instrument).get(id);
         if (order == null || order.unsettledQty == 0 || qty <= 0) {
             return reduce(instrument, id, qty);
@@ -197,6 +235,25 @@ public final class ImportedMarket implements AutoCloseable {
 
     public Outcome cancel(int instrument, long id) {
         return reduce(instrument, id, Long.MAX_VALUE);
+    }
+
+    /** Cancels an order that must be gone, although its end was not recorded. */
+    public void cancelStale(int instrument, long id) {
+        counts.staleOrders++;
+        cancel(instrument, id);
+    }
+
+    /**
+     * Gives a reserve order the quantity that it is about to trade, at the back of its queue. The format will take off
+     * only what the order had displayed.
+     */
+    public void showReserve(int instrument, long id, Side side, long price, long qty) {
+        RecordedBook book = books.get(instrument);
+        RecordedOrder order = book.get(id);
+        long displayedQty = order.qty() + order.unsettledQty;
+        modify(instrument, id, side, price, qty);
+        book.get(id).unsettledQty = displayedQty - qty;
+        counts.executionsOfReserves++;
     }
 
     /**
@@ -226,13 +283,14 @@ public final class ImportedMarket implements AutoCloseable {
         }
         letOrdersIn(instrument, book);
         book.move(order, price, qty);
+        order.enteredNs = timeNs;
         begin(FlowAction.REPLACE, instrument);
         write(order.clOrdId, price, qty);
         return Outcome.MAPPED;
     }
 
     /** Executes an order of which the format takes the quantity off once more, by {@link #settle}. */
-    Outcome fill(int instrument, long id, long price, long qty) {
+    public Outcome fill(int instrument, long id, long price, long qty) {
         RecordedOrder order = books.get(instrument).getOpen(id);
         if (order != null && qty > 0) {
             order.unsettledQty += qty;
@@ -272,7 +330,7 @@ public final class ImportedMarket implements AutoCloseable {
     }
 
     /** Counts the execution of an order that no instrument has. */
-    Outcome executeUnknown() {
+    public Outcome executeUnknown() {
         counts.executions++;
         counts.executionsOfUnknownOrders++;
         return Outcome.UNKNOWN_ORDER;
@@ -285,19 +343,39 @@ public final class ImportedMarket implements AutoCloseable {
         row.side = order.side() == Side.BUY ? Side.SELL : Side.BUY;
         row.tif = TimeInForce.IOC;
         write(aggressorId, order.price(), Math.min(qty, order.qty()));
-        if (executions != null) {
-            executions
-                    .number(aggressorId)
-                    .number(order.clOrdId)
-                    .number(order.price())
-                    .number(qty)
-                    .endRow();
-        }
+        expect(aggressorId, order, order.price(), qty, false);
         lower(instrument, order, qty);
     }
 
-    /** Runs an auction; its trades follow by {@link #trade}. */
+    /** Notes an execution for the verification. */
+    private void expect(long aggressorId, RecordedOrder order, long price, long qty, boolean isAuction) {
+        if (executions != null) {
+            executions.number(aggressorId).number(order.clOrdId).number(price).number(qty);
+            executions.number(isAuction ? 1 : 0).endRow();
+        }
+    }
+
+    /**
+     * Like {@link #fill}, for an order in the book and the {@link #uncross} that follows.
+     *
+     * @param tradedQty how much of the fill the uncross will trade. The rest is taken off now.
+     */
+    public void fillInAuction(int instrument, long id, long price, long qty, long tradedQty) {
+        RecordedOrder order = books.get(instrument).get(id);
+        counts.executions++;
+        counts.executionsInAuctions++;
+        counts.executionsOutOfTurn += tradedQty < qty ? 1 : 0;
+        order.unsettledQty += qty;
+        takeOff(instrument, order, qty - tradedQty);
+        if (tradedQty > 0) {
+            expect(nextAggressorId, order, price, qty, true);
+            lower(instrument, order, tradedQty);
+        }
+    }
+
+    /** Runs an auction. It takes an aggressor's id, which gives its executions their place among the others. */
     public void uncross(int instrument, long price) {
+        nextAggressorId++;
         begin(FlowAction.UNCROSS, instrument);
         write(FlowRow.ABSENT, price, FlowRow.ABSENT);
     }
@@ -342,11 +420,15 @@ public final class ImportedMarket implements AutoCloseable {
         if (book.phase == null) {
             return Outcome.NO_EFFECT;
         }
-        book.forEachOpen(order -> idsInUse.remove(order.clOrdId));
-        book.clear();
+        forgetOrders(book);
         begin(FlowAction.MASS_CANCEL, instrument);
         write();
         return Outcome.MAPPED;
+    }
+
+    private void forgetOrders(RecordedBook book) {
+        book.forEachOpen(order -> idsInUse.remove(order.clOrdId));
+        book.clear();
     }
 
     /** Cancels all orders of one side, one by one: a flow has no other way to spare the other side. */
@@ -363,11 +445,11 @@ public final class ImportedMarket implements AutoCloseable {
         return Outcome.MAPPED;
     }
 
-    /** An instrument without a recorded phase trades continuously; a halted one must leave the halt to take orders. */
+    /** An instrument without a recorded phase trades continuously; a halted or closed one takes no orders. */
     private void letOrdersIn(int instrument, RecordedBook book) {
         if (book.phase == null) {
             phase(instrument, TradingPhase.CONTINUOUS);
-        } else if (book.phase == TradingPhase.HALTED) {
+        } else if (book.phase == TradingPhase.HALTED || book.phase == TradingPhase.CLOSED) {
             phase(instrument, TradingPhase.PRE_OPEN);
         }
     }

@@ -11,14 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowRow;
-import org.tallystick.flow.Instruments;
 import org.tallystick.flow.run.FlowRun;
 
 /** Reads recorded market data of one format from its beginning to its end. */
 public abstract class Importer {
-    public static final String SYMBOL_EXPECTED = "a symbol of 1 to 24 printable ASCII characters without a comma";
+    public static final String SYMBOL_EXPECTED = "a symbol of 1 to 128 characters";
 
     protected static final int MESSAGES_A_STEP = 1 << 13;
+    private static final int MAX_SYMBOL_LENGTH = 128;
     private static final int FIRST_YEAR = 1971;
     private static final int LAST_YEAR = 2200;
 
@@ -85,8 +85,13 @@ public abstract class Importer {
         return file.getFileName() == null ? "" : file.getFileName().toString();
     }
 
+    /** Whether a recording can have this symbol. The market renames one that the exchange would refuse. */
+    public static boolean isRecordedSymbol(String symbol) {
+        return !symbol.isBlank() && symbol.length() <= MAX_SYMBOL_LENGTH;
+    }
+
     public static String checkSymbol(String symbol) {
-        if (!Instruments.isSymbol(symbol)) {
+        if (!isRecordedSymbol(symbol)) {
             throw new IllegalArgumentException("\"" + symbol + "\" is not " + SYMBOL_EXPECTED);
         }
         return symbol;

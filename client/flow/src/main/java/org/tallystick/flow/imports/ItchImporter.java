@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.flow.Instruments;
 import org.tallystick.flow.run.FlowRun;
 
 /**
@@ -224,8 +223,8 @@ public final class ItchImporter extends Importer {
         if (known != null && known.symbol.equals(symbol)) {
             return known;
         }
-        if (!Instruments.isSymbol(symbol)) {
-            throw message.fault("stock", "not " + SYMBOL_EXPECTED);
+        if (!symbol.matches("[ -~]+")) {
+            throw message.fault("stock", "not a symbol of printable ASCII characters");
         }
         if (known != null) {
             throw message.fault("stock", symbol + ", but locate " + locate + " is " + known.symbol);

@@ -3,13 +3,18 @@ package org.tallystick.flow.imports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowFormatException;
-import org.tallystick.flow.Instruments;
+import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.imports.mbo.OrderMessage;
+import org.tallystick.flow.imports.mbo.VenueEvents;
 import org.tallystick.flow.run.FlowRun;
 
 /**
@@ -17,6 +22,7 @@ import org.tallystick.flow.run.FlowRun;
  *
  * <p>An execution comes up to three times: as a trade for the aggressor, as a fill for the resting order, and as a cancel or
  * modify that takes the quantity off the book. The fill becomes the flow's execution; the others change nothing more.
+ * This class checks the records and finds their books; {@link VenueEvents} maps them.
  */
 public final class MboImporter extends Importer {
     /** Decimals of a fixed price, and the most that a price of the flow can have. */
@@ -24,6 +30,8 @@ public final class MboImporter extends Importer {
 
     /** Stands between the symbol and the publisher in the name of a further book. */
     private static final char AT = '@';
+
+    private static final long NS_A_DAY = TimeUnit.DAYS.toNanos(1);
 
     private final Path file;
     private final Set<String> symbols;
@@ -35,9 +43,13 @@ public final class MboImporter extends Importer {
     /** Books by symbol and publisher: every venue has its own. */
     private final Map<String, Map<String, Book>> books = new HashMap<>();
 
+    /** Symbols of which a book has the plain name. */
+    private final Set<String> named = new HashSet<>();
+
     private final MboRecord record = new MboRecord();
     private MboSource source;
     private ImportedMarket market;
+    private VenueEvents events;
 
     /** What one publisher says of one symbol. */
     private static final class Book {
@@ -48,6 +60,11 @@ public final class MboImporter extends Importer {
         int instrument = NOT_DEFINED;
         /** Its last trading status, or null. */
         TradingPhase phase;
+        /** The venue's number of the instrument, and the day of its last record. */
+        long instrumentId;
+
+        long day;
+        boolean isInSnapshot;
 
         Book(boolean isWanted) {
             this.isWanted = isWanted;
@@ -71,63 +88,132 @@ public final class MboImporter extends Importer {
     @Override
     protected void read(ImportedMarket into, FlowRun.Listener progress) throws IOException {
         market = into;
+        events = new VenueEvents(into);
         try (MboSource opened = DbnReader.isDbn(file) ? new DbnReader(file) : new MboTable(file, format)) {
             source = opened;
             while (source.next(record)) {
-                market.counts.message(record.type, apply());
+                apply();
                 if (source.number() % MESSAGES_A_STEP == 0) {
                     progress.onProgress("importing", source.bytesRead(), source.fileLength());
                 }
             }
         }
+        events.end();
     }
 
-    private Outcome apply() throws IOException {
-        return switch (record.type) {
+    private void apply() throws IOException {
+        switch (record.type) {
             case 'A', 'M', 'C', 'F', 'R', 'T', 'N', DbnReader.STATUS -> {
                 Book book = book();
-                market.at(record.timeNs);
-                yield book.isWanted ? apply(book) : Outcome.OTHER_SYMBOL;
+                if (book.isWanted) {
+                    events.at(record.timeNs);
+                    clearIfOutdated(book);
+                    apply(book);
+                } else {
+                    count(Outcome.OTHER_SYMBOL);
+                }
             }
-            case DbnReader.SYMBOL_MAPPING -> Outcome.MAPPED;
-            default -> Outcome.NO_EFFECT;
+            case DbnReader.SYMBOL_MAPPING -> count(Outcome.MAPPED);
+            default -> count(Outcome.NO_EFFECT);
+        }
+    }
+
+    private void count(Outcome outcome) {
+        market.counts.message(record.type, outcome);
+    }
+
+    /**
+     * Empties a book that the venue does not clear itself: before a new snapshot, and on a day on which the symbol stands
+     * for another instrument, as a continuous future does after its roll.
+     */
+    private void clearIfOutdated(Book book) {
+        if (record.type == DbnReader.STATUS) {
+            return;
+        }
+        long day = record.timeNs / NS_A_DAY;
+        boolean isSnapshot = record.is(MboRecord.SNAPSHOT);
+        boolean isOutdated =
+                isSnapshot && !book.isInSnapshot || day > book.day && record.instrumentId != book.instrumentId;
+        book.isInSnapshot = isSnapshot;
+        book.instrumentId = record.instrumentId;
+        book.day = day;
+        if (isOutdated && record.type != 'R') {
+            clear(book);
+        }
+    }
+
+    private Outcome clear(Book book) {
+        if (book.instrument == Book.NOT_DEFINED) {
+            return Outcome.NO_EFFECT;
+        }
+        events.end(book.instrument);
+        return market.clear(book.instrument);
+    }
+
+    private void apply(Book book) throws IOException {
+        boolean isDefined = book.instrument != Book.NOT_DEFINED;
+        switch (record.type) {
+            case 'A', 'M' -> put(book);
+            case 'C', 'F', 'T' -> {
+                if (isDefined) {
+                    events.add(book.instrument, message(), record.is(MboRecord.LAST));
+                } else {
+                    count(withoutBook());
+                }
+            }
+            case 'R' -> count(clear(book));
+            case DbnReader.STATUS -> count(status(book));
+            default -> skip(book, Outcome.NO_EFFECT);
+        }
+    }
+
+    private Outcome withoutBook() {
+        return switch (record.type) {
+            case 'F' -> market.executeUnknown();
+            case 'T' -> Outcome.AGGRESSOR;
+            default -> Outcome.UNKNOWN_ORDER;
         };
     }
 
-    private Outcome apply(Book book) throws IOException {
-        boolean isDefined = book.instrument != Book.NOT_DEFINED;
-        return switch (record.type) {
-            case 'A', 'M' -> put(book);
-            case 'C' -> isDefined ? market.settle(book.instrument, orderId(), size()) : Outcome.UNKNOWN_ORDER;
-            case 'F' -> isDefined ? fill(book.instrument) : market.executeUnknown();
-            case 'R' -> isDefined ? market.clear(book.instrument) : Outcome.NO_EFFECT;
-            case 'T' -> Outcome.AGGRESSOR;
-            case DbnReader.STATUS -> status(book);
-            default -> Outcome.NO_EFFECT;
-        };
+    /** Counts a record that changes no order. It may still end an event. */
+    private void skip(Book book, Outcome outcome) {
+        if (record.is(MboRecord.LAST) && book.instrument != Book.NOT_DEFINED) {
+            events.onLastFlag(book.instrument);
+        }
+        count(outcome);
     }
 
     /** Adds or modifies an order. An order of a snapshot, and the total of a price level, may be there already. */
-    private Outcome put(Book book) throws IOException {
+    private void put(Book book) throws IOException {
         Side side = side();
+        if (side == null) {
+            throw source.unexpected("side", "A or B, which an order has");
+        }
         if (record.is(MboRecord.TOP_OF_BOOK)) {
-            return replaceSide(book, side);
+            count(replaceSide(book, side));
+        } else if (!DecimalText.isNumber(record.price) || record.price == MboRecord.NO_PRICE) {
+            skip(book, Outcome.NO_PRICE);
+        } else {
+            int instrument = instrument(book);
+            OrderMessage message = message();
+            if (record.is(MboRecord.PRICE_LEVEL) || record.is(MboRecord.SNAPSHOT)) {
+                message.mayBeInBook();
+            }
+            events.add(instrument, message, record.is(MboRecord.LAST));
         }
-        if (record.price == MboRecord.NO_PRICE) {
-            return Outcome.NO_PRICE;
-        }
-        int instrument = instrument(book);
-        long id = orderId();
-        if (record.type == 'A' && !record.is(MboRecord.PRICE_LEVEL) && !record.is(MboRecord.SNAPSHOT)) {
-            return market.add(instrument, id, side, price(), size());
-        }
-        return size() == 0
-                ? market.settle(instrument, id, Long.MAX_VALUE)
-                : market.modify(instrument, id, side, price(), size());
+    }
+
+    private OrderMessage message() throws FlowFormatException {
+        boolean hasPrice = record.type != 'C' && record.type != 'T' && record.price != MboRecord.NO_PRICE;
+        return new OrderMessage(
+                (char) record.type, record.timeNs, orderId(), side(), hasPrice ? price() : FlowRow.ABSENT, size());
     }
 
     private Outcome replaceSide(Book book, Side side) throws IOException {
         boolean isDefined = book.instrument != Book.NOT_DEFINED;
+        if (isDefined) {
+            events.end(book.instrument);
+        }
         Outcome cleared = isDefined ? market.clear(book.instrument, side) : Outcome.NO_EFFECT;
         boolean isEmpty = record.price == MboRecord.NO_PRICE || size() == 0;
         return isEmpty ? cleared : addTop(instrument(book), side, price());
@@ -148,19 +234,13 @@ public final class MboImporter extends Importer {
         return market.add(instrument, isFree ? record.orderId : levelId(), side, price, size());
     }
 
-    private Outcome fill(int instrument) throws IOException {
-        long id = orderId();
-        long price = record.price == MboRecord.NO_PRICE ? market.price(instrument, id) : price();
-        return market.fill(instrument, id, price, size());
-    }
-
     private Outcome status(Book book) {
         if (record.phase == null) {
             return Outcome.NO_EFFECT;
         }
         book.phase = record.phase;
         if (book.instrument != Book.NOT_DEFINED) {
-            market.phase(book.instrument, record.phase);
+            events.status(book.instrument, record.phase);
         }
         return Outcome.MAPPED;
     }
@@ -186,28 +266,24 @@ public final class MboImporter extends Importer {
     /** The first book of a symbol has its name; those of other publishers, and one that was asked for so, have both names. */
     private int instrument(Book book) throws FlowFormatException {
         if (book.instrument == Book.NOT_DEFINED) {
-            if (!Instruments.isSymbol(record.symbol)) {
+            if (!isRecordedSymbol(record.symbol)) {
                 throw source.unexpected("symbol", SYMBOL_EXPECTED);
             }
-            boolean isFirst = market.instruments.find(record.symbol) < 0 && !symbols.contains(venueSymbol());
-            String name = isFirst ? record.symbol : venueSymbol();
-            if (!Instruments.isSymbol(name) || market.instruments.find(name) >= 0) {
-                throw source.unexpected(
-                        "publisher_id", "one whose book can be named symbol@publisher: that is too long or taken");
+            if (!record.publisher.isEmpty() && !isRecordedSymbol(record.publisher)) {
+                throw source.unexpected("publisher_id", "a publisher's number");
             }
-            book.instrument = market.define(name, decimals);
+            boolean isFirst = !symbols.contains(venueSymbol()) && named.add(record.symbol);
+            book.instrument = market.define(isFirst ? record.symbol : venueSymbol(), decimals);
             if (book.phase != null) {
-                market.phase(book.instrument, book.phase);
+                events.status(book.instrument, book.phase);
             }
         }
         return book.instrument;
     }
 
-    private Side side() throws FlowFormatException {
-        if (record.side == 'N') {
-            throw source.unexpected("side", "A or B, which an order has");
-        }
-        return record.side == 'B' ? Side.BUY : Side.SELL;
+    /** Null where the record has none. */
+    private Side side() {
+        return record.side == 'N' ? null : record.side == 'B' ? Side.BUY : Side.SELL;
     }
 
     private long size() {

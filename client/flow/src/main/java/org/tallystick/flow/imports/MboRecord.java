@@ -7,6 +7,9 @@ import org.tallystick.codecs.types.TradingPhase;
  * again. The flags say how the record is to be taken.
  */
 final class MboRecord {
+    /** The record is the last of the venue's event for its instrument. */
+    static final int LAST = 1 << 7;
+
     /** The record is the whole best price of its side, not one order. */
     static final int TOP_OF_BOOK = 1 << 6;
 
@@ -32,6 +35,8 @@ final class MboRecord {
     long timeNs;
 
     String symbol;
+    /** The venue's number of the instrument; 0 where the source has none. */
+    long instrumentId;
     /** Venue and dataset, empty where the source does not say. */
     String publisher;
     /** A, B or N. */

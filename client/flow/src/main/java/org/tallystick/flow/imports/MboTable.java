@@ -75,6 +75,7 @@ final class MboTable implements MboSource {
             throw rows.unexpected(TS_EVENT, "a time, here or in the column of the time received");
         }
         record.symbol = rows.text(rows.isEmpty(SYMBOL) ? INSTRUMENT_ID : SYMBOL);
+        record.instrumentId = rows.isEmpty(INSTRUMENT_ID) ? 0 : rows.wholeNumber(INSTRUMENT_ID);
         record.publisher = rows.text(PUBLISHER_ID);
         boolean needsSide = "TRN".indexOf(record.type) < 0;
         record.side = needsSide || !rows.isEmpty(SIDE) ? letter(SIDE, "ABN", SIDES, "a side: A, B or N") : 'N';

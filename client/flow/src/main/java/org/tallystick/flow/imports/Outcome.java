@@ -9,6 +9,7 @@ public enum Outcome {
     CROSS("cross as a whole, its orders have their own messages"),
     BROKEN_TRADE("broken trade, changes no book"),
     AGGRESSOR("the aggressor's side of fills"),
+    NO_RESTING_ORDER("trade with a hidden or implied order, counted and not invented"),
     UNKNOWN_ORDER("order is not in the book"),
     ID_IN_USE("an order with this id is in the book"),
     NO_QUANTITY("no quantity"),

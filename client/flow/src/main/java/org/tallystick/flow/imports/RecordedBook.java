@@ -34,6 +34,9 @@ final class RecordedBook {
         /** Quantity that was executed, but that the format will take off the order once more. */
         long unsettledQty;
 
+        /** When it took its place in the queue, in nanoseconds since the epoch. */
+        long enteredNs;
+
         /** Null when nothing of the order is open. */
         private RecordedLevel level;
 

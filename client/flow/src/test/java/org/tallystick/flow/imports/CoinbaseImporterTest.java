@@ -356,7 +356,7 @@ final class CoinbaseImporterTest {
                     'remaining_size':'2'      | 'remaining_size':'1e19'  | remaining_size "1e19" is not a decimal number
                     '2'                       | '0.0000000000000000001'  | remaining_size "0.0000000000000000001" is not a number of at most 18 decimals
                     00000002-                 | 0000002--                | order_id "0000002--5a6b-4c7d-8e9f-000000000002" is not an order id like
-                    'BTC-USD'                 | 'BTC,USD'                | product_id "BTC,USD" is not a symbol of 1 to 24
+                    'BTC-USD'                 | ' '                      | product_id " " is not a symbol of 1 to 128
                     2023-03                   | 2023-13                  | time "2023-13-28T23:24:02.185394Z" is not a time like 2023-03-28T23:24:03.185394Z
                     'buy'                     | 'buy                     | no JSON: Unexpected character
                     '2'}                      | '2'                      | ends in the middle of a message, which must be on one line

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,6 +189,37 @@ final class ImportedMarketTest {
         executes(1, 6);
         assertEquals(0, market.qty(abc, 1));
         assertEquals(0, market.qty(abc, 2));
+    }
+
+    @Test
+    void shouldBeginTheDayAfterACloseWithAnEmptyBook() throws IOException {
+        buys(1, 1000, 10);
+        market.phase(abc, TradingPhase.CLOSED);
+
+        assertEquals(NO_LEVEL, market.bestPrice(abc, Side.BUY));
+        sells(1, 990, 5);
+        assertLastRows("PHASE,,,CLOSED,,,", "PHASE,,,PRE_OPEN,,,", "NEW,1,S,LIMIT,,9.90,5");
+    }
+
+    @Test
+    void shouldEndAnOrderWhoseIdIsUsedAgainOnAnotherDay() throws IOException {
+        buys(1, 1000, 10);
+        assertEquals(Outcome.ID_IN_USE, market.add(abc, 1, Side.SELL, 990, 5));
+
+        market.at(TimeUnit.DAYS.toNanos(1));
+        sells(1, 990, 5);
+
+        assertLastRows("CANCEL,1,,,,,", "NEW,1,S,LIMIT,,9.90,5");
+        assertEquals(1, market.counts.staleOrders);
+    }
+
+    @Test
+    void shouldCountTradesThatWereNotRecordedAgainstTheResult() {
+        assertEquals(
+                "75.0000",
+                new FlowImport.Verification(3, 3, 0, 0, 1, 0, null).percent().toString());
+        assertEquals(
+                0, new FlowImport.Verification(0, 0, 0, 0, 1, 0, null).percent().signum());
     }
 
     @Test

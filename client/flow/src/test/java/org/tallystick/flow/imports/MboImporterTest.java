@@ -189,7 +189,7 @@ final class MboImporterTest {
                     1,A,B,1.5,1,x,A,1         | row 2, column order_id: "x" is not a whole number of at most 64 bits
                     ,A,B,1.5,1,1,A,1          | row 2, column ts_event: empty, must be a time, here or in the column
                     x,A,B,1.5,1,1,A,1         | row 2, column ts_event: "x" is not a time like
-                    1,A,B,1.5,1,1,ABCDEFGHIJKLMNOPQRSTUVWXY,1 | row 2, column symbol: "ABCDEFGHIJKLMNOPQRSTUVWXY" is not a symbol
+                    1,A,B,1.5,1,1,,1          | row 2, column instrument_id: empty, must be a symbol
                     1,A,B,1.5,1               | row 2: the file ends in the middle of it
                     """)
     void shouldNameWhatIsMalformed(final String line, final String message) {

@@ -1,7 +1,6 @@
 package org.tallystick.flow.imports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -178,18 +177,17 @@ final class MboRecordsTest {
     }
 
     @Test
-    void shouldRefuseAPublisherWhoseBookCannotBeNamed() {
+    void shouldShortenTheNameOfAPublishersBook() throws IOException {
         final String symbol = "A".repeat(23);
-        final IOException fault = assertThrows(IOException.class, () -> imported("""
+        final Imported imported = imported("""
                 ts_event,action,side,price,size,order_id,publisher_id,symbol
                 1,A,B,10.01,300,1,38,SYMBOL
                 1,A,B,10.01,300,1,39,SYMBOL
-                """.replace("SYMBOL", symbol)));
+                """.replace("SYMBOL", symbol));
 
-        assertEquals(
-                folder.resolve("mbo.csv") + " row 2, column publisher_id: \"39\" is not one whose book can be named"
-                        + " symbol@publisher: that is too long or taken",
-                fault.getMessage());
+        assertEquals(2, imported.summary().instrumentCount());
+        assertEquals(1, imported.summary().counts().symbolsRenamed);
+        assertEquals(0, imported.summary().verification().rejectedRows());
     }
 
     @ParameterizedTest

@@ -14,7 +14,6 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
-import org.tallystick.flow.Instruments;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.china.RecordedTick.Kind;
 
@@ -55,7 +54,7 @@ final class TickFile implements AutoCloseable {
             return onlySymbol;
         }
         String symbol = withZeros(rows.text(column));
-        if (!Instruments.isSymbol(symbol)) {
+        if (!Importer.isRecordedSymbol(symbol)) {
             throw rows.unexpected(column, Importer.SYMBOL_EXPECTED + "; --symbol can name that of the whole file");
         }
         return symbol;
