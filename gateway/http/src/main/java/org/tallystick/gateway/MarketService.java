@@ -22,6 +22,7 @@ import org.tallystick.gateway.door.SessionRoutes;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.entry.CommandTrail;
 import org.tallystick.gateway.entry.ExchangeLink;
+import org.tallystick.gateway.entry.OrderMessages;
 import org.tallystick.gateway.entry.OrderRequests;
 import org.tallystick.gateway.history.EventSource;
 import org.tallystick.gateway.history.History;
@@ -29,6 +30,7 @@ import org.tallystick.gateway.history.HistoryRoutes;
 import org.tallystick.gateway.history.HistoryStore;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Dispatcher;
+import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.OpenApi;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
@@ -97,17 +99,18 @@ final class MarketService implements AutoCloseable {
                 .local();
         routes.get("/health", RouteRole.PUBLIC, call -> health());
         new SessionRoutes(config, market, identities, sites).addTo(routes);
-        new OrderRequests(link, trail, market, new History(market, store)).addTo(routes);
+        Entrance entrance = new RequestAuthenticator(
+                config, sites, identities, link == null ? RequestAuthenticator.Log.NONE : link, loss);
+        OrderRequests orders = new OrderRequests(link, trail, market, new History(market, store));
+        orders.addTo(routes);
+        OrderMessages messages = new OrderMessages(orders, routes, entrance, config.log());
+        messages.addRoute();
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
         own(new SealRoutes(config, market)).addTo(routes);
         sockets = own(new SocketHub(market, day, loss, config.socketLimits(), config.log(), this::onFailure));
-        routes.get("/ws", RouteRole.PUBLIC, sockets::upgrade);
-        return new Dispatcher(
-                routes,
-                new RequestAuthenticator(
-                        config, sites, identities, link == null ? RequestAuthenticator.Log.NONE : link, loss),
-                config.log());
+        routes.get("/ws", RouteRole.PUBLIC, call -> sockets.upgrade(call, messages.ofSocket(call)));
+        return new Dispatcher(routes, entrance, config.log());
     }
 
     private HistoryStore.Origin follow(HistoryLoss before) {

@@ -30,6 +30,7 @@ class OpenApiTest {
             replaceOrder {'limit':11}
             reduceOrder {'qty':1}
             cancelAfter {'timeout':0}
+            batch {'requests':[{'op':'makeOrder','assetID':'ABC','side':'buy','type':'limit','qty':1,'limit':9},{'op':'cancelOrder','clientOrderID':'mine'}]}
             makeAlert {'triggerPrice':30}
             selfTradeDefault {'participant':'BOB','selfTradePrevention':'cancel_resting'}
             setPhase {'phase':'closing_auction'}
@@ -162,6 +163,7 @@ class OpenApiTest {
         JsonNode operation =
                 api.get("paths").get(route.path()).get(route.method().toLowerCase(Locale.ROOT));
         String name = operation.get("operationId").asText();
+        String clientId = "for-" + Integer.toHexString(name.hashCode());
         String asset = OF_DERIVATIVES.contains(name) ? "PERP" : "ABC";
         Stream.of("ABC", asset)
                 .distinct()
@@ -170,11 +172,14 @@ class OpenApiTest {
         String path = route.path()
                 .substring(Routes.PREFIX.length())
                 .replace("{assetID}", "finalPrice".equals(name) ? "LAST" : asset)
-                .replace("{clientOrderID}", "mine")
+                .replace("{clientOrderID}", clientId)
                 .replace("{calendar}", "all")
                 .replace(
                         "{orderID}",
-                        user.post("/assets/ABC/orders/makeOrder", BID).text("orderID"))
+                        user.post(
+                                        "/assets/ABC/orders/makeOrder",
+                                        "{'clientOrderID':'" + clientId + "'," + BID.substring(1))
+                                .text("orderID"))
                 .replace(
                         "{alertID}",
                         user.post("/assets/ABC/alerts/makeAlert", BODIES.get("makeAlert"))
@@ -183,7 +188,7 @@ class OpenApiTest {
             user.post("/assets/ABC/admin/phase", "{'phase':'" + PHASES.get(name) + "'}")
                     .ok();
         }
-        String body = BODIES.getOrDefault(name, "")
+        String body = BODIES.getOrDefault(name.replaceFirst("By(Client)?Id.*", ""), "")
                 .replace("TRADE", user.get("/orders/by-client-id/mine").text("fills/0/tradeID"));
         if (!route.isPublic()) {
             WebClient.Answer refusal = new WebClient(gateway.address())
@@ -203,6 +208,9 @@ class OpenApiTest {
                     .get("properties")
                     .fieldNames()
                     .forEachRemaining(described::add);
+            if (route.path().contains("by-client-id")) {
+                described.add("account");
+            }
             assertEquals(new TreeSet<>(List.of(taken.split(", "))), described, name);
         }
         assertFits(

@@ -20,7 +20,7 @@ import org.tallystick.gateway.market.Party;
 /** Turns a signature, a token or a cookie into a caller. A credential is {@code key:}, {@code token:} or {@code demo:} and a name. */
 public final class Identities {
     static final String DEMO = "demo:";
-    private static final String KEY = "key:";
+    static final String KEY = "key:";
     private static final String TOKEN = "token:";
     private static final String BEARER = "Bearer ";
 

@@ -59,9 +59,7 @@ public final class RequestAuthenticator implements Entrance {
 
     @Override
     public CompletableFuture<Caller> admit(Call call) {
-        if (log == Log.NONE && call.route().isCommand()) {
-            throw new ApiException(403, "READ_ONLY", "this gateway shows a recorded day, and takes no orders");
-        }
+        checkWritable(call);
         checkHistory(call);
         CompletableFuture<Caller> admitted;
         try {
@@ -70,6 +68,33 @@ public final class RequestAuthenticator implements Entrance {
             admitted = CompletableFuture.failedFuture(new CompletionException(e));
         }
         return admitted.exceptionallyCompose(failure -> refuse(call, failure));
+    }
+
+    @Override
+    public CompletableFuture<Void> admitPart(Call part) {
+        checkWritable(part);
+        Caller caller = part.caller();
+        if (caller == null) {
+            throw new ApiException(401, "UNAUTHENTICATED", "this socket is public: connect as a user to send orders");
+        }
+        requireValid(caller);
+        allow(part, caller);
+        // A socket outlives the check of its key, and only the log knows whether that still holds.
+        return part.response() == null && caller.credential().startsWith(Identities.KEY)
+                ? log.catchUp().thenRunAsync(() -> requireValid(caller), part.executor())
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private static void requireValid(Caller caller) {
+        if (!caller.isValid()) {
+            throw new ApiException(401, "UNAUTHENTICATED", "the key, token or session has ended; nothing was done");
+        }
+    }
+
+    private void checkWritable(Call call) {
+        if (log == Log.NONE && call.route().isCommand()) {
+            throw new ApiException(403, "READ_ONLY", "this gateway shows a recorded day, and takes no orders");
+        }
     }
 
     /** A client may name the history that its ids are of. In a later one, they mean other orders. */
@@ -103,8 +128,10 @@ public final class RequestAuthenticator implements Entrance {
         Route route = call.route();
         String bucket = caller == null ? Request.getRemoteAddr(call.request()) : caller.credential();
         boolean passes = caller != null && route.isCancel() || requests.take(bucket);
-        call.response().getHeaders().put("RateLimit-Limit", requests.size()).put("RateLimit-Remaining", (long)
-                requests.left(bucket));
+        if (call.response() != null) {
+            call.response().getHeaders().put("RateLimit-Limit", requests.size()).put("RateLimit-Remaining", (long)
+                    requests.left(bucket));
+        }
         if (!passes) {
             throw new ApiException(
                     429,

@@ -21,11 +21,7 @@ record ControlRoutes(OrderRequests requests) {
             routes.post(
                             path,
                             RouteRole.TRADE,
-                            call -> requests.link()
-                                    .catchUp()
-                                    .thenComposeAsync(
-                                            now -> cancelAll(call),
-                                            call.request().getContext()))
+                            call -> requests.link().catchUp().thenComposeAsync(now -> cancelAll(call), call.executor()))
                     .cancels();
         }
         routes.post("/orders/cancelAfter", RouteRole.TRADE, this::cancelAfter)
@@ -55,8 +51,7 @@ record ControlRoutes(OrderRequests requests) {
             sum = sum.thenCombine(
                     sent, (orders, receipt) -> receipt.checked().isRepeated() ? orders : orders + receipt.number());
         }
-        return sum.thenApplyAsync(
-                orders -> Map.of("cancelled", orders), call.request().getContext());
+        return sum.thenApplyAsync(orders -> Map.of("cancelled", orders), call.executor());
     }
 
     private CompletableFuture<?> cancelAfter(Call call) {
@@ -66,7 +61,6 @@ record ControlRoutes(OrderRequests requests) {
         fields.end();
         return requests.link()
                 .cancelAfter(call.caller().participant(), Duration.ofSeconds(seconds))
-                .thenApplyAsync(
-                        set -> Map.of("timeout", seconds), call.request().getContext());
+                .thenApplyAsync(set -> Map.of("timeout", seconds), call.executor());
     }
 }

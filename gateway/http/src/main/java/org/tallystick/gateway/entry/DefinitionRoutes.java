@@ -60,9 +60,7 @@ record DefinitionRoutes(OrderRequests requests) {
         routes.post(
                 "/admin/asset",
                 RouteRole.MARKET,
-                call -> requests.link()
-                        .catchUp()
-                        .thenComposeAsync(now -> define(call), call.request().getContext()));
+                call -> requests.link().catchUp().thenComposeAsync(now -> define(call), call.executor()));
     }
 
     private CompletableFuture<?> define(Call call) {
@@ -81,7 +79,7 @@ record DefinitionRoutes(OrderRequests requests) {
                 .thenApplyAsync(
                         now -> MarketRoutes.describe(
                                 requests.market(), requests.market().asset(asset.ticker())),
-                        call.request().getContext());
+                        call.executor());
     }
 
     private static long send(Asset asset, ExchangeSession session) {

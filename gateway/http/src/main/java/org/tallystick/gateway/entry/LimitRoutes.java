@@ -76,7 +76,7 @@ record LimitRoutes(OrderRequests requests) {
                                             .toList());
                             return answer.put("complete", limits.isComplete && blocks.isComplete);
                         },
-                        call.request().getContext());
+                        call.executor());
     }
 
     private ObjectNode json(Limit limit) {
@@ -127,7 +127,7 @@ record LimitRoutes(OrderRequests requests) {
                                         ? requests.link().reached(receipt.number())
                                         : read(requests);
                             },
-                            call.request().getContext());
+                            call.executor());
         }
 
         private void take(RequestOutcome page) {

@@ -47,11 +47,9 @@ record LookupRoutes(OrderRequests requests) {
 
     private Object named(Call call) {
         Fields fields = Fields.of(call);
-        int account = fields.has("account") ? requests.account(call, fields) : 0;
+        fields.text("account");
         fields.end();
-        OrderInfo order =
-                requests.history().orderByClientId(call.caller().participantId(), account, call.path("clientOrderID"));
-        return describe(OrderRequests.found(order, requests.asset(call), call, "clientOrderID"));
+        return describe(requests.order(call, fields));
     }
 
     private Object describe(OrderInfo order) {

@@ -77,8 +77,7 @@ record MassRoutes(OrderRequests requests) {
                     message = isPostOnly ? message.postOnly() : message;
                     return (isShortSale ? message.shortSale() : message).send();
                 })
-                .thenApplyAsync(
-                        receipt -> quoted(receipt, quotes), call.request().getContext());
+                .thenApplyAsync(receipt -> quoted(receipt, quotes), call.executor());
     }
 
     private Asset asset(Fields fields) {
@@ -150,7 +149,7 @@ record MassRoutes(OrderRequests requests) {
                     all.accept(message);
                     return message.send();
                 })
-                .thenApplyAsync(MassRoutes::counts, call.request().getContext());
+                .thenApplyAsync(MassRoutes::counts, call.executor());
     }
 
     private Consumer<MassCancelBuilder> owners(Call call, Fields fields) {

@@ -59,8 +59,7 @@ record OperatorRoutes(OrderRequests requests) {
     }
 
     private CompletableFuture<?> apply(Call call, OperatorForm form) {
-        return send(call, form, PendingCommand.Kind.OPERATOR)
-                .thenApplyAsync(form::answer, call.request().getContext());
+        return send(call, form, PendingCommand.Kind.OPERATOR).thenApplyAsync(form::answer, call.executor());
     }
 
     /** Answers with the price and the volume, which only the event has. */
@@ -81,7 +80,7 @@ record OperatorRoutes(OrderRequests requests) {
                                     .put("volume", asset.quantity(auction.number("volume")))
                                     .put("seq", auction.seq());
                         },
-                        call.request().getContext());
+                        call.executor());
     }
 
     /** The file is checked as a whole before its first message goes out. */
@@ -101,7 +100,7 @@ record OperatorRoutes(OrderRequests requests) {
                                     part,
                                     PendingCommand.Kind.OPERATOR,
                                     messages.get(part)::send),
-                            call.request().getContext())
+                            call.executor())
                     .thenAccept(receipt -> {
                         if (receipt.reason() != RejectReason.NONE) {
                             ApiException refusal = Rejections.ofCommand(receipt.reason(), null, fields, null);
@@ -118,7 +117,7 @@ record OperatorRoutes(OrderRequests requests) {
                 .put("calendar", messages.get(0).calendar())
                 .put("loadedSteps", steps.size())
                 .put("lastStep", EngineTime.text(steps.get(steps.size() - 1).timeNs()));
-        return sent.thenApplyAsync(done -> answer, call.request().getContext());
+        return sent.thenApplyAsync(done -> answer, call.executor());
     }
 
     private static List<ScheduledStep> stepsOf(List<CalendarMessage> messages) {

@@ -50,9 +50,7 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                 if (e.status() != 404) {
                     throw e;
                 }
-                return link.catchUp()
-                        .thenComposeAsync(
-                                now -> action.apply(call), call.request().getContext());
+                return link.catchUp().thenComposeAsync(now -> action.apply(call), call.executor());
             }
         };
     }
@@ -83,14 +81,28 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         return fields.means("account", accounts.get(0));
     }
 
-    /** {@return the order of the path; another's is as unknown as one that never was} */
+    /** {@return the order that the path names by its id; another's is as unknown as one that never was} */
     OrderInfo order(Call call) {
         Asset asset = asset(call);
         long id = Call.wholeNumber("orderID", call.path("orderID"), 0, Long.MAX_VALUE);
         return found(history.order(call.caller().participantId(), id), asset, call, "orderID");
     }
 
-    static OrderInfo found(OrderInfo order, Asset asset, Call call, String field) {
+    /** {@return the same by either id; a text id is looked for in the account of the fields, or else in all} */
+    OrderInfo order(Call call, Fields fields) {
+        String name = call.path("clientOrderID");
+        if (name == null) {
+            return order(call);
+        }
+        int account = fields.has("account") ? account(call, fields) : 0;
+        return found(
+                history.orderByClientId(call.caller().participantId(), account, name),
+                asset(call),
+                call,
+                "clientOrderID");
+    }
+
+    private static OrderInfo found(OrderInfo order, Asset asset, Call call, String field) {
         if (order == null || asset != null && order.asset().id() != asset.id()) {
             throw new ApiException(
                     404,
@@ -107,8 +119,7 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
             Call call, Fields fields, String idField, ToLongFunction<ExchangeSession> message) {
         PendingCommand.Kind kind = call.route().isCancel() ? PendingCommand.Kind.CANCEL : PendingCommand.Kind.ORDER;
         return send(call, fields, idField, 0, kind, message)
-                .thenApplyAsync(
-                        receipt -> outcome(call, receipt), call.request().getContext());
+                .thenApplyAsync(receipt -> outcome(call, receipt), call.executor());
     }
 
     /** Sends one part of a request whose fields have been read. Its key is the id in {@code idField}, or else the signature. */
@@ -121,11 +132,10 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
             ToLongFunction<ExchangeSession> message) {
         String own = fields.id(idField);
         fields.end();
-        String id = own == null ? idempotencyKey(call) : own;
-        String source = own == null ? IDEMPOTENCY_KEY : idField;
-        String key = id != null
-                ? source + " " + id
-                : SignedRequest.isSigned(call) ? SignedRequest.identity(call, call.caller()) : null;
+        boolean isOfBatch = own == null && call.isPart();
+        String id = isOfBatch ? call.partId() : own == null ? idempotencyKey(call) : own;
+        String source = isOfBatch ? "requestID" : own == null ? IDEMPOTENCY_KEY : idField;
+        String key = id == null ? signature(call) : (isOfBatch ? "batch" : source) + " " + id;
         Asset asset = asset(call);
         ToLongFunction<ExchangeSession> once = key == null
                 ? message
@@ -146,15 +156,18 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                                 fields.name(source));
                     }
                     if (receipt.isRepeated() || receipt.reason() == RejectReason.DUPLICATE_REQUEST) {
-                        synchronized (call) {
-                            call.response().getHeaders().put("Tally-Repeated", "true");
-                        }
+                        call.markRepeated();
                     }
                     return receipt;
                 });
     }
 
-    private static String idempotencyKey(Call call) {
+    /** {@return what is equal for a signed request and its replays; null for any other} */
+    static String signature(Call call) {
+        return SignedRequest.isSigned(call) ? SignedRequest.identity(call, call.caller()) : null;
+    }
+
+    static String idempotencyKey(Call call) {
         String key = call.header(IDEMPOTENCY_KEY);
         // Whoever replays a signed request could change the header, and it would take effect again.
         if (key != null && SignedRequest.isSigned(call)) {
@@ -206,7 +219,6 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
                 ? names.apply(field)
                 : switch (reason) {
                     case STALE_FILLED_QUANTITY -> "filledQty";
-                    case UNKNOWN_ORDER -> "orderID";
                     case UNSUPPORTED -> fields.flag("reduceOnly") ? "reduceOnly" : null;
                     case UNKNOWN_ALERT -> "alertID";
                     default -> null;

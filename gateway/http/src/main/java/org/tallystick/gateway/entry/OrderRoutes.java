@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.tallystick.client.clearing.Position;
@@ -26,22 +28,34 @@ import org.tallystick.gateway.market.OwnTransaction;
 
 /** Makes, replaces, reduces and cancels one order, and closes a position with one. */
 record OrderRoutes(OrderRequests requests) {
-    private static final String ORDERS = "/assets/{assetID}/orders/";
+    static final String OF_ASSET = "/assets/{assetID}";
+    static final String MAKE = "makeOrder";
+    static final String REPLACE = "replaceOrder";
+    static final String BY_ID = "/{orderID}";
+    static final String BY_CLIENT_ID = "/by-client-id/{clientOrderID}";
+    private static final String CANCEL = "cancelOrder";
+
+    /** {@return the actions by their names; each has sent its message when it returns} */
+    Map<String, Function<Call, CompletableFuture<?>>> actions() {
+        return Map.of(MAKE, this::make, REPLACE, this::replace, "reduceOrder", this::reduce, CANCEL, this::cancel);
+    }
 
     void addTo(Routes routes) {
-        routes.post(ORDERS + "makeOrder", RouteRole.TRADE, requests.command(this::make));
+        routes.post(OF_ASSET + "/orders/" + MAKE, RouteRole.TRADE, requests.command(this::make));
         // After a barrier, so that it misses no fill.
         routes.post(
                 "/assets/{assetID}/positions/close",
                 RouteRole.TRADE,
-                call -> requests.link()
-                        .catchUp()
-                        .thenComposeAsync(now -> close(call), call.request().getContext()));
-        routes.post(ORDERS + "replaceOrder/{orderID}", RouteRole.TRADE, requests.command(this::replace));
-        routes.post(ORDERS + "reduceOrder/{orderID}", RouteRole.TRADE, requests.command(this::reduce));
-        for (String method : List.of("POST", "DELETE")) {
-            routes.add(method, ORDERS + "cancelOrder/{orderID}", RouteRole.TRADE, requests.command(this::cancel))
-                    .cancels();
+                call -> requests.link().catchUp().thenComposeAsync(now -> close(call), call.executor()));
+        for (String orders : List.of(OF_ASSET + "/orders/", "/orders/")) {
+            for (String id : List.of(BY_ID, BY_CLIENT_ID)) {
+                routes.post(orders + REPLACE + id, RouteRole.TRADE, requests.command(this::replace));
+                routes.post(orders + "reduceOrder" + id, RouteRole.TRADE, requests.command(this::reduce));
+                for (String method : List.of("POST", "DELETE")) {
+                    routes.add(method, orders + CANCEL + id, RouteRole.TRADE, requests.command(this::cancel))
+                            .cancels();
+                }
+            }
         }
     }
 
@@ -120,20 +134,21 @@ record OrderRoutes(OrderRequests requests) {
     }
 
     private CompletableFuture<?> cancel(Call call) {
-        return change(call, Fields.of(call), requests.order(call), "requestID", ChangeBuilder::cancel);
+        Fields fields = Fields.of(call);
+        return change(call, fields, target(call, fields), "requestID", ChangeBuilder::cancel);
     }
 
     private CompletableFuture<?> reduce(Call call) {
-        OrderInfo order = requests.order(call);
         Fields fields = Fields.of(call);
+        OrderInfo order = target(call, fields);
         fields.require("qty");
         long quantity = fields.quantity("qty", order.asset());
         return change(call, fields, order, "requestID", change -> change.reduce(quantity));
     }
 
     private CompletableFuture<?> replace(Call call) {
-        OrderInfo order = requests.order(call);
         Fields fields = Fields.of(call);
+        OrderInfo order = target(call, fields);
         boolean isOpen = fields.has("openQty");
         fields.forbid(
                 isOpen ? "qty" : "filledQty",
@@ -162,27 +177,74 @@ record OrderRoutes(OrderRequests requests) {
                         .replace());
     }
 
+    private OrderInfo target(Call call, Fields fields) {
+        OrderInfo order = requests.order(call, fields);
+        if (order.asset().ticker() == null) {
+            // It was rejected for its asset, so there is no book to ask.
+            throw tooLate(call, order);
+        }
+        String name = call.path("clientOrderID");
+        if (name != null && !fields.has("account")) {
+            long live = requests.accounts(call, fields).stream()
+                    .map(account -> requests.market().orderNamed(order.participantId(), account, name))
+                    .filter(each -> each != null && each.isLive())
+                    .count();
+            if (live > 1) {
+                throw fields.refusal(
+                        "MISSING_FIELD", "account", "is missing: live orders of " + live + " accounts have this id");
+            }
+        }
+        return order;
+    }
+
+    /** The exchange looks a text id up itself, since it may belong to a newer order than this gateway knows. */
     private CompletableFuture<?> change(
             Call call, Fields fields, OrderInfo order, String idField, ToLongFunction<ChangeBuilder> request) {
-        long id = fields.means("orderID", order.orderId());
-        return requests.apply(
-                        call,
-                        fields,
-                        idField,
-                        session ->
-                                request.applyAsLong(session.change(order.asset().id())
-                                        .account(order.accountId())
-                                        .orderId(id)))
-                .thenApply(done -> {
-                    OrderRequests.requireApplied(
-                            done, fields, order.asset(), field -> fields.name(nameOf(field, fields)));
-                    return describe(
-                            done.orders().stream()
-                                    .filter(after -> after.orderId() == id)
-                                    .findFirst()
-                                    .orElseThrow(),
-                            done);
-                });
+        String name = call.path("clientOrderID");
+        long id = order.orderId();
+        fields.means(name == null ? "orderID" : "origClientOrderID", name == null ? id : name);
+        return requests.apply(call, fields, idField, session -> {
+                    ChangeBuilder change = session.change(order.asset().id()).account(order.accountId());
+                    return request.applyAsLong(name == null ? change.orderId(id) : change.text(name));
+                })
+                .thenApply(done -> changed(call, fields, order, done));
+    }
+
+    private ObjectNode changed(Call call, Fields fields, OrderInfo order, OwnTransaction done) {
+        try {
+            OrderRequests.requireApplied(done, fields, order.asset(), field -> fields.name(nameOf(field, fields)));
+        } catch (ApiException e) {
+            if (!RejectReason.UNKNOWN_ORDER.name().equals(e.code())) {
+                throw e;
+            }
+            ApiException late = tooLate(call, order.isLive() ? requests.order(call, fields) : order);
+            late.body().set("seq", e.body().get("seq"));
+            throw late;
+        }
+        return describe(
+                done.orders().stream()
+                        .filter(after -> after.orderId() == order.orderId())
+                        .findFirst()
+                        .orElse(done.orders().get(0)),
+                done);
+    }
+
+    /** A client that took this for an order that never was would miss its fills. */
+    private ApiException tooLate(Call call, OrderInfo order) {
+        String end = switch (order.status()) {
+            case FILLED -> "The order has ended: it was filled.";
+            case CANCELED -> "The order has ended: it was cancelled.";
+            case EXPIRED -> "The order has ended: it expired.";
+            case REJECTED -> "The order was rejected.";
+            default -> "No live order had this id when the request arrived.";
+        };
+        ApiException late = new ApiException(
+                404,
+                RejectReason.UNKNOWN_ORDER.name(),
+                end,
+                call.path("orderID") == null ? "clientOrderID" : "orderID");
+        late.body().set("order", describe(order, requests.history().fills(order), requests.market()));
+        return late;
     }
 
     private static String nameOf(OrderField field, Fields fields) {

@@ -1,5 +1,7 @@
 package org.tallystick.gateway.history;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,26 +18,43 @@ import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.Sparse;
 
 /** The part of a list that a request asks for. Its range has one row more, which shows whether there is a next page. */
-record HistoryPage(RowRange range) {
+record HistoryPage(RowRange range, boolean isNewestFirst) {
     private static final int DEFAULT_ROWS = 100;
     private static final int MAX_ROWS = 1_000;
+
+    HistoryPage(RowRange range) {
+        this(range, false);
+    }
 
     /** A page of events, up to the market's last one. */
     static HistoryPage ofEvents(Call call, long seq) {
         long before = call.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
-        return new HistoryPage(new RowRange(
-                call.number("after", 0, Long.MAX_VALUE, 0),
-                Math.min(seq, before - 1),
-                time(call, "from", Long.MIN_VALUE),
-                time(call, "until", Long.MAX_VALUE),
-                call.param("after") != null,
-                limit(call)));
+        return new HistoryPage(
+                new RowRange(
+                        call.number("after", 0, Long.MAX_VALUE, 0),
+                        Math.min(seq, before - 1),
+                        time(call, "from", Long.MIN_VALUE),
+                        time(call, "until", Long.MAX_VALUE),
+                        isForward(call),
+                        limit(call)),
+                "desc".equals(order(call)));
     }
 
     /** A page of intervals, which their starts name. */
     static HistoryPage ofIntervals(Call call, long seq) {
         long untilNs = Math.min(time(call, "until", Long.MAX_VALUE), time(call, "before", Long.MAX_VALUE));
-        return new HistoryPage(new RowRange(0, seq, time(call, "from", Long.MIN_VALUE), untilNs, false, limit(call)));
+        long afterNs = Math.min(time(call, "after", Long.MIN_VALUE), Long.MAX_VALUE - 1);
+        long fromNs = Math.max(time(call, "from", Long.MIN_VALUE), afterNs + 1);
+        return new HistoryPage(
+                new RowRange(0, seq, fromNs, untilNs, isForward(call), limit(call)), "desc".equals(order(call)));
+    }
+
+    private static boolean isForward(Call call) {
+        return order(call) == null ? call.param("after") != null : "asc".equals(order(call));
+    }
+
+    private static String order(Call call) {
+        return call.word("order", "asc", "desc");
     }
 
     /** Refuses a request whose whole span lies before what is kept. */
@@ -74,7 +93,7 @@ record HistoryPage(RowRange range) {
                 range.lastSeq(),
                 Math.max(range.fromNs(), start.isWhole() ? Long.MIN_VALUE : start.afterNs() + 1),
                 range.untilNs(),
-                false,
+                range.isForward(),
                 range.limit());
     }
 
@@ -86,20 +105,28 @@ record HistoryPage(RowRange range) {
         return call.param(name) == null ? otherwise : MarketRoutes.timeNs(name, call.param(name));
     }
 
-    /** Adds what was found, oldest first. A row may give two items: a trade between two own orders. */
-    <T> ObjectNode put(
-            ObjectNode answer, String field, String key, List<T> found, Function<T, Stream<ObjectNode>> json) {
+    /** Adds the events that were found. A row may give no item, or two: a trade between two own orders. */
+    ObjectNode put(ObjectNode answer, String field, List<EventRow> found, Function<EventRow, Stream<ObjectNode>> json) {
+        return put(answer, field, found, json, row -> LongNode.valueOf(row.seq()));
+    }
+
+    /** Adds the intervals that were found. */
+    ObjectNode putIntervals(ObjectNode answer, String field, List<ObjectNode> found) {
+        return put(answer, field, found, Stream::of, interval -> interval.get("time"));
+    }
+
+    private <T> ObjectNode put(
+            ObjectNode answer,
+            String field,
+            List<T> found,
+            Function<T, Stream<ObjectNode>> json,
+            Function<T, JsonNode> key) {
         List<T> shown = new ArrayList<>(found.subList(0, Math.min(found.size(), range.limit() - 1)));
-        if (!range.isForward()) {
+        if (!range.isForward() && !isNewestFirst) {
             Collections.reverse(shown);
         }
-        List<ObjectNode> items = shown.stream().flatMap(json).toList();
-        answer.putArray(field).addAll(items);
-        return shown.size() == found.size()
-                ? answer
-                : answer.set(
-                        "next",
-                        items.get(range.isForward() ? items.size() - 1 : 0).get(key));
+        answer.putArray(field).addAll(shown.stream().flatMap(json).toList());
+        return shown.size() == found.size() ? answer : answer.set("next", key.apply(found.get(shown.size() - 1)));
     }
 
     /** Searches so many events from the near end of the range. If more lie beyond them, the answer has a next page. */
@@ -116,8 +143,8 @@ record HistoryPage(RowRange range) {
                 range.untilNs(),
                 range.isForward(),
                 range.limit());
-        ObjectNode answer = put(
-                Sparse.object(), field, "seq", part.afterSeq() < part.lastSeq() ? rows.apply(part) : List.of(), json);
+        ObjectNode answer =
+                put(Sparse.object(), field, part.afterSeq() < part.lastSeq() ? rows.apply(part) : List.of(), json);
         return isCut && !answer.has("next")
                 ? answer.put("next", range.isForward() ? part.lastSeq() : part.afterSeq() + 1)
                 : answer;

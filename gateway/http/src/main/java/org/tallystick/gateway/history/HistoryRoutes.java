@@ -3,7 +3,6 @@ package org.tallystick.gateway.history;
 import static org.tallystick.archive.table.TableRows.ABSENT;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,12 +77,10 @@ public final class HistoryRoutes {
         HistoryPage page = HistoryPage.ofIntervals(call, history.lastSeq(ChannelKind.TRADES, asset, 0));
         List<Candle> candles =
                 ask(page, queries -> queries.candles(asset.id(), scale, page.keptIntervals(store.start())));
-        return page.put(
+        return page.putIntervals(
                 asset.named().put("timescale", scale.text()),
                 "candles",
-                "time",
-                candles,
-                candle -> Stream.of(asset.candle(candle)));
+                candles.stream().map(asset::candle).toList());
     }
 
     /** The store has a sample once its minute is over, so the present book stands for the interval of its last change. */
@@ -91,7 +88,7 @@ public final class HistoryRoutes {
         Asset asset = MarketRoutes.asset(market, call.path("assetID"));
         Timescale scale = timescale(call);
         int depth = (int) call.number("depth", 1, HistoryStore.BOOK_DEPTH, HistoryStore.BOOK_DEPTH);
-        TreeMap<Long, ObjectNode> books = new TreeMap<>(Comparator.reverseOrder());
+        TreeMap<Long, ObjectNode> books = new TreeMap<>();
         ObjectNode present = Sparse.object();
         record Changed(long seq, long timeNs) {}
         Changed last = market.read(() ->
@@ -112,8 +109,10 @@ public final class HistoryRoutes {
             books.computeIfAbsent(scale.startNs(last.timeNs), HistoryRoutes::emptyBook)
                     .setAll(present);
         }
-        return page.put(
-                asset.named().put("timescale", scale.text()), "books", "time", List.copyOf(books.values()), Stream::of);
+        return page.putIntervals(
+                asset.named().put("timescale", scale.text()),
+                "books",
+                List.copyOf((page.range().isForward() ? books : books.descendingMap()).values()));
     }
 
     private static ObjectNode emptyBook(long startNs) {
@@ -131,7 +130,6 @@ public final class HistoryRoutes {
         return page.put(
                 asset.named(),
                 "trades",
-                "seq",
                 trades,
                 trade -> Stream.of(trade).filter(isListed).map(row -> market.marked(asset.trade(row), row)));
     }
@@ -149,7 +147,6 @@ public final class HistoryRoutes {
         return page.put(
                 Sparse.object(),
                 "fills",
-                "seq",
                 trades,
                 trade -> sides(owner, trade)
                         .filter(fill -> isListed.test(trade) && (orderId == 0 || fill.orderId() == orderId))
@@ -178,7 +175,6 @@ public final class HistoryRoutes {
         return page.put(
                 Sparse.object(),
                 "orders",
-                "seq",
                 ends,
                 row -> OrderInfo.isRejection(row)
                         ? Stream.of(OrderInfo.entered(market.assetOf(row), row).json())
@@ -219,7 +215,6 @@ public final class HistoryRoutes {
         return page.put(
                 Sparse.object().set("order", order.json()),
                 "steps",
-                "seq",
                 steps,
                 step -> Stream.of(new Why(
                                 order,

@@ -112,7 +112,9 @@ record MoneyHistory(MarketState market, HistoryStore store) {
         // A market that lacks its past does not know where the older rows lie.
         HistoryStart known = market.start();
         HistoryPage whole = HistoryPage.ofEvents(call, Math.max(span.lastSeq(), known.afterSeq()));
-        return new HistoryPage(whole.kept(store.start()).after(known.isWhole() ? span.firstSeq() - 1 : 0))
+        return new HistoryPage(
+                        whole.kept(store.start()).after(known.isWhole() ? span.firstSeq() - 1 : 0),
+                        whole.isNewestFirst())
                 .search(
                         EVENTS_A_PAGE,
                         field,

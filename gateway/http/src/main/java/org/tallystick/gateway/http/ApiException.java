@@ -1,6 +1,11 @@
 package org.tallystick.gateway.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import org.eclipse.jetty.http.HttpException;
 
 /** Ends a request with {@code {code, message, field}} and an HTTP status. */
 public final class ApiException extends RuntimeException {
@@ -18,6 +23,22 @@ public final class ApiException extends RuntimeException {
         super(message, null, false, false);
         this.status = status;
         body.put("code", code).put("message", message).put("field", field);
+    }
+
+    /** {@return what a user is told of a failure; {@code log} gets the stack trace of one that is the gateway's fault} */
+    public static ApiException of(Throwable failure, Consumer<String> log) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof ApiException error) {
+            return error;
+        }
+        if (cause instanceof HttpException refusal) {
+            return new ApiException(refusal.getCode(), "BAD_REQUEST", cause.getMessage());
+        }
+        StringWriter trace = new StringWriter();
+        cause.printStackTrace(new PrintWriter(trace));
+        log.accept(trace.toString());
+        return new ApiException(
+                500, "INTERNAL_ERROR", "the gateway failed, and its log says why; the status of a command is unknown");
     }
 
     /** {@return status 400 for a value that cannot be} */

@@ -8,12 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.tallystick.codecs.DecimalText;
 
-/** One request, with its whole body. */
+/** One request, with its whole body; or one part of a batch or of a socket, which its route answers in the same way. */
 public final class Call {
     /** What an action returns that completes the {@link #callback} itself, as by an upgrade to WebSocket. */
     public static final Object ANSWERED = new Object();
@@ -22,18 +25,22 @@ public final class Call {
     private final Response response;
     private final Callback callback;
     private final Route route;
-    private final String[] segments;
+    private final UnaryOperator<String> path;
+    private final Executor executor;
     private final byte[] bytes;
     private final Map<String, String> query = new LinkedHashMap<>();
     private ObjectNode body;
     private Caller caller;
+    private String partId;
+    private volatile boolean isRepeated;
 
     Call(Request request, Response response, Callback callback, Route route, String[] segments, byte[] bytes) {
         this.request = request;
         this.response = response;
         this.callback = callback;
         this.route = route;
-        this.segments = segments;
+        this.path = name -> route.indexOf(name) < 0 ? null : decode(segments[route.indexOf(name)].replace("+", "%2B"));
+        this.executor = request.getContext();
         this.bytes = bytes;
         for (String pair :
                 Objects.requireNonNullElse(request.getHttpURI().getQuery(), "").split("&")) {
@@ -45,10 +52,63 @@ public final class Call {
         }
     }
 
+    private Call(Call whole, Route route, Map<String, String> path, ObjectNode body, Response response) {
+        this.request = null;
+        this.response = response;
+        this.callback = null;
+        this.route = route;
+        this.path = path::get;
+        this.executor = whole.executor;
+        this.bytes = new byte[0];
+        this.body = body;
+        this.caller = whole.caller;
+    }
+
+    /**
+     * {@return a part of this request, by the same caller} It has no headers and no query.
+     *
+     * @param id tells it from all other parts of all requests, but not from its repetition; may be null
+     */
+    public Call part(Route route, Map<String, String> path, ObjectNode body, String id) {
+        Call part = new Call(this, route, path, body, response);
+        part.partId = id;
+        return part;
+    }
+
+    /** {@return what makes parts after this request has ended, as for a socket; they have no response} */
+    public Call detached() {
+        return new Call(this, route, Map.of(), ApiJson.object(), null);
+    }
+
+    public boolean isPart() {
+        return request == null;
+    }
+
+    /** {@return the id that a part got from its batch, or null} */
+    public String partId() {
+        return partId;
+    }
+
+    /** Notes that the exchange knew the request, and did nothing. */
+    public synchronized void markRepeated() {
+        isRepeated = true;
+        if (!isPart()) {
+            response.getHeaders().put("Tally-Repeated", "true");
+        }
+    }
+
+    public boolean isRepeated() {
+        return isRepeated;
+    }
+
+    /** {@return the server's threads} */
+    public Executor executor() {
+        return executor;
+    }
+
     /** {@return a parameter of the path; null where the route has none of this name} */
     public String path(String name) {
-        int index = route.indexOf(name);
-        return index < 0 ? null : decode(segments[index].replace("+", "%2B"));
+        return path.apply(name);
     }
 
     /** {@return a parameter of the query, or else of the body; null where there is none} */
@@ -73,6 +133,19 @@ public final class Call {
             throw ApiException.badValue(name, name + " must be true or false, not " + ApiException.quote(text));
         }
         return Boolean.parseBoolean(text);
+    }
+
+    /** {@return a parameter that is one of some words, in either case; null where there is none} */
+    public String word(String name, String... words) {
+        String text = param(name);
+        return text == null
+                ? null
+                : Stream.of(words)
+                        .filter(text::equalsIgnoreCase)
+                        .findFirst()
+                        .orElseThrow(() -> ApiException.badValue(
+                                name,
+                                name + " must be " + String.join(" or ", words) + ", not " + ApiException.quote(text)));
     }
 
     /** {@return the text of a field as a whole number in a range} */
@@ -103,7 +176,7 @@ public final class Call {
     }
 
     public String header(String name) {
-        return request.getHeaders().get(name);
+        return isPart() ? null : request.getHeaders().get(name);
     }
 
     /** {@return who asks; null where a public route is called without a credential} */

@@ -1,17 +1,13 @@
 package org.tallystick.gateway.http;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
@@ -42,7 +38,11 @@ public final class Dispatcher extends Handler.Abstract {
                 .thenCompose(body -> dispatch(request, response, callback, body))
                 .thenAccept(answer -> send(response, callback, 200, answer))
                 .exceptionally(failure -> {
-                    ApiException error = explain(request, failure);
+                    ApiException error = ApiException.of(
+                            failure,
+                            trace -> log.accept(request.getMethod() + " "
+                                    + request.getHttpURI().getPath() + " from " + Request.getRemoteAddr(request)
+                                    + " failed: " + trace));
                     send(response, callback, error.status(), error.body());
                     return null;
                 });
@@ -118,22 +118,6 @@ public final class Dispatcher extends Handler.Abstract {
         } catch (Exception e) {
             return CompletableFuture.failedFuture(e);
         }
-    }
-
-    private ApiException explain(Request request, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (cause instanceof ApiException error) {
-            return error;
-        }
-        if (cause instanceof HttpException refusal) {
-            return new ApiException(refusal.getCode(), "BAD_REQUEST", cause.getMessage());
-        }
-        StringWriter trace = new StringWriter();
-        cause.printStackTrace(new PrintWriter(trace));
-        log.accept(request.getMethod() + " " + request.getHttpURI().getPath() + " from "
-                + Request.getRemoteAddr(request) + " failed: " + trace);
-        return new ApiException(
-                500, "INTERNAL_ERROR", "the gateway failed, and its log says why; the status of a command is unknown");
     }
 
     private static void send(Response response, Callback callback, int status, Object answer) {

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.regex.Pattern;
 public final class OpenApi {
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
 
+    private static final String BY_CLIENT_ID = "/by-client-id/{clientOrderID}";
+
     private OpenApi() {}
 
     public static ObjectNode describe(Routes routes) throws IOException {
@@ -23,6 +26,7 @@ public final class OpenApi {
             }
         }
         CommandApi.describe(all);
+        addChanges(all.withObjectProperty("paths"));
         OrderFieldJson.addTo(all);
         ObjectNode paths = ApiJson.object();
         all.get("paths").properties().forEach(path -> paths.set(Routes.PREFIX + path.getKey(), path.getValue()));
@@ -32,6 +36,29 @@ public final class OpenApi {
             }
         }
         return all.set("paths", paths);
+    }
+
+    /** A change of an order is described once. It also works by the client's id, and without the asset. */
+    private static void addChanges(ObjectNode paths) {
+        for (String change : List.of("replaceOrder", "reduceOrder", "cancelOrder")) {
+            String path = "/orders/" + change;
+            JsonNode item = paths.get("/assets/{assetID}" + path + "/{orderID}");
+            paths.set(path + "/{orderID}", variant(item, "ById"));
+            paths.set(path + BY_CLIENT_ID, variant(item, "ByClientId"));
+            paths.set("/assets/{assetID}" + path + BY_CLIENT_ID, variant(item, "ByClientIdOfAsset"));
+        }
+    }
+
+    private static JsonNode variant(JsonNode item, String suffix) {
+        JsonNode copy = item.deepCopy();
+        for (JsonNode each : copy) {
+            ObjectNode operation = (ObjectNode) each;
+            operation.put("operationId", operation.get("operationId").asText() + suffix);
+            if (suffix.startsWith("ByClientId")) {
+                operation.withArrayProperty("parameters").addObject().put("$ref", "#/components/parameters/account");
+            }
+        }
+        return copy;
     }
 
     private static void complete(ObjectNode operation, Route route) {

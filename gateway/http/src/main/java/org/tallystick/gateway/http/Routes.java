@@ -36,6 +36,14 @@ public final class Routes {
         return route;
     }
 
+    /** {@return the route that was added with this method and path} */
+    public Route named(String method, String path) {
+        return all.stream()
+                .filter(route -> route.method().equals(method) && route.path().equals(PREFIX + path))
+                .findFirst()
+                .orElseThrow();
+    }
+
     public List<Route> all() {
         return List.copyOf(all);
     }

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.socket;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.NetworkChannel;
@@ -9,11 +10,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
@@ -72,8 +75,8 @@ public final class SocketHub implements AutoCloseable {
         worker.start();
     }
 
-    /** The action of the socket's route. */
-    public Object upgrade(Call call) throws IOException {
+    /** The action of the socket's route. {@code orders} gives the result of a message about an order, and null for any other. */
+    public Object upgrade(Call call, Function<ObjectNode, CompletableFuture<ObjectNode>> orders) throws IOException {
         if (admitted.incrementAndGet() > tick.limits.connections() || worker.isClosed()) {
             admitted.decrementAndGet();
             throw ApiException.unavailable(
@@ -81,7 +84,7 @@ public final class SocketHub implements AutoCloseable {
         }
         // The request holds a place until it has ended, and then the socket holds one.
         Request.addCompletionListener(call.request(), failure -> admitted.decrementAndGet());
-        if (!handshake(call)) {
+        if (!handshake(call, new SocketOrders(orders))) {
             call.response().getHeaders().put("Sec-WebSocket-Version", "13");
             throw new ApiException(
                     426, "UPGRADE_REQUIRED", "this path is a WebSocket of version 13: connect with ws:// or wss://");
@@ -89,9 +92,9 @@ public final class SocketHub implements AutoCloseable {
         return Call.ANSWERED;
     }
 
-    private boolean handshake(Call call) throws IOException {
+    private boolean handshake(Call call, SocketOrders orders) throws IOException {
         Caller caller = call.caller();
-        SocketLink link = new SocketLink(tick.limits, opened -> {
+        SocketLink link = new SocketLink(tick.limits, orders, opened -> {
             admitted.incrementAndGet();
             arrivals.add(new Subscriber(opened, caller));
         });

@@ -20,6 +20,8 @@ public record SocketLimits(
     static final int UNANSWERED_BYTES = 32_768;
     static final int REQUESTS_A_SECOND = 50;
     static final int REQUEST_BURST = 500;
+    /** With so many orders whose answers are not written, a socket is not read. */
+    static final int ORDERS_UNDER_WAY = 256;
     /** Left alone, the kernel would hold megabytes of stale updates for each slow reader. */
     static final int SEND_BUFFER_BYTES = 128 << 10;
 }

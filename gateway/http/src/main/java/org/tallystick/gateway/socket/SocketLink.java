@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,13 +19,19 @@ import org.eclipse.jetty.websocket.core.Frame;
 import org.eclipse.jetty.websocket.core.FrameHandler;
 import org.eclipse.jetty.websocket.core.OpCode;
 
-/** The frames of one socket. Jetty's threads bring requests; the hub's thread takes them, writes and closes. */
+/** The frames of one socket. Jetty's threads bring requests; the hub's thread takes them, writes and closes. Only the answers to orders are written by the thread that has them. */
 final class SocketLink implements FrameHandler {
     private static final long REQUEST_COST_NS = TimeUnit.SECONDS.toNanos(1) / SocketLimits.REQUESTS_A_SECOND;
     private static final long PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final SocketLimits limits;
     private final Consumer<SocketLink> onOpen;
+    private final SocketOrders orders;
+    /** Completes when the hello is written, which no answer may overtake. */
+    private final CompletableFuture<Void> greeted = new CompletableFuture<>();
+
+    private int ordersUnderWay;
+    private boolean isPaused;
     private final ByteArrayOutputStream message = new ByteArrayOutputStream();
     private final Queue<byte[]> requests = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unanswered = new AtomicInteger();
@@ -42,7 +49,8 @@ final class SocketLink implements FrameHandler {
     private boolean isClosing;
     private long closedNs;
 
-    SocketLink(SocketLimits limits, Consumer<SocketLink> onOpen) {
+    SocketLink(SocketLimits limits, SocketOrders orders, Consumer<SocketLink> onOpen) {
+        this.orders = orders;
         this.limits = limits;
         this.onOpen = onOpen;
     }
@@ -84,7 +92,40 @@ final class SocketLink implements FrameHandler {
 
     /** After a fault it still looks for the client's close frame, but not through a flood. */
     private void readOn() {
-        if (paidUntilNs - heardNs < 10 * SocketLimits.REQUEST_BURST * REQUEST_COST_NS) {
+        if (paidUntilNs - heardNs < 10 * SocketLimits.REQUEST_BURST * REQUEST_COST_NS && !pauses()) {
+            session.demand();
+        }
+    }
+
+    private synchronized boolean pauses() {
+        isPaused = ordersUnderWay >= SocketLimits.ORDERS_UNDER_WAY;
+        return isPaused;
+    }
+
+    private void onOrder(SocketOrders.Answer answer) {
+        synchronized (this) {
+            ordersUnderWay++;
+        }
+        if (answer.isAdmitted()) {
+            paidUntilNs -= REQUEST_COST_NS;
+        }
+        answer.message()
+                .thenAcceptBoth(
+                        greeted,
+                        (bytes, hello) -> session.sendFrame(
+                                new Frame(OpCode.TEXT, ByteBuffer.wrap(bytes)),
+                                Callback.from(this::onAnswered),
+                                false));
+    }
+
+    private void onAnswered() {
+        boolean wasPaused;
+        synchronized (this) {
+            ordersUnderWay--;
+            wasPaused = isPaused;
+            isPaused = false;
+        }
+        if (wasPaused && !isGone) {
             session.demand();
         }
     }
@@ -95,13 +136,20 @@ final class SocketLink implements FrameHandler {
             return;
         }
         message.writeBytes(part);
-        if (isLast) {
-            if (unanswered.addAndGet(message.size()) > SocketLimits.UNANSWERED_BYTES) {
-                fail(CloseCode.RATE_LIMITED);
-            }
-            requests.add(message.toByteArray());
-            message.reset();
+        if (!isLast) {
+            return;
         }
+        byte[] request = message.toByteArray();
+        message.reset();
+        SocketOrders.Answer answer = orders.take(request);
+        if (answer != null) {
+            onOrder(answer);
+            return;
+        }
+        if (unanswered.addAndGet(request.length) > SocketLimits.UNANSWERED_BYTES) {
+            fail(CloseCode.RATE_LIMITED);
+        }
+        requests.add(request);
     }
 
     @Override
@@ -135,6 +183,7 @@ final class SocketLink implements FrameHandler {
                     i == last ? written : Callback.NOOP,
                     i < last);
         }
+        greeted.complete(null);
     }
 
     /** Has the next {@link #watch} close the socket, behind what was written. The first reason counts. */

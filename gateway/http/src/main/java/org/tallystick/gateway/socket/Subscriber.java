@@ -151,7 +151,9 @@ final class Subscriber {
             case "replay" -> replay(request, tick.day);
             default ->
                 throw ApiException.badValue(
-                        "op", "op must be subscribe, unsubscribe, ping or replay, not " + ApiException.quote(op));
+                        "op",
+                        "op must be subscribe, unsubscribe, ping, replay, makeOrder, replaceOrder, reduceOrder or cancelOrder, not "
+                                + ApiException.quote(op));
         };
     }
 

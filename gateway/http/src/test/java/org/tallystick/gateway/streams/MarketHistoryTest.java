@@ -48,6 +48,17 @@ class MarketHistoryTest {
             assertEquals(
                     watcher.list("candles ELM 15m"),
                     pages(stored, DATA + "priceHistory?timescale=15m&limit=9", "candles", "before"));
+            for (String list : List.of(
+                    "trades?limit=70", "priceHistory?timescale=15m&limit=9", "LOBHistory?timescale=15m&limit=9")) {
+                String field = list.startsWith("trades") ? "trades" : list.startsWith("price") ? "candles" : "books";
+                assertEquals(pages(stored, DATA + list, field, "before"), pages(stored, DATA + list, field, "after"));
+                List<JsonNode> newest = new ArrayList<>(stored.get(DATA + list + "&order=desc")
+                        .get(field)
+                        .valueStream()
+                        .toList());
+                Collections.reverse(newest);
+                assertEquals(stored.get(DATA + list).get(field).valueStream().toList(), newest);
+            }
             List<JsonNode> ended = watcher.list("reports").stream()
                     .map(report -> report.get("order"))
                     .filter(order -> !order.has("standing"))
@@ -103,8 +114,8 @@ class MarketHistoryTest {
     private static List<JsonNode> pages(StreamServer server, String path, String field, String direction) {
         boolean isForward = direction.equals("after");
         List<JsonNode> all = new ArrayList<>();
-        for (String cursor = isForward ? "&after=0" : ""; cursor != null; ) {
-            JsonNode page = server.get(path + cursor);
+        for (String cursor = ""; cursor != null; ) {
+            JsonNode page = server.get(path + (isForward ? "&order=asc" : "") + cursor);
             assertTrue(page.has(field), () -> page + " " + server.log);
             all.addAll(isForward ? all.size() : 0, page.get(field).valueStream().toList());
             cursor = page.has("next") ? "&" + direction + "=" + page.get("next").asText() : null;

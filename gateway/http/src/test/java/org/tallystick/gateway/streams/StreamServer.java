@@ -61,7 +61,7 @@ final class StreamServer implements AutoCloseable, Entrance {
         catchUp();
         hub = new SocketHub(market, null, limits, System.err::println, failures::add);
         MarketRoutes.add(routes, market);
-        routes.get("/ws", RouteRole.PUBLIC, hub::upgrade);
+        routes.get("/ws", RouteRole.PUBLIC, call -> hub.upgrade(call, message -> null));
         server.setHandler(new Dispatcher(routes, this, System.err::println));
         server.start();
     }
@@ -125,6 +125,11 @@ final class StreamServer implements AutoCloseable, Entrance {
         Party user = token == null ? null : market.participant(token.substring("Bearer ".length()));
         return CompletableFuture.completedFuture(
                 user == null ? null : new Caller(user.name(), user.id(), List.of("view"), token, () -> true));
+    }
+
+    @Override
+    public CompletableFuture<Void> admitPart(Call part) {
+        throw new UnsupportedOperationException("this server takes no orders");
     }
 
     @Override
