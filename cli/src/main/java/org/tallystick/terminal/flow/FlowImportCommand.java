@@ -213,6 +213,7 @@ public final class FlowImportCommand extends TallyCommand {
         note(counts.executionsOfReserves, "executions of more than the order displayed, which was raised first");
         note(counts.callPhasesInferred, "call phases that a crossed book showed");
         note(counts.executionsInAuctions, "executions in auctions");
+        note(counts.ordersOnlyInAuctions, "of these by orders that were never in the book, entered for the auction");
         note(counts.staleOrders, "orders cancelled because they must be gone, though their end is not recorded");
         note(counts.ordersWithNewIds, "orders with an id of the importer's own");
         note(counts.timesMovedForward, "rows whose time ran backwards, at the time of the row in front");

@@ -19,6 +19,9 @@ public final class ImportCounts {
     /** Executions of market by order in a crossed book, one for each order of an auction. */
     public long executionsInAuctions;
 
+    /** Fills in auctions of orders that were never in the book: the flow enters them just before the uncross. */
+    public long ordersOnlyInAuctions;
+
     /** Executions of more than the order displayed: the flow first gives it that quantity. */
     public long executionsOfReserves;
 

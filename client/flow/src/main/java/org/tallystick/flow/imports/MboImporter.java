@@ -123,17 +123,17 @@ public final class MboImporter extends Importer {
     }
 
     /**
-     * Empties a book that the venue does not clear itself: before a new snapshot, and on a day on which the symbol stands
-     * for another instrument, as a continuous future does after its roll.
+     * Empties a book that the venue does not clear itself on a new day: before the day's snapshot, and when the symbol
+     * stands for another instrument, as a continuous future does after its roll.
      */
     private void clearIfOutdated(Book book) {
-        if (record.type == DbnReader.STATUS) {
+        if (record.type == DbnReader.STATUS || record.type == 'N') {
             return;
         }
         long day = record.timeNs / NS_A_DAY;
         boolean isSnapshot = record.is(MboRecord.SNAPSHOT);
         boolean isOutdated =
-                isSnapshot && !book.isInSnapshot || day > book.day && record.instrumentId != book.instrumentId;
+                day > book.day && (isSnapshot && !book.isInSnapshot || record.instrumentId != book.instrumentId);
         book.isInSnapshot = isSnapshot;
         book.instrumentId = record.instrumentId;
         book.day = day;

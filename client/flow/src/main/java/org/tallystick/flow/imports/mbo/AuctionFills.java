@@ -12,7 +12,7 @@ import org.tallystick.flow.imports.Outcome;
 
 /**
  * The fills of a crossed book at one price, which become an {@code UNCROSS}. The engine allocates by price and time. What
- * the venue allocated otherwise, or traded with orders that it never showed, is only taken off, so no trade is invented.
+ * the venue allocated otherwise, or traded without a fill, is only taken off, so no trade is invented.
  */
 final class AuctionFills {
     private final VenueBook book;
@@ -20,6 +20,10 @@ final class AuctionFills {
     private final long price;
     /** The filled quantity of each order. */
     private final Map<Long, Long> filled = new LinkedHashMap<>();
+
+    private final UnseenOrders unseen = new UnseenOrders();
+    /** The sum of the auction's trades. */
+    private long recordedVolume;
 
     /** The fills of one side that follow the sequence of the book. */
     private static final class InTurn {
@@ -50,6 +54,7 @@ final class AuctionFills {
                 return;
             }
             if (message.type == 'T') {
+                recordedVolume += message.size;
                 book.done(message, Outcome.CROSS);
             } else if (message.type == 'F') {
                 take(message);
@@ -67,9 +72,10 @@ final class AuctionFills {
     private void take(OrderMessage fill) {
         if (fill.size == 0) {
             book.done(fill, Outcome.NO_QUANTITY);
-        } else if (book.side(fill.id) == null) {
-            book.done(fill, book.market.executeUnknown());
-        } else {
+            return;
+        }
+        unseen.note(fill, book.side(fill.id));
+        if (book.side(fill.id) != null) {
             if (filled.containsKey(fill.id) && event.next(fill.id).type == 'M') {
                 // The size between two fills is out of date once the auction is over.
                 book.done(event.next(fill.id), Outcome.MAPPED);
@@ -79,7 +85,23 @@ final class AuctionFills {
         }
     }
 
+    /** An unseen order needs a limit that puts it before the orders that stay at the auction's price. */
+    private void enter(OrderMessage fill, Side side) {
+        long limit = side == Side.BUY ? price + 1 : price == 1 ? price : price - 1;
+        if (side != null && fill.price == price) {
+            book.market.add(book.instrument, fill.id, side, limit, fill.size);
+        }
+        if (book.side(fill.id) == null) {
+            book.done(fill, book.market.executeUnknown());
+        } else {
+            filled.merge(fill.id, fill.size, Long::sum);
+            book.market.counts.ordersOnlyInAuctions++;
+            book.done(fill, Outcome.MAPPED);
+        }
+    }
+
     void uncross() {
+        unseen.forEach(recordedVolume, this::enter);
         filled.forEach((id, qty) -> {
             if (qty > book.qty(id)) {
                 book.market.showReserve(book.instrument, id, book.side(id), book.price(id), qty);

@@ -85,7 +85,11 @@ final class EventMapper {
         new RestingFills(book, event, fills).execute();
     }
 
+    /** The other side may have its fills in a later trade of the event. */
     private boolean areOnBothSides(List<OrderMessage> fills) {
+        if (isFilled(book.first(Side.BUY)) && isFilled(book.first(Side.SELL))) {
+            return true;
+        }
         return fills.stream().anyMatch(fill -> book.side(fill.id) == Side.BUY)
                 && fills.stream().anyMatch(fill -> book.side(fill.id) == Side.SELL);
     }

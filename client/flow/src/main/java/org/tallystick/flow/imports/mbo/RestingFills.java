@@ -48,7 +48,7 @@ final class RestingFills {
             if (!book.changeEarly(event, first)) {
                 execute(fill);
             }
-        } else if (ofFirst.size > book.qty(first) && isEmptied(side, book.price(first))) {
+        } else if (ofFirst.size > book.qty(first) && book.isTrading() && isEmptied(side, book.price(first))) {
             // A reserve order trades more than it shows only after all that is displayed at its price.
             book.market.showReserve(book.instrument, first, side, book.price(first), ofFirst.size);
         } else {

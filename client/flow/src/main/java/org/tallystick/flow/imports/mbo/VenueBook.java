@@ -90,8 +90,12 @@ final class VenueBook {
     }
 
     boolean crosses(Side side, long price) {
-        long best = best(side == Side.BUY ? Side.SELL : Side.BUY);
+        long best = best(other(side));
         return best != ImportedMarket.NO_LEVEL && allows(side, price, best);
+    }
+
+    static Side other(Side side) {
+        return side == Side.BUY ? Side.SELL : Side.BUY;
     }
 
     /** Whether an order's limit lets it trade at a price. */
