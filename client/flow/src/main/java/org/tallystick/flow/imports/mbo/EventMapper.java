@@ -87,11 +87,12 @@ final class EventMapper {
 
     /** The other side may have its fills in a later trade of the event. */
     private boolean areOnBothSides(List<OrderMessage> fills) {
-        if (isFilled(book.first(Side.BUY)) && isFilled(book.first(Side.SELL))) {
-            return true;
-        }
-        return fills.stream().anyMatch(fill -> book.side(fill.id) == Side.BUY)
-                && fills.stream().anyMatch(fill -> book.side(fill.id) == Side.SELL);
+        return isFilled(book.first(Side.BUY)) && isFilled(book.first(Side.SELL))
+                || hasSide(fills, Side.BUY) && hasSide(fills, Side.SELL);
+    }
+
+    private boolean hasSide(List<OrderMessage> fills, Side side) {
+        return fills.stream().anyMatch(fill -> book.side(fill.id) == side);
     }
 
     /**
