@@ -102,19 +102,27 @@ public record WebClient(URI address, Map<String, String> headers) {
         return send("POST", path, body).join();
     }
 
-    public CompletableFuture<Answer> send(String method, String path, String body) {
+    /** {@return the answer to a request without a body, which need not be JSON} */
+    public HttpResponse<String> text(String method, String path) {
+        return exchange(method, path, "").join();
+    }
+
+    private CompletableFuture<HttpResponse<String>> exchange(String method, String path, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + PREFIX + path))
                 .timeout(Duration.ofMinutes(2))
                 .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
         headers.forEach(request::header);
-        return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
-                .thenApply(response -> {
-                    try {
-                        return new Answer(response.statusCode(), JSON.readTree(response.body()), response.headers());
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+        return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    public CompletableFuture<Answer> send(String method, String path, String body) {
+        return exchange(method, path, body).thenApply(response -> {
+            try {
+                return new Answer(response.statusCode(), JSON.readTree(response.body()), response.headers());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private static String sha256(String text) {

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -102,6 +106,56 @@ class OpenApiTest {
                 Set.copyOf(api.findValuesAsText("operationId")).size());
         api.findValuesAsText("$ref")
                 .forEach(reference -> assertTrue(api.at(reference.substring(1)).isObject(), reference));
+    }
+
+    /** {@code scripts/lint-openapi.sh} reads the file. */
+    @Test
+    void shouldListEveryCodeOfAnError() throws IOException {
+        Files.writeString(Path.of("target/openapi.json"), api.toPrettyString());
+        Pattern made = Pattern.compile("new ApiException\\(\\s*(\\d{3}),\\s*\"(\\w+)\",");
+        JsonNode responses = api.at("/paths/~1api~1v1~1orders~1batch/post/responses");
+        Set<String> checked = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            // The socket's errors are no answers of a route.
+            for (Path file : files.filter(each ->
+                            Files.isRegularFile(each) && !each.getParent().endsWith("socket"))
+                    .toList()) {
+                made.matcher(Files.readString(file)).results().forEach(error -> {
+                    JsonNode response = flat(responses.get(responses.has(error.group(1)) ? error.group(1) : "default"));
+                    assertTrue(
+                            response.get("description").asText().matches(".*\\b" + error.group(2) + "\\b.*"),
+                            () -> "errors.json lacks " + error.group(1) + " " + error.group(2));
+                    checked.add(error.group(2));
+                });
+            }
+        }
+        assertTrue(checked.containsAll(List.of("RATE_LIMITED", "TIMEOUT", "EMPTY_BOOK")), checked::toString);
+    }
+
+    @Test
+    void shouldTakeBackEachValueOfAnAnswer() {
+        JsonNode order = user.post(
+                        "/assets/ABC/orders/makeOrder",
+                        "{'side':'buy','type':'stop_limit','qty':1,'limit':900,'stopPrice':900,'expireTime':'2200-01-01','selfTradePrevention':'decrement'}")
+                .ok();
+        JsonNode request = api.at("/components/schemas/NewOrder");
+        ObjectNode again = order.deepCopy();
+        again.retain(flat(request)
+                        .get("properties")
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .toList())
+                .set("account", order.get("accountID"));
+        assertFits(request, again, "the order again");
+        assertFits(
+                api.at("/paths/~1api~1v1~1assets~1{assetID}/get/parameters/0/schema"),
+                order.get("assetID"),
+                "its asset");
+        JsonNode second = user.post("/assets/" + order.get("assetID") + "/orders/makeOrder", again.toString())
+                .ok();
+        List<String> terms = List.of(
+                "side", "type", "timeInForce", "qty", "limit", "stopPrice", "expireTime", "selfTradePrevention");
+        assertEquals(again.retain(terms), second.<ObjectNode>deepCopy().retain(terms));
     }
 
     @Test
@@ -196,6 +250,13 @@ class OpenApiTest {
                     .join();
             assertEquals(401, refusal.status(), name);
             assertFits(api.at("/components/schemas/Error"), refusal.json(), name);
+        }
+        assertEquals(
+                "400 UNKNOWN_FIELD unknown",
+                user.send(route.method(), path + "?unknown=1", body).join().error(),
+                name);
+        if (operation.has("x-csv")) {
+            assertEquals(200, user.text(route.method(), path + "?format=csv").statusCode(), name);
         }
         if (route.isCommand() && operation.has("requestBody")) {
             String taken = user.post(path + "?unknown=1", body)

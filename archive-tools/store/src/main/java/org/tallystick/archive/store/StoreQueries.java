@@ -83,23 +83,22 @@ public final class StoreQueries {
 
     /** Transfers from or to an account, with or without those between its cash and its hold. */
     public List<EventRow> transfers(int accountId, int assetId, boolean withHolds, RowRange range) {
-        return transfers("account_id = " + accountId, assetId, withHolds, range);
+        return transfersOf(0, accountId, assetId, 0, withHolds, range);
     }
 
-    /** The same for all accounts of a participant. */
-    public List<EventRow> transfersOf(int participantId, int assetId, boolean withHolds, RowRange range) {
-        return transfers("participant_id = " + participantId, assetId, withHolds, range);
-    }
-
-    private List<EventRow> transfers(String owner, int assetId, boolean withHolds, RowRange range) {
-        String own = "(from_" + owner + " OR to_" + owner + ") AND " + is("asset_id", assetId)
-                + (withHolds ? "" : " AND kind NOT IN ('HOLD', 'RELEASE')");
+    /** The same for one account or all accounts of a participant, and for one instrument or any. */
+    public List<EventRow> transfersOf(
+            int participantId, int accountId, int assetId, int instrumentId, boolean withHolds, RowRange range) {
+        String owner = accountId == 0 ? "participant_id = " + participantId : "account_id = " + accountId;
+        String own = "(from_" + owner + " OR to_" + owner + ") AND " + is("asset_id", assetId) + " AND "
+                + is("instrument_id", instrumentId) + (withHolds ? "" : " AND kind NOT IN ('HOLD', 'RELEASE')");
         return inSteps(ExportTable.TRANSFERS, own, range);
     }
 
     /** The close-outs, margin calls, haircuts and unpaid losses of a participant. */
-    public List<EventRow> marginEvents(int participantId, int accountId, RowRange range) {
-        String own = "participant_id = " + participantId + " AND " + is("account_id", accountId);
+    public List<EventRow> marginEvents(int participantId, int accountId, int instrumentId, RowRange range) {
+        String own = "participant_id = " + participantId + " AND " + is("account_id", accountId) + " AND "
+                + is("instrument_id", instrumentId);
         return merged(range, MARGIN_EVENTS.stream().map(table -> inSteps(table, own, range)));
     }
 

@@ -3,7 +3,7 @@ package org.tallystick.gateway.door;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpHeader;
 import org.tallystick.codecs.CallPhases;
@@ -11,6 +11,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.CommandApi;
@@ -81,7 +82,7 @@ public record SessionRoutes(GatewayConfig config, MarketState market, Identities
                             accounts.addObject().put("accountID", account.id()).put("name", account.name()));
             user.set("commands", CommandApi.formsFor(caller, market.rulesVersion()));
             if (logIn != null) {
-                user.put("expires", Instant.ofEpochMilli(logIn.expiresMs()).toString());
+                user.put("expires", ApiText.time(TimeUnit.MILLISECONDS.toNanos(logIn.expiresMs())));
             }
         }
         ArrayNode demoUsers = answer.putArray("demoUsers");

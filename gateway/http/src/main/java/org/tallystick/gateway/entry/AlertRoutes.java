@@ -1,6 +1,7 @@
 package org.tallystick.gateway.entry;
 
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.codecs.entry.NewAlertEncoder;
@@ -16,14 +17,20 @@ import org.tallystick.gateway.market.OwnTransaction;
 record AlertRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
         routes.post("/assets/{assetID}/alerts/makeAlert", RouteRole.TRADE, requests.command(this::make));
-        routes.get(
-                "/alerts/open",
-                RouteRole.VIEW,
-                call -> requests.market().alerts(call.caller().participantId()).stream()
-                        .map(AlertInfo::json)
-                        .toList());
+        routes.get("/alerts/open", RouteRole.VIEW, this::open);
         routes.post("/alerts/cancelAlert/{alertID}", RouteRole.TRADE, this::cancel)
                 .cancels();
+    }
+
+    private Object open(Call call) {
+        Fields fields = Fields.of(call);
+        Asset asset = requests.asset(call, fields);
+        Set<Integer> accounts = Set.copyOf(requests.accounts(call, fields));
+        return requests.market().alerts(call.caller().participantId()).stream()
+                .filter(alert -> accounts.contains(alert.accountId())
+                        && (asset == null || alert.asset().id() == asset.id()))
+                .map(AlertInfo::json)
+                .toList();
     }
 
     private CompletableFuture<?> make(Call call) {

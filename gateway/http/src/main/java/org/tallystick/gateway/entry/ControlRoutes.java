@@ -30,8 +30,8 @@ record ControlRoutes(OrderRequests requests) {
     }
 
     private CompletableFuture<?> cancelAll(Call call) {
-        Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
+        Asset asset = requests.asset(call, fields);
         Side side = fields.word("side", Side.class, null);
         List<Integer> accounts = requests.accounts(call, fields);
         CompletableFuture<Long> sum = CompletableFuture.completedFuture(0L);

@@ -3,10 +3,6 @@ package org.tallystick.gateway.entry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -24,6 +20,7 @@ import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.Currency;
@@ -31,7 +28,7 @@ import org.tallystick.gateway.market.Currency;
 /** Reads the fields of a request strictly. Every refusal names its field, and a field that nobody reads is refused. */
 final class Fields {
     static final long ABSENT = ExchangeCommands.ABSENT;
-    private static final int MAX_EXPONENT = 100;
+
     private static final Map<String, String> OTHER_NAMES = Map.of(
             "limit",
             "price",
@@ -44,7 +41,9 @@ final class Fields {
             "account",
             "accountID",
             "toAccount",
-            "toAccountID");
+            "toAccountID",
+            "assetID",
+            "asset");
 
     private final ObjectNode values;
     private final String prefix;
@@ -95,7 +94,7 @@ final class Fields {
     String asSent(String path) {
         JsonNode value =
                 values.at("/" + (path.startsWith(prefix) ? path.substring(prefix.length()) : path).replace('.', '/'));
-        return value.isBigDecimal() ? value.decimalValue().toPlainString() : value.asText(null);
+        return value.isNumber() ? ApiText.of(value) : value.asText(null);
     }
 
     boolean has(String name) {
@@ -134,9 +133,7 @@ final class Fields {
         if (!value.isTextual() && !value.isNumber()) {
             throw refusal("BAD_VALUE", name, "must be a string or a number");
         }
-        boolean isPlain =
-                value.isBigDecimal() && Math.abs((long) value.decimalValue().scale()) < MAX_EXPONENT;
-        return isPlain ? value.decimalValue().toPlainString() : value.asText();
+        return ApiText.of(value);
     }
 
     String ascii(String name, int maxLength) {
@@ -162,7 +159,7 @@ final class Fields {
 
     /** A refusal has the smallest unit or the greatest amount as its bound. */
     long amount(String name, Currency currency) {
-        long value = DecimalText.parse(Objects.requireNonNullElse(text(name), "0"), currency.decimals());
+        long value = ApiText.units(Objects.requireNonNullElse(text(name), "0"), currency.decimals());
         if (value != DecimalText.TOO_MANY_DECIMALS && value != DecimalText.TOO_LARGE) {
             return decimal(name, currency.decimals(), "BAD_VALUE", 1);
         }
@@ -179,7 +176,7 @@ final class Fields {
 
     /** {@return how many decimals a number has as it is written} */
     int decimalsOf(String name) {
-        String text = text(name);
+        String text = ApiText.number(text(name));
         return text.contains(".") ? Math.min(DecimalText.MAX_DECIMALS, text.length() - text.indexOf('.') - 1) : 0;
     }
 
@@ -188,7 +185,7 @@ final class Fields {
         if (text == null) {
             return ABSENT;
         }
-        long value = DecimalText.parse(text, decimals);
+        long value = ApiText.units(text, decimals);
         if (value == DecimalText.TOO_MANY_DECIMALS) {
             throw refusal(
                     tooFine,
@@ -210,25 +207,16 @@ final class Fields {
     }
 
     long timeNs(String name) {
-        try {
-            return has(name)
-                    ? means(
-                            name,
-                            Duration.between(
-                                            Instant.EPOCH,
-                                            OffsetDateTime.parse(text(name)).toInstant())
-                                    .toNanos())
-                    : ABSENT;
-        } catch (DateTimeException | ArithmeticException e) {
-            throw refusal("BAD_VALUE", name, ApiException.quote(text(name)) + " is no time like 2030-01-31T17:00:00Z");
-        }
+        return has(name) ? means(name, ApiText.timeNs(name(name), text(name))) : ABSENT;
     }
 
     boolean flag(String name) {
-        if (has(name) && !value(name).isBoolean()) {
+        // In a query, it is text.
+        String text = has(name) ? value(name).asText() : "false";
+        if (!"true".equalsIgnoreCase(text) && !"false".equalsIgnoreCase(text)) {
             throw refusal("BAD_VALUE", name, "must be true or false");
         }
-        return has(name) && value(name).booleanValue() && means(name, true);
+        return Boolean.parseBoolean(text) && means(name, true);
     }
 
     <E extends Enum<E>> E word(String name, Class<E> type, E otherwise) {

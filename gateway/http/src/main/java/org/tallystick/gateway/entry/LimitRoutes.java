@@ -25,6 +25,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Sparse;
 
@@ -44,14 +45,15 @@ record LimitRoutes(OrderRequests requests) {
         boolean isOfAll = !fields.has("participant") && Owners.reachesOthers(market, caller);
         int only = fields.has("participant") ? owners.participant("participant") : caller.participantId();
         owners.requireOwnOrReach("participant");
-        fields.end();
+        Asset asset = requests.asset(call, fields);
         Predicate<Owner> isWanted = owner -> isOfAll || owner.participantId() == only;
         Walk<Limit> limits = new Walk<>(
                 call,
                 ListKind.LIMITS,
                 page -> page.all(ListedLimitDecoder::new).stream()
                         .map(Limit::of)
-                        .filter(limit -> isWanted.test(limit.owner())));
+                        .filter(limit -> isWanted.test(limit.owner()))
+                        .filter(limit -> asset == null || limit.instrumentId() == asset.id()));
         Walk<Block> blocks = new Walk<>(
                 call,
                 ListKind.BLOCKS,

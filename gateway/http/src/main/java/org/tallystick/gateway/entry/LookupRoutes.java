@@ -22,12 +22,11 @@ record LookupRoutes(OrderRequests requests) {
     }
 
     private Object open(Call call) {
-        Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
+        Asset asset = requests.asset(call, fields);
         Set<Integer> accounts = Set.copyOf(requests.accounts(call, fields));
         long after = fields.whole("after", 0, Long.MAX_VALUE);
         int limit = fields.has("limit") ? (int) fields.whole("limit", 1, MAX_LISTED) : MAX_LISTED;
-        fields.end();
         MarketState market = requests.market();
         List<OrderInfo> orders = market.read(() -> {
             call.response().getHeaders().put("Tally-Seq", market.seq());
@@ -46,10 +45,7 @@ record LookupRoutes(OrderRequests requests) {
     }
 
     private Object named(Call call) {
-        Fields fields = Fields.of(call);
-        fields.text("account");
-        fields.end();
-        return describe(requests.order(call, fields));
+        return describe(requests.order(call, Fields.of(call)));
     }
 
     private Object describe(OrderInfo order) {

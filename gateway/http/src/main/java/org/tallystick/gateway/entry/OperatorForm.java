@@ -14,6 +14,7 @@ import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.CommandApi;
 import org.tallystick.gateway.http.RouteRole;
@@ -141,8 +142,15 @@ final class OperatorForm {
     }
 
     private void readPlain(CommandParameter parameter, String text) {
+        boolean isTime = parameter.kind() == FieldKind.TIME;
+        String plain = switch (parameter.kind()) {
+            case TIME -> ApiText.time(ApiText.timeNs(parameter.http(), text));
+            case TEXT, ENUM, SET -> text;
+            default -> ApiText.number(text).replaceFirst("\\.0+$", "");
+        };
         try {
-            understood.put(parameter.http(), command.set(parameter, text).text(parameter));
+            command.set(parameter, plain);
+            understood.put(parameter.http(), isTime ? plain : command.text(parameter));
         } catch (IllegalArgumentException e) {
             boolean isWord = parameter.kind() == FieldKind.ENUM;
             String code = parameter.kind() == FieldKind.TEXT ? "BAD_TEXT" : "BAD_VALUE";

@@ -13,7 +13,6 @@ import org.tallystick.client.calendar.CalendarException;
 import org.tallystick.client.calendar.CalendarMessage;
 import org.tallystick.client.calendar.TradingCalendar;
 import org.tallystick.client.protection.ScheduledStep;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.schema.CommandDefinition;
@@ -21,6 +20,7 @@ import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.CommandApi;
 import org.tallystick.gateway.http.Route;
@@ -116,7 +116,7 @@ record OperatorRoutes(OrderRequests requests) {
         ObjectNode answer = ApiJson.object()
                 .put("calendar", messages.get(0).calendar())
                 .put("loadedSteps", steps.size())
-                .put("lastStep", EngineTime.text(steps.get(steps.size() - 1).timeNs()));
+                .put("lastStep", ApiText.time(steps.get(steps.size() - 1).timeNs()));
         return sent.thenApplyAsync(done -> answer, call.executor());
     }
 

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.RouteRole;
@@ -131,7 +132,7 @@ public final class OrderMessages {
         if (!value.isTextual() && !value.isNumber()) {
             throw ApiException.badValue(name, name + " must be a string or a number");
         }
-        return value.asText();
+        return ApiText.of(value);
     }
 
     private static ObjectNode refused(ApiException error) {

@@ -60,6 +60,20 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         return call.path("assetID") == null ? null : MarketRoutes.asset(market, call.path("assetID"));
     }
 
+    /** {@return the asset of the path, or else that of the fields; null where there is none} */
+    Asset asset(Call call, Fields fields) {
+        Asset ofPath = asset(call);
+        if (!fields.has("assetID")) {
+            return ofPath;
+        }
+        Asset named = MarketRoutes.asset(market, fields.text("assetID"), fields.name("assetID"));
+        if (ofPath != null && ofPath.id() != named.id()) {
+            throw fields.refusal("BAD_VALUE", "assetID", "is not the asset of the path");
+        }
+        fields.means("assetID", named.id());
+        return named;
+    }
+
     /** {@return the caller's account that the request names, or else all of them, the oldest first} */
     List<Integer> accounts(Call call, Fields fields) {
         String name = fields.text("account");

@@ -18,10 +18,10 @@ final class Rejections {
 
     static ApiException ofSession(String participant, RejectReason reason) {
         return new ApiException(
-                status(reason) == 403 ? 403 : 503,
+                ApiException.statusOf(reason) == 403 ? 403 : 503,
                 reason.name(),
                 "the exchange gives this gateway no session for " + participant
-                        + (status(reason) == 403
+                        + (ApiException.statusOf(reason) == 403
                                 ? "; the participant of the gateway's key must represent it"
                                 : "; nothing was done"));
     }
@@ -56,7 +56,8 @@ final class Rejections {
                 Reasons.of("", reason.name())
                         .text(fact -> field == null ? null : fact(fact, field, value, fields, asset));
         };
-        return new ApiException(status(reason), reason.name(), sentence.isEmpty() ? reason.name() : sentence, field);
+        return new ApiException(
+                ApiException.statusOf(reason), reason.name(), sentence.isEmpty() ? reason.name() : sentence, field);
     }
 
     /** {@return the error for an order that a limit, a block or the collar refused; {@code names} gives the request's fields} */
@@ -69,7 +70,7 @@ final class Rejections {
                 : refusal.text(asset.priceDecimals());
         OrderField field = fieldOf(refusal);
         ApiException error = new ApiException(
-                refusal.limitKind() == LimitKind.MESSAGE_RATE ? 429 : status(refusal.reason()),
+                refusal.limitKind() == LimitKind.MESSAGE_RATE ? 429 : ApiException.statusOf(refusal.reason()),
                 refusal.reason().name(),
                 Character.toUpperCase(text.charAt(0)) + text.substring(1) + '.',
                 field == null ? null : names.apply(field));
@@ -125,7 +126,7 @@ final class Rejections {
                 : field + (value == null ? "" : " " + ApiException.quote(value)) + cause;
         return sentence == null
                 ? of(reason, field, fields, asset)
-                : new ApiException(status(reason), reason.name(), sentence, field);
+                : new ApiException(ApiException.statusOf(reason), reason.name(), sentence, field);
     }
 
     private static String fact(String fact, String field, String value, Fields fields, Asset asset) {
@@ -137,42 +138,6 @@ final class Rejections {
             case "instrument.maxQty" -> asset.quantity(asset.maxQty());
             case "field", "event.rejectField" -> field;
             default -> "true".equals(value) ? fields.asSent(fields.name("limit")) : value;
-        };
-    }
-
-    /** 400: wrong at any time. 409: wrong for the market as it is now. */
-    private static int status(RejectReason reason) {
-        return switch (reason) {
-            case NOT_AUTHORIZED, NOT_OWNER, MISSING_ROLE, BLOCKED -> 403;
-            case UNKNOWN_ORDER,
-                    UNKNOWN_ALERT,
-                    UNKNOWN_INSTRUMENT,
-                    UNKNOWN_ASSET,
-                    UNKNOWN_ACCOUNT,
-                    UNKNOWN_PARTICIPANT,
-                    UNKNOWN_SESSION,
-                    UNKNOWN_TRADE,
-                    UNKNOWN_CALENDAR -> 404;
-            case DUPLICATE_CL_ORD_ID,
-                    DUPLICATE_ID,
-                    REQUEST_KEY_REUSED,
-                    INSUFFICIENT_FUNDS,
-                    NOT_REDUCING,
-                    EXPIRED,
-                    BOUND_REACHED,
-                    WORK_PENDING,
-                    STALE_FILLED_QUANTITY,
-                    NOT_ALLOWED_IN_PHASE,
-                    BOOK_CROSSED,
-                    WOULD_TRADE,
-                    NO_REFERENCE_PRICE,
-                    NO_LIQUIDITY,
-                    LIMIT_EXCEEDED,
-                    PRICE_COLLAR,
-                    ALREADY_BUSTED,
-                    NO_NEXT_STEP,
-                    SESSION_IN_USE -> 409;
-            default -> 400;
         };
     }
 

@@ -11,10 +11,9 @@ import java.util.stream.Stream;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.table.EventRow;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
-import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.Sparse;
 
 /** The part of a list that a request asks for. Its range has one row more, which shows whether there is a next page. */
@@ -33,8 +32,8 @@ record HistoryPage(RowRange range, boolean isNewestFirst) {
                 new RowRange(
                         call.number("after", 0, Long.MAX_VALUE, 0),
                         Math.min(seq, before - 1),
-                        time(call, "from", Long.MIN_VALUE),
-                        time(call, "until", Long.MAX_VALUE),
+                        call.timeNs("from", Long.MIN_VALUE),
+                        call.timeNs("until", Long.MAX_VALUE),
                         isForward(call),
                         limit(call)),
                 "desc".equals(order(call)));
@@ -42,9 +41,9 @@ record HistoryPage(RowRange range, boolean isNewestFirst) {
 
     /** A page of intervals, which their starts name. */
     static HistoryPage ofIntervals(Call call, long seq) {
-        long untilNs = Math.min(time(call, "until", Long.MAX_VALUE), time(call, "before", Long.MAX_VALUE));
-        long afterNs = Math.min(time(call, "after", Long.MIN_VALUE), Long.MAX_VALUE - 1);
-        long fromNs = Math.max(time(call, "from", Long.MIN_VALUE), afterNs + 1);
+        long untilNs = Math.min(call.timeNs("until", Long.MAX_VALUE), call.timeNs("before", Long.MAX_VALUE));
+        long afterNs = Math.min(call.timeNs("after", Long.MIN_VALUE), Long.MAX_VALUE - 1);
+        long fromNs = Math.max(call.timeNs("from", Long.MIN_VALUE), afterNs + 1);
         return new HistoryPage(
                 new RowRange(0, seq, fromNs, untilNs, isForward(call), limit(call)), "desc".equals(order(call)));
     }
@@ -59,11 +58,11 @@ record HistoryPage(RowRange range, boolean isNewestFirst) {
 
     /** Refuses a request whose whole span lies before what is kept. */
     static void requireKept(Call call, HistoryStart start, boolean isOfIntervals) {
-        if (time(call, "until", Long.MAX_VALUE) <= start.afterNs() + 1) {
+        if (call.timeNs("until", Long.MAX_VALUE) <= start.afterNs() + 1) {
             throw notKept(start, "until");
         }
         boolean isBefore = isOfIntervals
-                ? time(call, "before", Long.MAX_VALUE) <= start.afterNs() + 1
+                ? call.timeNs("before", Long.MAX_VALUE) <= start.afterNs() + 1
                 : call.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE) <= start.afterSeq() + 1;
         if (isBefore) {
             throw notKept(start, "before");
@@ -78,7 +77,7 @@ record HistoryPage(RowRange range, boolean isNewestFirst) {
 
     static String describe(HistoryStart start) {
         return "this gateway's history begins with event " + (start.afterSeq() + 1) + ", after "
-                + EngineTime.text(start.afterNs());
+                + ApiText.time(start.afterNs());
     }
 
     /** Its range without what is not kept whole. Live orders keep older rows, which no list may show. */
@@ -99,10 +98,6 @@ record HistoryPage(RowRange range, boolean isNewestFirst) {
 
     private static int limit(Call call) {
         return (int) call.number("limit", 1, MAX_ROWS, DEFAULT_ROWS) + 1;
-    }
-
-    private static long time(Call call, String name, long otherwise) {
-        return call.param(name) == null ? otherwise : MarketRoutes.timeNs(name, call.param(name));
     }
 
     /** Adds the events that were found. A row may give no item, or two: a trade between two own orders. */

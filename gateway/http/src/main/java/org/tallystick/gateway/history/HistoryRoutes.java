@@ -16,9 +16,9 @@ import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
@@ -116,7 +116,7 @@ public final class HistoryRoutes {
     }
 
     private static ObjectNode emptyBook(long startNs) {
-        ObjectNode book = Sparse.object().put("time", EngineTime.text(startNs));
+        ObjectNode book = Sparse.object().put("time", ApiText.time(startNs));
         book.putArray("bids");
         book.putArray("asks");
         return book;
@@ -136,7 +136,7 @@ public final class HistoryRoutes {
 
     private ObjectNode fills(Call call) {
         int owner = call.caller().participantId();
-        int assetId = assetOrAny(call);
+        int assetId = MarketRoutes.askedAssetId(market, call);
         long orderId = call.number("orderID", 1, Long.MAX_VALUE, 0);
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.FILLS, null, owner));
         Predicate<EventRow> isListed = listed(call);
@@ -161,7 +161,7 @@ public final class HistoryRoutes {
 
     private ObjectNode ended(Call call) {
         int owner = call.caller().participantId();
-        int assetId = assetOrAny(call);
+        int assetId = MarketRoutes.askedAssetId(market, call);
         HistoryPage page = HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.REPORTS, null, owner));
         Map<Long, OrderInfo> orders = new HashMap<>();
         List<EventRow> ends = ask(page, queries -> {
@@ -226,12 +226,6 @@ public final class HistoryRoutes {
 
     private <T> List<T> ask(HistoryPage page, Function<StoreQueries, List<T>> question) {
         return page.range().lastSeq() == 0 ? List.of() : store.ask(page.range().lastSeq(), question);
-    }
-
-    private int assetOrAny(Call call) {
-        return call.param("asset") == null
-                ? 0
-                : MarketRoutes.asset(market, call.param("asset"), "asset").id();
     }
 
     private static Timescale timescale(Call call) {

@@ -43,14 +43,14 @@ record MoneyHistory(MarketState market, HistoryStore store) {
         int currencyId = symbol == null
                 ? 0
                 : MarketRoutes.currency(market, symbol, "currency").id();
+        int assetId = MarketRoutes.askedAssetId(market, call);
         boolean withHolds = call.flag("holds", true);
         return page(
                 call,
                 "entries",
                 asked.transfers(market),
-                (queries, range) -> asked.accountId() == 0
-                        ? queries.transfersOf(asked.participantId(), currencyId, withHolds, range)
-                        : queries.transfers(asked.accountId(), currencyId, withHolds, range),
+                (queries, range) -> queries.transfersOf(
+                        asked.participantId(), asked.accountId(), currencyId, assetId, withHolds, range),
                 row -> Stream.of("from_", "to_")
                         .filter(end -> LedgerAccount.CASH.name().equals(row.text(end + "ledger")))
                         .filter(end -> asked.include(row.id(end + "participant_id"), row.id(end + "account_id")))
@@ -83,12 +83,13 @@ record MoneyHistory(MarketState market, HistoryStore store) {
     }
 
     private ObjectNode marginEvents(Call call) {
+        int assetId = MarketRoutes.askedAssetId(market, call);
         AskedAccounts asked = AskedAccounts.of(market, call);
         return page(
                 call,
                 "events",
                 asked.marginEvents(market),
-                (queries, range) -> queries.marginEvents(asked.participantId(), asked.accountId(), range),
+                (queries, range) -> queries.marginEvents(asked.participantId(), asked.accountId(), assetId, range),
                 row -> Stream.of(new MarginEvent(market.assetOf(row), row).json()));
     }
 

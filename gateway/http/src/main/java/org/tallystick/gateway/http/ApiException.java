@@ -6,6 +6,7 @@ import java.io.StringWriter;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpException;
+import org.tallystick.codecs.types.RejectReason;
 
 /** Ends a request with {@code {code, message, field}} and an HTTP status. */
 public final class ApiException extends RuntimeException {
@@ -49,6 +50,42 @@ public final class ApiException extends RuntimeException {
     /** {@return status 503: nothing was done, and the request may be repeated here or at another gateway} */
     public static ApiException unavailable(String message) {
         return new ApiException(503, "UNAVAILABLE", message);
+    }
+
+    /** {@return the status of the exchange's refusal} 400 is wrong at any time, and 409 for the market as it is now. */
+    public static int statusOf(RejectReason reason) {
+        return switch (reason) {
+            case NOT_AUTHORIZED, NOT_OWNER, MISSING_ROLE, BLOCKED -> 403;
+            case UNKNOWN_ORDER,
+                    UNKNOWN_ALERT,
+                    UNKNOWN_INSTRUMENT,
+                    UNKNOWN_ASSET,
+                    UNKNOWN_ACCOUNT,
+                    UNKNOWN_PARTICIPANT,
+                    UNKNOWN_SESSION,
+                    UNKNOWN_TRADE,
+                    UNKNOWN_CALENDAR -> 404;
+            case DUPLICATE_CL_ORD_ID,
+                    DUPLICATE_ID,
+                    REQUEST_KEY_REUSED,
+                    INSUFFICIENT_FUNDS,
+                    NOT_REDUCING,
+                    EXPIRED,
+                    BOUND_REACHED,
+                    WORK_PENDING,
+                    STALE_FILLED_QUANTITY,
+                    NOT_ALLOWED_IN_PHASE,
+                    BOOK_CROSSED,
+                    WOULD_TRADE,
+                    NO_REFERENCE_PRICE,
+                    NO_LIQUIDITY,
+                    LIMIT_EXCEEDED,
+                    PRICE_COLLAR,
+                    ALREADY_BUSTED,
+                    NO_NEXT_STEP,
+                    SESSION_IN_USE -> 409;
+            default -> 400;
+        };
     }
 
     /** {@return input of a user for a message, cut where it is long} */

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -46,7 +45,10 @@ public final class Call {
                 Objects.requireNonNullElse(request.getHttpURI().getQuery(), "").split("&")) {
             String[] parts = pair.split("=", 2);
             String name = decode(parts[0]);
-            if (!name.isEmpty() && query.put(name, parts.length == 2 ? decode(parts[1]) : "") != null) {
+            // A name such as _ is there only to get past a cache.
+            if (!name.isEmpty()
+                    && name.charAt(0) != '_'
+                    && query.put(name, parts.length == 2 ? decode(parts[1]) : "") != null) {
                 throw ApiException.badValue(name, "the query has " + ApiException.quote(name) + " twice");
             }
         }
@@ -117,7 +119,7 @@ public final class Call {
             return query.get(name);
         }
         JsonNode value = body().get(name);
-        return value == null || value.isNull() ? null : value.isValueNode() ? value.asText() : value.toString();
+        return value == null || value.isNull() ? null : ApiText.of(value);
     }
 
     /** {@return a parameter that is a whole number in a range} */
@@ -126,13 +128,15 @@ public final class Call {
         return text == null ? otherwise : wholeNumber(name, text, least, most);
     }
 
+    /** {@return a parameter that is a time, in nanoseconds since 1970} */
+    public long timeNs(String name, long otherwise) {
+        String text = param(name);
+        return text == null ? otherwise : ApiText.timeNs(name, text);
+    }
+
     /** {@return a parameter that is true or false} */
     public boolean flag(String name, boolean otherwise) {
-        String text = Objects.requireNonNullElse(param(name), Boolean.toString(otherwise));
-        if (!List.of("true", "false").contains(text)) {
-            throw ApiException.badValue(name, name + " must be true or false, not " + ApiException.quote(text));
-        }
-        return Boolean.parseBoolean(text);
+        return param(name) == null ? otherwise : Boolean.parseBoolean(word(name, "true", "false"));
     }
 
     /** {@return a parameter that is one of some words, in either case; null where there is none} */
@@ -150,7 +154,7 @@ public final class Call {
 
     /** {@return the text of a field as a whole number in a range} */
     public static long wholeNumber(String field, String text, long least, long most) {
-        long value = DecimalText.parse(text, 0);
+        long value = ApiText.units(text, 0);
         if (!DecimalText.isNumber(value) || value < least || value > most) {
             throw ApiException.badValue(
                     field,

@@ -17,7 +17,7 @@ public final class CommandApi {
     public static final String CURRENCY = "currency";
 
     private static final String SCHEMAS = "#/components/schemas/";
-    private static final String JSON_SCHEMA = "/content/application~1json/schema";
+    private static final String JSON_SCHEMA = OpenApi.JSON_SCHEMA;
     private static final String REF = "$ref";
     private static final String TYPE = "type";
     private static final String STRING = "string";
@@ -139,15 +139,16 @@ public final class CommandApi {
             case PRICE, QUANTITY, DECIMAL, AMOUNT, RATE -> schema.put(REF, SCHEMAS + "Decimal");
             case ENUM ->
                 schema.put(TYPE, STRING)
-                        .putPOJO(
+                        .set(
                                 "enum",
-                                parameter.words().stream()
+                                ApiJson.MAPPER.valueToTree(parameter.words().stream()
                                         .map(word -> word.toLowerCase(Locale.ROOT))
-                                        .toList());
+                                        .toList()));
             case TIME -> schema.put(TYPE, STRING).put("format", "date-time");
             case TEXT ->
                 schema.put(TYPE, STRING).put("maxLength", parameter.wire().length());
             case PARTICIPANT, ACCOUNT, SET -> schema.put(TYPE, STRING);
+
             default -> schema.putPOJO(TYPE, List.of(STRING, "integer"));
         };
     }

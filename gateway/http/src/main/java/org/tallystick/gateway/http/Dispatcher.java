@@ -3,10 +3,12 @@ package org.tallystick.gateway.http;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -23,6 +25,7 @@ public final class Dispatcher extends Handler.Abstract {
     private final Entrance entrance;
     private final Consumer<String> log;
     private final PageFiles files = new PageFiles();
+    private final Map<String, RouteParameters> parameters = RouteParameters.byRoute();
 
     public Dispatcher(Routes routes, Entrance entrance, Consumer<String> log) {
         this.routes = routes;
@@ -108,13 +111,16 @@ public final class Dispatcher extends Handler.Abstract {
         return CompletableFuture.completedFuture(Call.ANSWERED);
     }
 
-    private static CompletionStage<Object> answer(Call call, Caller caller) {
+    private CompletionStage<Object> answer(Call call, Caller caller) {
         call.admit(caller);
         try {
+            RouteParameters described =
+                    parameters.get(call.route().method() + " " + call.route().path());
+            UnaryOperator<Object> format = described == null ? UnaryOperator.identity() : described.check(call);
             Object answer = call.route().action().answer(call);
             return answer instanceof CompletionStage<?> later
-                    ? later.thenApply(value -> value)
-                    : CompletableFuture.completedFuture(answer);
+                    ? later.thenApply(format)
+                    : CompletableFuture.completedFuture(format.apply(answer));
         } catch (Exception e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -131,7 +137,7 @@ public final class Dispatcher extends Handler.Abstract {
         HttpFields.Mutable headers = response.getHeaders()
                 .put(
                         HttpHeader.CONTENT_TYPE,
-                        answer instanceof PlainText ? "text/plain; charset=utf-8" : "application/json")
+                        answer instanceof PlainText plain ? plain.mediaType() + "; charset=utf-8" : "application/json")
                 .put(HttpHeader.CACHE_CONTROL, "no-store");
         switch (status) {
             case 401 -> headers.put(HttpHeader.WWW_AUTHENTICATE, "Bearer");

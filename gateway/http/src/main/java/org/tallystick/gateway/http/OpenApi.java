@@ -5,10 +5,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.tallystick.codecs.types.RejectReason;
 
 /** Joins the descriptions in the resources, and adds what the table of routes knows: parameters of paths, roles and errors. */
 public final class OpenApi {
@@ -16,26 +21,90 @@ public final class OpenApi {
 
     private static final String BY_CLIENT_ID = "/by-client-id/{clientOrderID}";
 
+    static final String JSON_SCHEMA = "/content/application~1json/schema";
+    static final String REF = "$ref";
+    private static final String PARAMETERS = "parameters";
+    private static final String PATHS = "paths";
+    private static final String CODES = "x-codes";
+    private static final String STATUS = "x-status";
+
     private OpenApi() {}
 
-    public static ObjectNode describe(Routes routes) throws IOException {
+    public static ObjectNode describe(Routes routes) {
+        ObjectNode all = document();
+        JsonNode errors = describeErrors(all);
+        for (Route route : routes.all()) {
+            if (all.get(PATHS).path(route.path()).get(route.method().toLowerCase(Locale.ROOT))
+                    instanceof ObjectNode operation) {
+                complete(operation, route);
+                addErrors(operation, route, errors);
+            }
+        }
+        SharedTypes.applyTo(all);
+        return all;
+    }
+
+    /** {@return what the resources and the dictionary say} */
+    static ObjectNode document() {
         ObjectNode all = ApiJson.object();
-        for (String part : List.of("entry", "market", "protection", "money", "seal")) {
+        for (String part : List.of("entry", "market", "protection", "money", "seal", "lists", "errors")) {
             try (InputStream in = OpenApi.class.getResourceAsStream("/openapi/" + part + ".json")) {
                 ApiJson.MAPPER.readerForUpdating(all).readValue(in);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
         CommandApi.describe(all);
-        addChanges(all.withObjectProperty("paths"));
+        addChanges(all.withObjectProperty(PATHS));
         OrderFieldJson.addTo(all);
+        all.findParents(CsvAnswer.ROWS)
+                .forEach(list -> ((ObjectNode) list)
+                        .withArrayProperty(PARAMETERS)
+                        .addObject()
+                        .put(REF, "#/components/parameters/format"));
         ObjectNode paths = ApiJson.object();
-        all.get("paths").properties().forEach(path -> paths.set(Routes.PREFIX + path.getKey(), path.getValue()));
-        for (Route route : routes.all()) {
-            if (paths.path(route.path()).get(route.method().toLowerCase(Locale.ROOT)) instanceof ObjectNode operation) {
-                complete(operation, route);
+        all.get(PATHS).properties().forEach(path -> paths.set(Routes.PREFIX + path.getKey(), path.getValue()));
+        return all.set(PATHS, paths);
+    }
+
+    /** {@return what a reference leads to; anything else as it is} */
+    static JsonNode resolve(JsonNode api, JsonNode node) {
+        return node.has(REF) ? api.at(node.get(REF).asText().substring(1)) : node;
+    }
+
+    /** Adds the exchange's reasons to the gateway's own codes, and returns the responses. */
+    private static JsonNode describeErrors(ObjectNode api) {
+        Set<String> all = new TreeSet<>();
+        JsonNode responses = api.at("/components/responses");
+        for (JsonNode each : responses) {
+            ObjectNode response = (ObjectNode) each;
+            Set<String> codes = new TreeSet<>();
+            response.remove(CODES).forEach(code -> codes.add(code.asText()));
+            EnumSet.complementOf(EnumSet.of(RejectReason.NONE, RejectReason.NULL_VAL)).stream()
+                    .filter(reason -> ApiException.statusOf(reason)
+                            == response.get(STATUS).asInt())
+                    .forEach(reason -> codes.add(reason.name()));
+            response.put("description", response.get("description").asText() + ". Codes: " + String.join(", ", codes));
+            response.withObject(JSON_SCHEMA).put(REF, "#/components/schemas/Error");
+            all.addAll(codes);
+        }
+        all.forEach(api.withObject("/components/schemas/ErrorCode")
+                .put("type", "string")
+                .putArray("enum")::add);
+        return responses;
+    }
+
+    private static void addErrors(ObjectNode operation, Route route, JsonNode errors) {
+        boolean sends = route.isCommand() && !"GET".equals(route.method());
+        for (Map.Entry<String, JsonNode> error : errors.properties()) {
+            String status = error.getValue().get(STATUS).asText();
+            if (sends || !"504".equals(status)) {
+                operation
+                        .withObjectProperty("responses")
+                        .putObject(status)
+                        .put(REF, "#/components/responses/" + error.getKey());
             }
         }
-        return all.set("paths", paths);
     }
 
     /** A change of an order is described once. It also works by the client's id, and without the asset. */
@@ -55,10 +124,19 @@ public final class OpenApi {
             ObjectNode operation = (ObjectNode) each;
             operation.put("operationId", operation.get("operationId").asText() + suffix);
             if (suffix.startsWith("ByClientId")) {
-                operation.withArrayProperty("parameters").addObject().put("$ref", "#/components/parameters/account");
+                operation.withArrayProperty(PARAMETERS).addObject().put(REF, "#/components/parameters/account");
             }
         }
         return copy;
+    }
+
+    /** Answers have these as numbers, which a client must be able to send back. */
+    private static ObjectNode schemaOf(String pathParameter) {
+        return switch (pathParameter) {
+            case "assetID" -> ApiJson.object().put(REF, "#/components/schemas/NameOrId");
+            case "seq" -> ApiJson.object().put("type", "integer");
+            default -> ApiJson.object().put("type", "string");
+        };
     }
 
     private static void complete(ObjectNode operation, Route route) {
@@ -66,14 +144,13 @@ public final class OpenApi {
                 .matcher(route.path())
                 .results()
                 .forEach(name -> operation
-                        .withArrayProperty("parameters")
+                        .withArrayProperty(PARAMETERS)
                         .addObject()
                         .put("name", name.group(1))
                         .put("in", "path")
                         .put("required", true)
-                        .putObject("schema")
-                        .put("type", "string"));
-        operation.withObjectProperty("responses").putObject("default").put("$ref", "#/components/responses/Error");
+                        .set("schema", schemaOf(name.group(1))));
+
         ArrayNode ways = operation.putArray("security");
         for (RouteRole role : route.roles()) {
             List<String> roles = role == RouteRole.PUBLIC ? List.of() : List.of(role.role());

@@ -5,10 +5,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -35,12 +37,20 @@ final class PageFiles {
                     .put(HttpHeader.CONTENT_TYPE, type)
                     .put(HttpHeader.CACHE_CONTROL, "no-cache")
                     .put(HttpHeader.ETAG, tag);
-            if (tag.equals(request.getHeaders().get(HttpHeader.IF_NONE_MATCH))) {
+            if (isKnownTo(request)) {
                 response.setStatus(304);
                 callback.succeeded();
             } else {
                 response.write(true, ByteBuffer.wrap(bytes), callback);
             }
+        }
+
+        /** A proxy that compresses makes the tag weak, and a cache may name several. */
+        private boolean isKnownTo(Request request) {
+            return request.getHeaders().getValuesList(HttpHeader.IF_NONE_MATCH).stream()
+                    .flatMap(tags -> Stream.of(tags.split(",")))
+                    .map(String::strip)
+                    .anyMatch(List.of(tag, "W/" + tag, "*")::contains);
         }
     }
 

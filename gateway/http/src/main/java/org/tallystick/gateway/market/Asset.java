@@ -12,9 +12,9 @@ import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.gateway.http.ApiText;
 
 /** An instrument. Sizes are in units of its decimals, and the clearing is null where its trades move no money. */
 public record Asset(
@@ -167,7 +167,7 @@ public record Asset(
 
     public ObjectNode candle(Candle candle) {
         return Sparse.object()
-                .put("time", EngineTime.text(candle.startNs()))
+                .put("time", ApiText.time(candle.startNs()))
                 .put("open", price(candle.open()))
                 .put("high", price(candle.high()))
                 .put("low", price(candle.low()))

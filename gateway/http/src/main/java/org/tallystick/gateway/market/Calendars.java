@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.tallystick.client.market.KeptCalendars;
 import org.tallystick.client.protection.ScheduledStep;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Routes;
 
 /** The exchange's calendars as JSON. */
@@ -25,7 +25,7 @@ final class Calendars {
     private ObjectNode named(String name) {
         return Sparse.object()
                 .put("calendar", name)
-                .put("lastStep", EngineTime.text(kept.steps(name).lastKey()));
+                .put("lastStep", ApiText.time(kept.steps(name).lastKey()));
     }
 
     /** A page of the steps after a time. */
@@ -44,7 +44,7 @@ final class Calendars {
                 return json.set("next", page.get(limit - 1).get("time"));
             }
             page.add(Sparse.object()
-                    .put("time", EngineTime.text(step.timeNs()))
+                    .put("time", ApiText.time(step.timeNs()))
                     .put("phase", step.phase().name())
                     .put(
                             "randomEndSeconds",

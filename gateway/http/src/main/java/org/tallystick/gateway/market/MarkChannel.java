@@ -3,8 +3,8 @@ package org.tallystick.gateway.market;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.TableRows;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.gateway.http.ApiText;
 
 /** Mark, index, funding and pool of a derivative. Every message has all of them. */
 final class MarkChannel implements Channel {
@@ -22,7 +22,7 @@ final class MarkChannel implements Channel {
             String kind = mark == null ? null : mark.text("kind");
             json.put("mark", asset.price(price()))
                     .put("markKind", kind)
-                    .put("markTime", mark == null ? null : EngineTime.text(mark.timeNs()))
+                    .put("markTime", mark == null ? null : ApiText.time(mark.timeNs()))
                     .put("index", asset.price(index))
                     .put("pool", asset.currency().amount(pool))
                     .put("expired", MarkKind.FINAL.name().equals(kind));

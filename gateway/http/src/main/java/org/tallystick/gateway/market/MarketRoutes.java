@@ -2,13 +2,13 @@ package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.ReplicaLevel;
 import org.tallystick.client.protection.Protection;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.http.ApiException;
@@ -40,16 +40,7 @@ public final class MarketRoutes {
     private MarketRoutes() {}
 
     public static void add(Routes routes, MarketState market) {
-        routes.get(
-                "/assets/all",
-                RouteRole.PUBLIC,
-                call -> market
-                        .read(() -> market.model().assets.values().stream()
-                                .map(Described::new)
-                                .toList())
-                        .stream()
-                        .map(Described::json)
-                        .toList());
+        routes.get("/assets/all", RouteRole.PUBLIC, call -> assets(market, askedAsset(market, call)));
         routes.get(
                 "/assets/{assetID}", RouteRole.PUBLIC, call -> read(market, call, data -> new Described(data).json()));
         routes.get("/assets/{assetID}/data/LOBSnapshot", RouteRole.PUBLIC, call -> {
@@ -76,16 +67,45 @@ public final class MarketRoutes {
                 call -> market.read(() -> market.model().money.bySymbol.values().stream()
                         .map(Currency::json)
                         .toList()));
-        routes.get("/positions", AskedAccounts.ROLES, call -> holdings(market, call, Accounts::positions))
+        routes.get(
+                        "/positions",
+                        AskedAccounts.ROLES,
+                        call -> only(
+                                askedAsset(market, call), holdings(market, call, Accounts::positions), "positions"))
                 .reads();
-        routes.get("/balances", AskedAccounts.ROLES, call -> holdings(market, call, Accounts::balances))
+        routes.get("/balances", AskedAccounts.ROLES, call -> balances(market, call))
                 .reads();
         routes.get("/admin/books", RouteRole.MONEY, call -> {
                     call.caller()
                             .requireOperator(market.isOperator(call.caller().participantId()), RouteRole.MONEY, null);
-                    return market.read(() -> market.model().money.books());
+                    return only(
+                            askedAsset(market, call),
+                            market.read(() -> market.model().money.books()),
+                            "derivatives");
                 })
                 .reads();
+    }
+
+    private static List<ObjectNode> assets(MarketState market, Asset only) {
+        return only != null
+                ? List.of(describe(market, only))
+                : market
+                        .read(() -> market.model().assets.values().stream()
+                                .map(Described::new)
+                                .toList())
+                        .stream()
+                        .map(Described::json)
+                        .toList();
+    }
+
+    private static ObjectNode balances(MarketState market, Call call) {
+        ObjectNode answer = holdings(market, call, Accounts::balances);
+        if (call.param("currency") != null) {
+            String symbol = currency(market, call.param("currency"), "currency").symbol();
+            answer.withArrayProperty("balances")
+                    .removeIf(row -> !symbol.equals(row.get("currency").asText()));
+        }
+        return answer;
     }
 
     private static ObjectNode holdings(
@@ -144,17 +164,23 @@ public final class MarketRoutes {
         return scale;
     }
 
-    /** {@return the time that a user states in a field; an {@link ApiException} where it is none} */
-    public static long timeNs(String field, String text) {
-        try {
-            // A + of a zone that was not escaped arrives as a blank.
-            return EngineTime.parse(text.replace(' ', '+'));
-        } catch (IllegalArgumentException e) {
-            throw ApiException.badValue(
-                    field,
-                    field + " must be a time with a zone, like 2026-03-02T09:30:00Z, from 1678 to 2261, not "
-                            + ApiException.quote(text));
-        }
+    /** {@return the asset that a list is limited to; null where the request names none} */
+    public static Asset askedAsset(MarketState market, Call call) {
+        String field = call.param("assetID") == null ? "asset" : "assetID";
+        return call.param(field) == null ? null : asset(market, call.param(field), field);
+    }
+
+    /** {@return its id, or else 0} */
+    public static int askedAssetId(MarketState market, Call call) {
+        Asset asset = askedAsset(market, call);
+        return asset == null ? 0 : asset.id();
+    }
+
+    /** {@return an answer whose list has only the rows of an asset; all for null} */
+    public static ObjectNode only(Asset asset, ObjectNode answer, String list) {
+        answer.withArrayProperty(list)
+                .removeIf(row -> asset != null && row.path("assetID").asInt() != asset.id());
+        return answer;
     }
 
     private static ObjectNode read(MarketState market, Call call, Function<AssetMarket, ObjectNode> reading) {
@@ -163,7 +189,7 @@ public final class MarketRoutes {
     }
 
     private static ObjectNode steps(MarketState market, Call call) {
-        long afterNs = call.param("after") == null ? market.timeNs() : timeNs("after", call.param("after"));
+        long afterNs = call.timeNs("after", market.timeNs());
         int limit = (int) call.number("limit", 1, MAX_STEPS, DEFAULT_STEPS);
         return market.read(() -> market.model().calendars.steps(call.path("calendar"), afterNs, limit));
     }

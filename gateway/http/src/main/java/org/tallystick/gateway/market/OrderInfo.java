@@ -13,13 +13,13 @@ import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.protection.Refusal;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrdStatus;
 import org.tallystick.codecs.types.Scope;
+import org.tallystick.gateway.http.ApiText;
 
 /**
  * An order after one of its events. It is made of rows, so that memory and the store tell it in the same way.
@@ -194,7 +194,7 @@ public record OrderInfo(
         if (refusal != null) {
             json.set("refusal", asset.refusal(refusal));
         }
-        return withTerms(json).put("created", EngineTime.text(entry.timeNs())).setAll(Sparse.at(last));
+        return withTerms(json).put("created", ApiText.time(entry.timeNs())).setAll(Sparse.at(last));
     }
 
     private ObjectNode withTerms(ObjectNode json) {
@@ -210,6 +210,8 @@ public record OrderInfo(
             long value = row.number(field.export());
             if (field.kind() == FieldKind.NUMBER && !field.isOrderId()) {
                 json.put(key, Sparse.number(value));
+            } else if (field.kind() == FieldKind.TIME) {
+                json.put(key, value == ABSENT ? null : ApiText.time(value));
             } else {
                 json.put(key, field.text(value, asset.priceDecimals(), asset.qtyDecimals()));
             }

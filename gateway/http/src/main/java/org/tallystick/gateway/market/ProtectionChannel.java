@@ -6,8 +6,8 @@ import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.client.protection.Protection;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.gateway.http.ApiText;
 
 /** Collar, bands and next phase of one asset. Every message has all of them. */
 final class ProtectionChannel implements Channel {
@@ -92,8 +92,8 @@ final class ProtectionChannel implements Channel {
         if (next != null) {
             json.putObject("nextPhase")
                     .put("phase", next.phase().name())
-                    .put("time", EngineTime.text(next.timeNs()))
-                    .put("latestTime", EngineTime.text(next.latestTimeNs()))
+                    .put("time", ApiText.time(next.timeNs()))
+                    .put("latestTime", ApiText.time(next.latestTimeNs()))
                     .put("reason", next.reason().name());
         }
         return json.put("calendar", state.calendar().isEmpty() ? null : state.calendar());

@@ -12,10 +12,10 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.EventHandler;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.gateway.http.ApiText;
 
 /** Plays the event stream that a node recorded into a market, at the pace of engine time. */
 public final class RecordedDay implements AutoCloseable {
@@ -87,9 +87,9 @@ public final class RecordedDay implements AutoCloseable {
                 .put("playing", isPlaying)
                 .put("seeking", isSeeking())
                 .put("speed", speed)
-                .put("first", EngineTime.text(firstNs))
-                .put("last", EngineTime.text(lastNs))
-                .put("time", EngineTime.text(nowNs));
+                .put("first", ApiText.time(firstNs))
+                .put("last", ApiText.time(lastNs))
+                .put("time", ApiText.time(nowNs));
     }
 
     private void run() {

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
-import org.tallystick.codecs.EngineTime;
+import org.tallystick.gateway.http.ApiText;
 
 /** The fields of a JSON object that leaves out what has no value. */
 public final class Sparse extends LinkedHashMap<String, JsonNode> {
@@ -22,14 +22,14 @@ public final class Sparse extends LinkedHashMap<String, JsonNode> {
 
     /** {@return an object with the number and the time of an event} */
     public static ObjectNode at(EventRow event) {
-        return object().put("seq", event.seq()).put("time", EngineTime.text(event.timeNs()));
+        return object().put("seq", event.seq()).put("time", ApiText.time(event.timeNs()));
     }
 
     /** {@return the first event and time that a history has whole; null where it has all} */
     public static ObjectNode keptFrom(HistoryStart start) {
         return start.isWhole()
                 ? null
-                : object().put("seq", start.afterSeq() + 1).put("time", EngineTime.text(start.afterNs() + 1));
+                : object().put("seq", start.afterSeq() + 1).put("time", ApiText.time(start.afterNs() + 1));
     }
 
     /** Ids of 64 bits are text, which JavaScript does not round. */

@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.RouteRole;
-import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.Sparse;
 
@@ -204,9 +204,7 @@ final class Subscriber {
         day.control(
                 playing == null ? null : playing.asBoolean(),
                 speed == null ? null : speed.asDouble(),
-                request.has("seek")
-                        ? MarketRoutes.timeNs("seek", request.get("seek").asText())
-                        : null);
+                request.has("seek") ? ApiText.timeNs("seek", ApiText.of(request.get("seek"))) : null);
         return Sparse.object().put("type", "ok");
     }
 }

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.archive.store.HistoryStart;
-import org.tallystick.codecs.EngineTime;
 import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.market.Channel;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketState;
@@ -121,7 +121,7 @@ final class Tick {
                 key -> ApiJson.bytes(Sparse.object()
                         .put("type", "heartbeat")
                         .put("seq", key)
-                        .put("time", EngineTime.text(market.timeNs()))
+                        .put("time", ApiText.time(market.timeNs()))
                         .put("live", day != null || market.isLive())));
     }
 }

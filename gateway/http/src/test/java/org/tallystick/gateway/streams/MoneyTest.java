@@ -62,6 +62,10 @@ final class MoneyTest extends MoneyFixture {
                 Watcher.fields(newest.get("entries"), "kind amount otherAccountID"));
         assertEquals("DEPOSIT", list(ann, "/statement?holds=false&before=" + newest.get("next"), "entries", "kind"));
         assertEquals("", list(ann, "/statement?account=side", "entries", "kind"));
+        assertEquals(
+                "FEE, TRADE, TRADE", list(ann, "/statement?holds=false&order=desc&asset=" + ticker, "entries", "kind"));
+        assertEquals("", list(ann, "/statement?asset=ABC", "entries", "kind"));
+        assertEquals("959.90", list(ann, "/balances?currency=" + usd, BALANCES, "balance"));
 
         String tooMuch = limit(BUY, 90, "10,'clientOrderID':'much'");
         JsonNode foreseen = ann.post(asset + PREVIEW, tooMuch).ok().get("error");
@@ -94,6 +98,9 @@ final class MoneyTest extends MoneyFixture {
                 list(ann, "/statement", "entries", "kind amount"));
         assertTrue(list(operator, "/admin/books", "derivatives", "ticker pool houseQty")
                 .contains(ticker + " 0.00 10"));
+        assertEquals(ticker, list(operator, "/admin/books?asset=" + ticker, "derivatives", "ticker"));
+        assertEquals(closeOut, list(ann, "/margin/events?asset=" + ticker, "events", figures));
+        assertEquals("", list(ann, "/margin/events?asset=ABC", "events", figures));
 
         bob.post(asset + MAKE, limit(BUY, 4, 85)).ok();
         mark(85);

@@ -1,0 +1,101 @@
+package org.tallystick.gateway.http;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.jetty.server.Response;
+import org.tallystick.codecs.schema.CsvText;
+
+/**
+ * The rows of a list as CSV. The columns come from the description, so they are the same on every page.
+ *
+ * @param rows   where the rows are in the answer
+ * @param isBook whether a row has bids and asks, and becomes one line for each level
+ */
+record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
+    /** The key of an operation that names the field with its rows. It is empty where that is the whole answer. */
+    static final String ROWS = "x-csv";
+
+    private static final String PROPERTIES = "properties";
+    private static final String BIDS = "bids";
+    private static final String ASKS = "asks";
+    private static final String SIDE = "side";
+
+    /** Only a number may begin with a minus. A spreadsheet would take any other text for a formula. */
+    record Column(String name, JsonPointer place, boolean isNumber) {
+        String cell(JsonNode row) {
+            JsonNode value = row.at(place);
+            String text = value.isMissingNode() || value.isNull() ? "" : ApiText.of(value);
+            return isNumber ? text : CsvText.field(text);
+        }
+    }
+
+    static CsvAnswer of(JsonNode api, JsonNode operation) {
+        String field = operation.get(ROWS).asText();
+        JsonNode answer = OpenApi.resolve(api, operation.at("/responses/200" + OpenApi.JSON_SCHEMA));
+        JsonNode list = field.isEmpty() ? answer : answer.get(PROPERTIES).get(field);
+        ObjectNode fields = OpenApi.resolve(api, list.has("items") ? list.get("items") : list)
+                .get(PROPERTIES)
+                .deepCopy();
+        boolean isBook = fields.has(BIDS);
+        if (isBook) {
+            JsonNode level = OpenApi.resolve(api, fields.get(BIDS).get("items"));
+            fields.remove(List.of(BIDS, ASKS)).putObject(SIDE);
+            fields.setAll((ObjectNode) level.get(PROPERTIES));
+        }
+        List<Column> columns = new ArrayList<>();
+        addColumns(api, fields, "", columns);
+        return new CsvAnswer(JsonPointer.compile(field.isEmpty() ? "" : "/" + field), isBook, columns);
+    }
+
+    private static void addColumns(JsonNode api, JsonNode fields, String prefix, List<Column> columns) {
+        for (Map.Entry<String, JsonNode> field : fields.properties()) {
+            JsonNode schema = OpenApi.resolve(api, field.getValue());
+            String name = prefix + field.getKey();
+            if (schema.has(PROPERTIES)) {
+                addColumns(api, schema.get(PROPERTIES), name + '.', columns);
+            } else {
+                boolean isNumber = "integer".equals(schema.path("type").asText())
+                        || "decimal".equals(schema.path("format").asText());
+                columns.add(new Column(name, JsonPointer.compile('/' + name.replace('.', '/')), isNumber));
+            }
+        }
+    }
+
+    /** {@return the rows of an answer} What a client needs beside them goes into the headers. */
+    PlainText write(Object answer, Response response) {
+        JsonNode json = ApiJson.MAPPER.valueToTree(answer);
+        Map.of("Tally-Next", "/next", "Tally-Seq", "/seq", "Tally-Kept-From", "/keptFrom/time")
+                .forEach((header, place) -> {
+                    if (json.at(place).isValueNode()) {
+                        response.getHeaders().put(header, json.at(place).asText());
+                    }
+                });
+        StringBuilder text = new StringBuilder(line(Column::name));
+        JsonNode list = json.at(rows);
+        (list.isArray() ? list.valueStream() : Stream.of(list))
+                .flatMap(row ->
+                        isBook ? Stream.concat(levels(row, BIDS, "BUY"), levels(row, ASKS, "SELL")) : Stream.of(row))
+                .forEach(row -> text.append(line(column -> column.cell(row))));
+        return new PlainText(text.toString(), "text/csv");
+    }
+
+    private String line(Function<Column, String> cell) {
+        return columns.stream().map(cell).collect(Collectors.joining(",", "", "\n"));
+    }
+
+    private static Stream<JsonNode> levels(JsonNode book, String field, String side) {
+        return book.get(field)
+                .valueStream()
+                .map(level -> ApiJson.object()
+                        .put(SIDE, side)
+                        .<ObjectNode>setAll((ObjectNode) book)
+                        .setAll((ObjectNode) level));
+    }
+}

@@ -1,0 +1,76 @@
+package org.tallystick.gateway.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * The parameters that the description gives a route. Any other is refused, since a filter that is ignored gives wrong rows.
+ *
+ * @param csv null where the answer is no list
+ */
+record RouteParameters(Set<String> names, CsvAnswer csv) {
+    private static final Map<String, String> OTHER_NAMES =
+            Map.of("interval", "timescale", "accountID", "account", "assetID", "asset");
+
+    /** {@return those of all described routes, by method and path} */
+    static Map<String, RouteParameters> byRoute() {
+        ObjectNode api = OpenApi.document();
+        Map<String, RouteParameters> all = new HashMap<>();
+        for (Map.Entry<String, JsonNode> path : api.get("paths").properties()) {
+            for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {
+                all.put(
+                        operation.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(),
+                        of(api, operation.getValue()));
+            }
+        }
+        return all;
+    }
+
+    private static RouteParameters of(JsonNode api, JsonNode operation) {
+        Set<String> names = new LinkedHashSet<>();
+        operation
+                .path("parameters")
+                .forEach(
+                        each -> names.add(OpenApi.resolve(api, each).get("name").asText()));
+        OpenApi.resolve(api, operation.at("/requestBody" + OpenApi.JSON_SCHEMA))
+                .path("properties")
+                .fieldNames()
+                .forEachRemaining(names::add);
+        return new RouteParameters(names, operation.has(CsvAnswer.ROWS) ? CsvAnswer.of(api, operation) : null);
+    }
+
+    /** Refuses unknown parameters, and returns what puts the answer into the format that the request asks for. */
+    UnaryOperator<Object> check(Call call) {
+        // A command refuses what it has not read, which also covers the objects within its body.
+        if ("GET".equals(call.route().method()) || call.route().isPublic()) {
+            call.query().keySet().forEach(name -> requireKnown(call, name));
+            call.body().fieldNames().forEachRemaining(name -> requireKnown(call, name));
+        }
+        boolean isCsv = csv != null && "csv".equals(call.word("format", "json", "csv"));
+        return isCsv ? answer -> csv.write(answer, call.response()) : UnaryOperator.identity();
+    }
+
+    private void requireKnown(Call call, String name) {
+        if (names.contains(name) || "api_key".equals(name)) {
+            return;
+        }
+        String usual = OTHER_NAMES.get(name);
+        if (!names.contains(usual)) {
+            throw new ApiException(
+                    400,
+                    "UNKNOWN_FIELD",
+                    "there is no parameter " + ApiException.quote(name) + "; this request takes "
+                            + (names.isEmpty() ? "none" : String.join(", ", names)),
+                    name);
+        }
+        if (call.param(usual) != null && call.param(name) != null) {
+            throw ApiException.badValue(name, name + " is another name of " + usual + ": give one of them");
+        }
+    }
+}
