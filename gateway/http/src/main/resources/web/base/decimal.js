@@ -6,14 +6,14 @@ export const isDecimal = (text) => typeof text === "string" && DECIMAL.test(text
 
 export const decimalsOf = (text) => text.split(".")[1]?.length ?? 0;
 
-function toUnits(text, decimals) {
+export function toUnits(text, decimals) {
   const [whole, fraction = ""] = text.split(".");
   return BigInt(whole + fraction.padEnd(decimals, "0"));
 }
 
 const magnitude = (units) => (units < 0n ? -units : units);
 
-function toText(units, decimals) {
+export function toText(units, decimals) {
   const digits = String(magnitude(units)).padStart(decimals + 1, "0");
   const unsigned = decimals === 0 ? digits : `${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`;
   return units < 0n ? `-${unsigned}` : unsigned;

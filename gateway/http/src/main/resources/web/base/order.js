@@ -1,5 +1,6 @@
 // What the views need to know about an order, sent or still in the ticket.
 
+import { compare } from "./decimal.js";
 import { state } from "./state.js";
 import { TAGGED_TERMS } from "./tagged-terms.js";
 import { dateAndClock, grouped, reasonText, refusalFigures, words } from "./words.js";
@@ -18,6 +19,29 @@ export const isAlert = (order) => order.type === "ALERT";
 
 export const sideOf = (order) => (isAlert(order) ? undefined : order.side);
 
+/** The ticket ends the client ids of a bracket's legs with these, because an order loses the link to an entry that has filled. */
+export const LEG_ENDINGS = { takeProfit: "-profit", stopLoss: "-loss" };
+
+/** The client id of the request, if a ticket of this page sent the order. */
+export const ticketID = (order) => order.clientOrderID?.match(/^page-[0-9a-f]+/)?.[0];
+
+/** The id of the entry, while a leg still names it. An entry names its first leg in the same field, and is the older order. */
+export const entryOf = ({ orderID, bracketOrderID }) =>
+  orderID && bracketOrderID && compare(bracketOrderID, orderID) < 0 ? bracketOrderID : undefined;
+
+export const isLeg = (order) =>
+  Boolean(order.wasLeg || entryOf(order)) ||
+  Object.values(LEG_ENDINGS).some((end) => order.clientOrderID === ticketID(order) + end);
+
+export const legName = (leg) => (leg.type === "LIMIT" ? "take-profit" : "stop-loss");
+
+/** "take-profit 10.40 and stop-loss 9.80" */
+export function legsText(legs) {
+  const where = ({ stopPrice, limit, trailOffset, trailUnit = "TICKS" }) =>
+    trailOffset ? `trailing by ${trailOffset} ${words(trailUnit).toLowerCase()}` : (stopPrice ?? limit);
+  return legs.map((leg) => `${legName(leg)} ${where(leg)}`).join(" and ");
+}
+
 /** The price at which the order waits: its trigger until it has run, then its limit. */
 export function waitingField(order) {
   if (order.standing === "ACTIVE") return "limit";
@@ -34,7 +58,7 @@ const hasOwnLimit = ({ type, assetID }) =>
 export function describe(order, ticker = order.ticker ?? "") {
   if (isAlert(order)) return `Alert for ${ticker} at ${order.triggerPrice}`;
   return [
-    words(order.side),
+    isLeg(order) ? `${words(legName(order))}: ${order.side.toLowerCase()}` : words(order.side),
     grouped(order.qty),
     ticker,
     order.type !== "LIMIT" && words(order.type).toLowerCase(),
@@ -70,20 +94,32 @@ export function terms(order) {
     order.pegType && `follows ${order.pegType.toLowerCase()}`,
     Number(order.pegOffset) && `offset ${order.pegOffset}`,
     order.pegLimit && `limit ${order.pegLimit}`,
-    order.ocoOrderID && `pair with ${order.ocoOrderID}`,
-    order.bracketOrderID && `bracket with ${order.bracketOrderID}`,
-    ...TAGGED_TERMS.map((term) => taggedText(term, order[term.name])),
+    order.ocoOrderID && !isLeg(order) && `pair with ${order.ocoOrderID}`,
+    isLeg(order)
+      ? legName(order) + (entryOf(order) ? ` of ${entryOf(order)}` : "")
+      : order.bracketOrderID && `bracket with ${order.bracketOrderID}`,
+    ...TAGGED_TERMS.filter(({ name }) => name !== "contingencyType" || !isLeg(order)).map((term) =>
+      taggedText(term, order[term.name]),
+    ),
   ]
     .filter(Boolean)
     .join(", ");
 }
 
-/** How an order ended, and why. */
+/** Why an order ended before it was filled. */
+export function endReason(order) {
+  if (order.status === "EXPIRED") return order.expireTime ? "its time has come" : "the market closed";
+  const figures = refusalFigures(order.refusal).map(([title, text]) => `. ${title}: ${text}`);
+  return reasonText(order.reason) + figures.join("");
+}
+
+export const statusText = ({ status }) => (status === "CANCELED" ? "Cancelled" : words(status));
+
+/** How an order ended, why, and what it had traded by then. */
 export function ending(order) {
   if (order.status === "TRIGGERED") return `Triggered by a trade at ${order.lastPrice}. ${order.note ?? ""}`.trim();
   if (isAlert(order)) return "Cancelled";
-  if (order.status === "FILLED") return `Filled, average price ${order.averagePrice}`;
-  if (order.status === "EXPIRED") return `Expired: ${order.expireTime ? "its time has come" : "the market closed"}`;
-  const figures = refusalFigures(order.refusal).map(([title, text]) => `. ${title}: ${text}`);
-  return `${order.status === "REJECTED" ? "Rejected" : "Cancelled"}: ${reasonText(order.reason)}${figures.join("")}`;
+  const total = `Filled ${grouped(order.filledQty)} in total, average price ${order.averagePrice}`;
+  if (order.status === "FILLED") return total;
+  return `${statusText(order)}: ${endReason(order)}${order.averagePrice ? `. ${total}` : ""}`;
 }

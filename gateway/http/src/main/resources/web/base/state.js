@@ -20,6 +20,8 @@ export const state = {
   marks: {},
   interval: "1m",
   candles: [],
+  /** The averages that the chart draws, each as {kind, length}. */
+  averages: [],
   orders: new Map(),
   fills: [],
   positions: new Map(),
@@ -28,6 +30,8 @@ export const state = {
   marginEvents: [],
   /** One page, newest first. It is only loaded while it is shown. */
   statement: [],
+  /** One page of ended orders, in the same way. */
+  history: [],
   /** The user's own blocks and kills. */
   blocks: [],
   /** The limits and blocks that the user may see. They are only loaded while they are shown. */

@@ -1,17 +1,18 @@
 // Private data: the user's orders, fills, positions, balances and blocks, and a message for what happens to them.
 
 import { balanceKey, marginNews } from "../base/money.js";
-import { alertAsOrder, describe, ending, isOpen } from "../base/order.js";
+import { alertAsOrder, entryOf, isLeg, isOpen } from "../base/order.js";
 import { changed, follow, set, state } from "../base/state.js";
-import { feeText, grouped, words } from "../base/words.js";
+import { grouped, words } from "../base/words.js";
 import { read } from "./http.js";
-import { isPosted, KEPT_MESSAGES, post, problem } from "./messages.js";
+import { KEPT_MESSAGES, post, problem } from "./messages.js";
+import { tellEnd, tellReports } from "./order-news.js";
+import { orderHistory } from "./paging.js";
 import { subscribe } from "./socket.js";
 
 const KEPT_FILLS = 1000;
 const KEPT_MARGIN_EVENTS = 200;
-// These can come with every tick of the market. The order's row shows their result, and "Why" lists them.
-const ROUTINE = ["REPEGGED", "TRAILED", "REFRESHED"];
+const MOST_LEG_LOOKUPS = 50;
 
 const loading = new Map();
 let owner;
@@ -26,24 +27,8 @@ export const positionKey = (position) => `${position.assetID} ${position.account
 export const presentOwner = () =>
   state.session.user && `${state.link.clusterId} ${state.link.history} ${state.session.user.participant}`;
 
-function eventText(event, { standing, openQty }) {
-  if (event === "OTHER_FILLED") return `Reduced to ${grouped(openQty)}: its linked order traded`;
-  return event === "ACTIVATED" && standing === "IN_AUCTION" ? "Takes part in the auction" : words(event);
-}
-
-function report({ order, event, fill, seq = order.seq, time = order.time, past }) {
-  const isRejected = order.status === "REJECTED";
-  // The answer to the page's own request tells of the same rejection, with more detail.
-  const isOwnRequest = isRejected && order.clientOrderID?.startsWith("page-");
-  const key = isOwnRequest ? order.clientOrderID : `${seq} ${order.orderID}`;
-  if (isPosted(key)) return;
-  const parts = fill ? [`${order.side === "BUY" ? "Bought" : "Sold"} ${grouped(fill.qty)} at ${fill.price}`] : [];
-  if (fill?.fee) parts.push(feeText(fill));
-  if (!isOpen(order)) parts.push(ending(order));
-  else if (!fill) parts.push(eventText(event, order));
-  const tone = fill ? "buy" : ({ REJECTED: "sell", FILLED: "buy", TRIGGERED: "warn" }[order.status] ?? "");
-  post({ key, seq, time, subject: describe(order), text: parts.join(". "), tone, order, past });
-}
+/** Calls an action when the user logs out, or another takes the place. */
+export const onOwnerLeaving = (action) => follow(["ownerLeft"], action);
 
 function loadHistory(path, use) {
   const mine = {};
@@ -54,15 +39,30 @@ function loadHistory(path, use) {
   );
 }
 
+/** A bracket of another program looks like a pair once its entry has filled. Only its steps tell the difference. */
+async function findLegs(orders) {
+  const isUnclear = (order) => (order.ocoOrderID || order.contingencyType) && !order.bracketOrderID && !isLeg(order);
+  for (const { orderID } of [...orders.values()].filter(isUnclear).slice(-MOST_LEG_LOOKUPS)) {
+    const isWanted = () => state.orders === orders && orders.has(orderID);
+    // Without an answer, the order only keeps the name of its type.
+    const page = await read(`/orders/${orderID}/why?after=0&limit=20`, isWanted).catch(() => undefined);
+    if (!page?.steps.some(({ event }) => event === "ENTRY_FILLED") || !isWanted()) continue;
+    orders.get(orderID).wasLeg = true;
+    changed("orders");
+  }
+}
+
 function onOrders(snapshot) {
   reportSeq = snapshot.reportSeq;
   const open = [...snapshot.orders, ...snapshot.alerts.map(alertAsOrder)];
   set({ orders: new Map(open.map((order) => [order.orderID, order])) });
   if (snapshot.gap === "SEEK") set({ messages: [] });
   else if (snapshot.gap) post({ text: "The page was away too long, and has loaded your orders again", tone: "warn" });
+  orderHistory.outdate();
   if (reportSeq === 0) return;
+  findLegs(state.orders);
   loadHistory("/orders/ended?limit=200", ({ orders }) => {
-    for (const order of orders) if (order.seq <= snapshot.seq) report({ order, past: true });
+    for (const order of orders) if (order.seq <= snapshot.seq) tellEnd(order);
   });
 }
 
@@ -70,13 +70,18 @@ function onReports({ reports }) {
   for (const entry of reports) {
     if (entry.reportSeq !== ++reportSeq) return false;
     entry.order ??= alertAsOrder(entry.alert);
-    if (isOpen(entry.order)) state.orders.set(entry.order.orderID, entry.order);
-    else state.orders.delete(entry.order.orderID);
+    const { order } = entry;
+    const before = state.orders.get(order.orderID) ?? {};
+    order.legOf = entryOf(order) ?? entryOf(before);
+    order.wasLeg = isLeg(before);
+    if (isOpen(order)) {
+      state.orders.set(order.orderID, order);
+    } else {
+      state.orders.delete(order.orderID);
+      orderHistory.outdate();
+    }
   }
-  reports
-    .filter(({ event }) => !ROUTINE.includes(event))
-    .slice(-KEPT_MESSAGES)
-    .forEach(report);
+  tellReports(reports);
   changed("orders");
   return true;
 }
@@ -130,12 +135,14 @@ const tooMany = (what) => () => problem(`You have too many accounts for this pag
 
 follow(["session", "exchange"], () => {
   if (owner === presentOwner()) return;
+  const hadOwner = Boolean(owner);
   owner = presentOwner();
   for (const end of ends) end();
   ends = [];
   loading.clear();
   set({ orders: new Map(), fills: [], positions: new Map(), blocks: [], limits: [], messages: [] });
-  set({ balances: new Map(), marginEvents: [], statement: [] });
+  set({ balances: new Map(), marginEvents: [] });
+  if (hadOwner) changed("ownerLeft");
   if (!state.session.user?.roles.some((role) => ["view", "read", "trade"].includes(role))) return;
   ends = [
     subscribe({ channel: "reports" }, (message, isSnapshot) => (isSnapshot ? onOrders : onReports)(message)),

@@ -1,6 +1,6 @@
 // The candles of the selected instrument: the newest from the socket, older ones page by page from the store.
 
-import { follow, set, state } from "../base/state.js";
+import { changed, follow, set, state } from "../base/state.js";
 import { assetPath, read } from "./http.js";
 import { problem } from "./messages.js";
 import { subscribe } from "./socket.js";
@@ -20,7 +20,21 @@ function merge(known, candles) {
     if (candle.seq > (byTime.get(seconds)?.seq ?? 0)) byTime.set(seconds, { ...candle, seconds });
   }
   const merged = [...byTime.values()].sort((a, b) => a.seconds - b.seconds);
-  set({ candles: known.slice(0, untouched).concat(merged).slice(-KEPT_CANDLES) });
+  const all = known.slice(0, untouched).concat(merged);
+  if (history && all.length > KEPT_CANDLES) history.isComplete = false;
+  set({ candles: all.slice(-KEPT_CANDLES) });
+}
+
+/** Whether the gateway may have candles before the first one here. */
+export const hasOlderCandles = () => !history?.isComplete;
+
+export const dayOf = ({ seconds }) => Math.floor(seconds / 86_400);
+
+/** The VWAP needs the newest day from its start. */
+function loadNewestDay() {
+  const { candles, averages } = state;
+  if (candles.length === 0 || !averages.some(({ kind }) => kind === "VWAP")) return;
+  if (dayOf(candles[0]) === dayOf(candles.at(-1))) loadOlderCandles();
 }
 
 export async function loadOlderCandles() {
@@ -32,7 +46,11 @@ export async function loadOlderCandles() {
     const page = await read(`${assetPath(state.asset)}/data/priceHistory?${query}`, () => mine === history);
     if (!page) return;
     mine.hasMore = page.next !== undefined;
+    mine.isComplete = !mine.hasMore;
     merge(state.candles, page.candles);
+    // The VWAP of the first day is known now, even if the page had no new candle.
+    if (mine.isComplete) changed("averages");
+    loadNewestDay();
   } catch (error) {
     problem(`Older candles are missing. ${error.message}`);
   }
@@ -41,9 +59,11 @@ export async function loadOlderCandles() {
 function onCandles({ candles }, isSnapshot) {
   merge(isSnapshot ? [] : state.candles, candles);
   if (!isSnapshot) return;
-  history = { hasMore: candles.length > 0 };
+  history = { hasMore: candles.length > 0, isComplete: candles.length === 0 };
   loadOlderCandles();
 }
+
+follow(["averages"], loadNewestDay);
 
 follow(["asset", "interval"], () => {
   const { asset, interval } = state;

@@ -20,10 +20,12 @@ class RequestError extends Error {
 }
 
 /** The id fits any path. But the gateway tries tickers first, and one may look like that id. */
-export function assetPath({ assetID, ticker }) {
+export function assetName({ assetID, ticker }) {
   const isTaken = [...state.assets.values()].some((asset) => asset.ticker === String(assetID));
-  return `/assets/${isTaken ? encodeURIComponent(ticker) : assetID}`;
+  return isTaken ? ticker : String(assetID);
 }
+
+export const assetPath = (asset) => `/assets/${encodeURIComponent(assetName(asset))}`;
 
 export const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 

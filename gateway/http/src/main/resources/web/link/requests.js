@@ -1,6 +1,6 @@
 // Requests that change something. Each has an id, so it has one effect however often and wherever it is sent.
 
-import { describe, ending, isAlert } from "../base/order.js";
+import { describe, ending, isAlert, LEG_ENDINGS } from "../base/order.js";
 import { follow, state } from "../base/state.js";
 import { thisTab } from "../base/storage.js";
 import { presentOwner } from "./account.js";
@@ -70,6 +70,9 @@ export async function place(asset, order) {
   if (isAlert(order)) return setAlert(asset, order).then(() => undefined);
   const call = newCall(`${assetPath(asset)}/orders/makeOrder`, describe(order, asset.ticker));
   call.body = { ...order, clientOrderID: call.id };
+  for (const [leg, end] of Object.entries(LEG_ENDINGS)) {
+    call.body[leg] &&= { ...order[leg], clientOrderID: call.id + end };
+  }
   unsettled[call.id] = call;
   thisTab.set("unsettled", unsettled);
   let refusal;
@@ -78,7 +81,8 @@ export async function place(asset, order) {
   } catch (error) {
     if (error.unknown) return settle(call);
     refusal = error;
-    tell(call, `Rejected: ${error.message}`, "sell", { ...order, assetID: asset.assetID, ticker: asset.ticker });
+    const { assetID, ticker } = asset;
+    tell(call, `Rejected: ${error.message}`, "sell", { ...order, assetID, ticker, reason: error.code });
   }
   forget(call);
   return refusal;

@@ -107,12 +107,12 @@ function* ofLinks(order, asset) {
   if (order.oco) yield* [...ofPrices(order.oco, asset), ...ofMatching(order.oco, asset)];
   if (!("takeProfit" in order)) return;
   const { takeProfit, stopLoss } = order;
-  if (!takeProfit && !stopLoss) yield error("A bracket needs a take-profit or a stop loss.");
+  if (!takeProfit && !stopLoss) yield error("A bracket needs a take-profit or a stop-loss.");
   else if (!hasControls() && !(takeProfit && stopLoss)) yield error("This exchange needs both legs of a bracket.");
   const entry = order.limit ?? order.stopPrice ?? asset.last;
   const finding = order.limit && order.contingencyType ? error : warning;
   if (reaches(order, entry, takeProfit?.limit)) yield finding(`The take-profit makes no profit from ${entry}.`);
-  if (reaches(order, stopLoss?.stopPrice, entry)) yield finding(`The stop loss triggers with a fill at ${entry}.`);
+  if (reaches(order, stopLoss?.stopPrice, entry)) yield finding(`The stop-loss triggers with a fill at ${entry}.`);
 }
 
 function* ofCollar(order, asset) {

@@ -113,7 +113,7 @@ export const MORE_FIELDS = [
   quantity("otherQty", "Other quantity", linked("OCO"), true),
   price("otherStop", "Other stop", otherIs("STOP", "STOP_LIMIT")),
   price("otherLimit", "Other price", otherIs("LIMIT", "STOP_LIMIT")),
-  price("profit", "Take profit", linked("BRACKET"), true),
+  price("profit", "Take-profit", linked("BRACKET"), true),
   choice(
     "lossType",
     "Stop",
@@ -124,7 +124,7 @@ export const MORE_FIELDS = [
     ],
   ),
   integer("lossDistance", "Distance, ticks", lossTrails),
-  price("loss", "Stop loss", linked("BRACKET"), true),
+  price("loss", "Stop-loss", linked("BRACKET"), true),
   price("lossLimit", "Loss limit", (values) => Boolean(values.loss) && !lossTrails(values), true),
   choice("selfTradePrevention", "Self-trade", isPlain, () => [
     ["", "Your default"],

@@ -2,9 +2,10 @@
 
 import { multiply, step } from "../base/decimal.js";
 import { byId, element, keyedList, offer, setText } from "../base/dom.js";
-import { describe } from "../base/order.js";
+import { describe, legsText } from "../base/order.js";
 import { draw, follow, isRecorded, may, state } from "../base/state.js";
 import { grouped, refusalFigures, toneOfSide } from "../base/words.js";
+import { onOwnerLeaving } from "../link/account.js";
 import { problem } from "../link/messages.js";
 import { place } from "../link/requests.js";
 import { acceptWarnings } from "../view/ask.js";
@@ -14,6 +15,9 @@ import { check, error } from "./checks.js";
 import { MAIN_FIELDS, MORE_FIELDS, TYPES, toOrder } from "./fields.js";
 import { createInput, faultOf } from "./input.js";
 import { showPreview } from "./preview.js";
+
+// These stay for the next order, and the send button shows them. All other terms are for one order only.
+const KEPT_FIELDS = ["account", "type", "qty", "limit", "stopPrice", "triggerPrice"];
 
 function createInputs(parent, fields) {
   const created = fields.map((field) => createInput("ticket", field, () => state.asset));
@@ -26,6 +30,7 @@ const inputs = [...createInputs("main-fields", MAIN_FIELDS), ...createInputs("mo
 let side = "BUY";
 let suggested = "";
 let isSending = false;
+let ownersSoFar = 0;
 let lastPriceInput;
 
 /** Hides the fields that do not apply. What is hidden is never sent. */
@@ -77,6 +82,18 @@ function caption(order) {
   return order ? describe(order, state.asset.ticker) : "Send";
 }
 
+/** The terms that make more of the order than the caption says. */
+function captionTerms({ displayQty, oco, takeProfit, stopLoss } = {}) {
+  const legs = [takeProfit, stopLoss].filter(Boolean);
+  return [
+    displayQty && `Iceberg, shows ${grouped(displayQty)}`,
+    oco && `Pair with: ${describe(oco, "")}`,
+    legs.length > 0 && `Bracket with ${legsText(legs)}`,
+  ]
+    .filter(Boolean)
+    .join(". ");
+}
+
 function render() {
   const { values, order, findings } = assess();
   const isAlert = values.type === "ALERT";
@@ -87,7 +104,8 @@ function render() {
   const inUse = MORE_FIELDS.filter(({ name }) => values[name]).length;
   byId("more").hidden = inputs.slice(MAIN_FIELDS.length).every(({ row }) => row.hidden);
   setText(byId("more-title"), inUse > 0 ? `More: ${inUse} in use` : "More: iceberg, pair, bracket…");
-  setText(byId("send"), caption(order));
+  setText(byId("send-order"), caption(order));
+  setText(byId("send-terms"), captionTerms(order));
   byId("send").disabled = Boolean(obstacle());
   setText(
     byId("value"),
@@ -104,6 +122,21 @@ function suggestPrice() {
   if (byId("ticket-limit").value !== suggested) return;
   suggested = (side === "BUY" ? ask : bid) ?? last ?? "";
   byId("ticket-limit").value = suggested;
+}
+
+function suggestOrder() {
+  const { minQty, lotSize } = state.asset ?? {};
+  if (minQty) byId("ticket-qty").value = step(step(minQty, lotSize, -1), lotSize, 1);
+  suggested = "";
+  suggestPrice();
+}
+
+const contentOf = ({ kind, control }) => (kind === "flag" ? control.checked : control.value);
+
+function clear({ kind, control }) {
+  if (kind === "flag") control.checked = false;
+  else if (kind === "choice") control.selectedIndex = 0;
+  else control.value = "";
 }
 
 function chooseSide(chosen) {
@@ -160,7 +193,15 @@ async function send() {
   isSending = true;
   showRefusal(undefined);
   render();
-  showRefusal(await place(asset, order), describe(order, asset.ticker));
+  const sent = new Map(inputs.map((input) => [input, contentOf(input)]));
+  const mine = ownersSoFar;
+  const refusal = await place(asset, order);
+  if (mine !== ownersSoFar) return;
+  showRefusal(refusal, describe(order, asset.ticker));
+  // A refused order stays for correction. What the trader has typed since the click is for the next order.
+  for (const [input, content] of refusal ? [] : sent) {
+    if (!KEPT_FIELDS.includes(input.name) && contentOf(input) === content) clear(input);
+  }
   isSending = false;
   render();
 }
@@ -188,10 +229,17 @@ byId("demo-users").addEventListener("click", () => {
 follow(["asset"], () => {
   for (const { kind, control } of inputs) if (kind === "price" || kind === "quantity") control.value = "";
   byId("ticket-reduceOnly").checked = false;
-  const { minQty, lotSize } = state.asset ?? {};
-  if (minQty) byId("ticket-qty").value = step(step(minQty, lotSize, -1), lotSize, 1);
-  suggested = "";
-  suggestPrice();
+  suggestOrder();
+});
+onOwnerLeaving(() => {
+  ownersSoFar++;
+  inputs.forEach(clear);
+  side = "BUY";
+  isSending = false;
+  lastPriceInput = undefined;
+  byId("more").open = false;
+  showRefusal(undefined);
+  suggestOrder();
 });
 follow(["owner"], suggestPrice);
 draw(["asset", "assets", "book", "orders", "session", "link", "protection", "blocks", "balances", "preview"], render);

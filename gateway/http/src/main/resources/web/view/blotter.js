@@ -1,15 +1,15 @@
-// The tabs with the user's orders, trades, positions, money, limits and messages.
+// The tabs with the user's open and ended orders, trades, positions, money, limits and messages.
 
 import { arrowFocus, button, byId, element, setText } from "../base/dom.js";
 import { hasMoney } from "../base/money.js";
 import { commandNamed, draw, follow, isRecorded, mayCancel, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
+import { onOwnerLeaving } from "../link/account.js";
 import { loadLimits, loadLimitsWhile } from "../link/limits.js";
-import { loadStatement, paging } from "../link/statement.js";
 import { askCancelAll } from "../ticket/amend.js";
 import { TABLES } from "./columns.js";
 import { confirmAndSend } from "./command-form.js";
-import { showView } from "./layout.js";
+import { offerTables, showTables, showView } from "./layout.js";
 import { createTable } from "./table.js";
 
 const HOLD_MS = 2500;
@@ -17,25 +17,29 @@ const HOLD_MS = 2500;
 const filter = byId("only-selected");
 const tabs = TABLES.map((table) => {
   const { name, title } = table;
-  const tab = button(title, () => choose(name), { id: `tab-${name}`, role: "tab", className: "flat" });
+  const tab = button(title, () => open(name), { id: `tab-${name}`, role: "tab", className: "flat" });
   const panel = element("div", { id: name, role: "tabpanel", ariaLabel: title, className: "scroll live", tabIndex: 0 });
   tab.setAttribute("aria-controls", name);
   byId("tabs").append(tab);
   byId("own-panel").append(panel);
+  if (table.list) panel.append(byId(`${name}-bar`));
   arrowFocus(panel, "tbody tr");
   return { ...table, tab, panel, show: createTable(panel, table) };
 });
-byId("statement").prepend(byId("statement-bar"));
 let chosen;
 let current;
-let shownOrders = [];
+let shownRows = [];
 let holding;
 
-/** While the pointer aims, an order that ends keeps its row. Otherwise the click would cancel its neighbour. */
-function orderRows() {
-  const kept = holding ? shownOrders.map((order) => [order.orderID, { ...order, ended: true }]) : [];
-  shownOrders = [...new Map([...kept, ...state.orders]).values()];
-  return shownOrders;
+/**
+ * While the pointer aims, every row keeps its place. Otherwise the click would cancel the neighbour of an order that ends.
+ * New orders come last, so they need not wait.
+ */
+function heldRows(rows) {
+  const isOrders = current.name === "orders";
+  const live = new Map(rows.map((row) => [current.keyOf(row), row]));
+  const kept = shownRows.map((row) => live.get(current.keyOf(row)) ?? (isOrders ? { ...row, ended: true } : row));
+  return isOrders ? [...new Map([...kept, ...rows].map((order) => [order.orderID, order])).values()] : kept;
 }
 
 const offered = () => tabs.filter(({ isOffered }) => isOffered?.() ?? true);
@@ -53,17 +57,19 @@ function showTabs() {
   }
 }
 
-function emptyText({ name, empty }) {
+function emptyText({ name, empty, list }) {
   if (!state.session.user) return "Log in to see your orders and trades.";
-  if (name === "statement") return paging.problem ?? (paging.isLoading ? "Loading…" : empty);
+  if (list) return list.problem ?? (list.isLoading ? "Loading…" : empty);
   return name === "limits" && isRecorded() ? "A recorded day shows no limits." : empty;
 }
 
 function render() {
   showTabs();
-  const rows = current.name === "orders" ? orderRows() : [...state[current.name].values()];
   const isWanted = (row) => !filter.checked || [undefined, state.asset?.assetID].includes((row.order ?? row).assetID);
-  current.show(rows.filter(isWanted), emptyText(current));
+  const rows = [...state[current.name].values()].filter(isWanted);
+  shownRows = holding ? heldRows(rows) : rows;
+  current.show(shownRows, emptyText(current));
+  if (rows.length > 0) offerTables();
   setText(byId("tab-orders"), `Open orders (${state.orders.size})`);
   byId("cancel-all").disabled = !mayCancel();
   byId("kill").hidden = !commandNamed("KILL");
@@ -75,18 +81,24 @@ function choose(name) {
   preferences.set("tab", name);
   showTabs();
   loadLimits();
-  loadStatement();
+  current.list?.load();
+  release();
   render();
+}
+
+function open(name) {
+  showTables();
+  choose(name);
 }
 
 export function focusTable(name) {
   showView("orders");
-  choose(name);
+  open(name);
   (current.panel.querySelector("tbody tr") ?? current.panel).focus();
 }
 
 const redraw = draw(
-  ["orders", "fills", "positions", "balances", "statement", "limits", "messages", "asset", "session"],
+  ["orders", "history", "fills", "positions", "balances", "statement", "limits", "messages", "asset", "session"],
   render,
 );
 follow(["assets"], () => (current.name === "positions" || byId("tab-balances").hidden === hasMoney()) && redraw());
@@ -97,16 +109,23 @@ function release() {
   redraw();
 }
 
-byId("orders").onpointermove = byId("orders").onpointerdown = () => {
-  clearTimeout(holding);
-  holding = setTimeout(release, HOLD_MS);
-};
-byId("orders").onpointerleave = ({ pointerType }) => pointerType === "touch" || release();
+for (const { panel } of tabs) {
+  const body = panel.querySelector("tbody");
+  body.onpointermove = body.onpointerdown = () => {
+    clearTimeout(holding);
+    holding = setTimeout(release, HOLD_MS);
+  };
+  body.onpointerleave = ({ pointerType }) => pointerType === "touch" || release();
+}
+// On a touch screen, the finger goes from a row to a button of the pages without leaving.
+for (const bar of document.querySelectorAll(".pages")) bar.addEventListener("click", release);
+follow(["asset"], release);
+onOwnerLeaving(release);
 byId("tabs").onkeydown = ({ key }) => {
   const steps = { ArrowLeft: -1, ArrowRight: 1 }[key];
   if (!steps) return;
   const shown = offered();
-  choose(shown.at((shown.indexOf(current) + steps) % shown.length).name);
+  open(shown.at((shown.indexOf(current) + steps) % shown.length).name);
   current.tab.focus();
 };
 byId("cancel-all").onclick = () => askCancelAll(filter.checked ? state.asset : undefined);
@@ -116,6 +135,6 @@ loadLimitsWhile(() => byId("limits").checkVisibility());
 filter.checked = preferences.get("only-selected", false);
 filter.onchange = () => {
   preferences.set("only-selected", filter.checked);
-  render();
+  release();
 };
 choose(preferences.get("tab", ""));

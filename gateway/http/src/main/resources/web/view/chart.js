@@ -14,6 +14,7 @@ import {
   HistogramSeries,
   LineStyle,
 } from "../vendor/lightweight-charts.js";
+import { Averages } from "./averages.js";
 import { colour } from "./layout.js";
 
 export const INTERVALS = ["1m", "5m", "15m", "30m", "1h", "4h", "1d"];
@@ -26,6 +27,12 @@ let frozenRange;
 let lastRange;
 let drawn = [];
 let pointedAt;
+let legendPx = 0;
+
+/** The room at the top that the legend takes. Neither candles nor tags go there. */
+export const topPx = () => legendPx + 22;
+
+export const isNarrow = () => byId("plot").clientWidth < 480;
 
 const ownPrices = () => ordersOf(state.asset).map(waitingPrice).filter(Boolean).map(Number);
 
@@ -42,7 +49,10 @@ function priceRange(ofCandles) {
   near.push(...others.filter((price) => price >= range.minValue - room && price <= range.maxValue + room));
   const [low, high] = [Math.min(range.minValue, ...near), Math.max(range.maxValue, ...near)];
   const margin = Math.max(0, least - (high - low)) / 2;
-  lastRange = { priceRange: { minValue: low - margin, maxValue: high + margin }, margins: { above: 40, below: 0 } };
+  lastRange = {
+    priceRange: { minValue: low - margin, maxValue: high + margin },
+    margins: { above: topPx(), below: 0 },
+  };
   return lastRange;
 }
 
@@ -60,6 +70,7 @@ const volumes = chart.addSeries(HistogramSeries, {
   lastValueVisible: false,
   priceLineVisible: false,
 });
+const averages = new Averages(chart, byId("legend-averages"));
 export const prices = chart.addSeries(CandlestickSeries, { borderVisible: false, autoscaleInfoProvider: priceRange });
 volumes.priceScale().applyOptions({ scaleMargins: { top: 0.84, bottom: 0 } });
 
@@ -83,12 +94,14 @@ function invisibleBars() {
 }
 
 function drawLegend() {
-  const candle = state.candles.findLast(({ seconds }) => seconds === pointedAt) ?? state.candles.at(-1);
-  const { open, high, low, close, volume } = candle ?? {};
+  const pointed = state.candles.findLastIndex(({ seconds }) => seconds === pointedAt);
+  const index = pointed < 0 ? state.candles.length - 1 : pointed;
+  const { open, high, low, close, volume } = state.candles[index] ?? {};
   setText(
-    byId("legend"),
-    candle ? `O ${open}  H ${high}  L ${low}  C ${close}  V ${grouped(volume)}` : "No trades yet",
+    byId("legend-candle"),
+    open ? `O ${open}  H ${high}  L ${low}  C ${close}  V ${grouped(volume)}` : "No trades yet",
   );
+  averages.showValues(index);
 }
 
 function drawCandles() {
@@ -106,10 +119,12 @@ function drawCandles() {
       prices.update(toBar(candle));
       volumes.update(toVolume(candle));
     }
+    averages.draw(candles, last);
   } else {
     prices.applyOptions({ lastValueVisible: candles.length > 0, priceLineVisible: candles.length > 0 });
     prices.setData(candles.length > 0 ? candles.map(toBar) : invisibleBars());
     volumes.setData(candles.map(toVolume));
+    averages.draw(candles, 0);
   }
   drawn = candles;
   drawLegend();
@@ -158,6 +173,16 @@ draw(["asset", "interval"], () => {
 
 draw(["candles", "orders"], drawCandles);
 
+draw(["averages"], () => {
+  drawn = [];
+  drawCandles();
+});
+
+new ResizeObserver(() => {
+  legendPx = byId("legend").offsetHeight;
+  prices.applyOptions({});
+}).observe(byId("legend"));
+
 chart.subscribeCrosshairMove(({ time }) => {
   pointedAt = time;
   drawLegend();
@@ -173,7 +198,7 @@ byId("plot").onkeydown = (event) => {
   const tenth = (range.to - range.from) / 10;
   chart.timeScale().setVisibleLogicalRange({ from: range.from + from * tenth, to: range.to + to * tenth });
 };
-byId("reset-chart").onclick = resetView;
+byId("reset-chart").addEventListener("click", resetView);
 for (const value of INTERVALS) {
   byId("intervals").append(button(value, () => chooseInterval(value), { className: "flat", value }));
 }

@@ -1,11 +1,12 @@
-// What the tables of orders, trades, positions, balances, the statement, limits and messages show.
+// What the tables of open and ended orders, trades, positions, balances, the statement, limits and messages show.
 
 import { add, multiply, round, sign, subtract } from "../base/decimal.js";
 import { accountName, balanceKey, hasMoney, isMargined, ownAccounts, sizeText, tradeValue } from "../base/money.js";
-import { describe, isAlert, sideOf, terms } from "../base/order.js";
+import { describe, ending, endReason, isAlert, isOpen, sideOf, statusText, terms } from "../base/order.js";
 import { commandNamed, may, mayCancel, state } from "../base/state.js";
 import { clock, dateAndClock, grouped, money, partOf, signed, toneOfNumber, toneOfSide, words } from "../base/words.js";
 import { fillKey, positionKey } from "../link/account.js";
+import { orderHistory, statement } from "../link/paging.js";
 import { cancel } from "../link/requests.js";
 import { askReduce, askReplace } from "../ticket/amend.js";
 import { askClose, askTransfer } from "../ticket/money.js";
@@ -31,6 +32,7 @@ const TIME = { title: "Time", width: 90, style: "muted", text: when };
 const ORDER = { title: "Order", width: 76, style: "muted", text: (row) => (row.order ?? row).orderID };
 const SYMBOL = { title: "Symbol", width: 84, text: (row) => row.ticker };
 const SIDE = { title: "Side", width: 44, text: (row) => words(sideOf(row)), tone: (row) => toneOfSide(row.side) };
+const TYPE = { title: "Type", width: 96, text: (order) => words(order.type) };
 const ACCOUNT = {
   title: "Account",
   text: (row) => accountName(row.accountID),
@@ -40,8 +42,8 @@ const CURRENCY = { title: "Currency", width: 84, text: (row) => row.currency };
 const WHY = {
   title: "Why",
   key: "w",
-  run: (row) => explain(row.order ?? row, row.text),
-  applies: (row) => Boolean(row.order ?? row.orderID),
+  run: (row) => explain(row.order ?? row, row.text ?? (isOpen(row) ? undefined : ending(row))),
+  applies: (row) => Boolean(row.order ?? row.orderID ?? row.status),
   subject: (row) => row.subject ?? `order ${row.orderID ?? "unknown"}`,
 };
 
@@ -105,7 +107,7 @@ export const TABLES = [
       ORDER,
       SYMBOL,
       SIDE,
-      { title: "Type", width: 96, text: (order) => words(order.type) },
+      TYPE,
       number("Price", (order) => order.limit, 84),
       number("Trigger", (order) => order.triggerPrice ?? order.stopPrice, 84),
       quantity("Open", "openQty"),
@@ -119,6 +121,36 @@ export const TABLES = [
       action("Cancel", "Delete", cancel, mayCancel),
       WHY,
     ],
+  },
+  {
+    name: "history",
+    title: "Order history",
+    empty: "None of your orders has ended yet.",
+    list: orderHistory,
+    keyOf: (order) => `${order.seq} ${order.orderID}`,
+    columns: [
+      TIME,
+      ORDER,
+      SYMBOL,
+      SIDE,
+      TYPE,
+      number("Price", (order) => order.stopPrice ?? order.limit, 84),
+      quantity("Quantity", "qty"),
+      quantity("Filled", "filledQty"),
+      number("Average", (order) => order.averagePrice, 84),
+      {
+        title: "End",
+        width: 80,
+        text: statusText,
+        tone: ({ status }) => ({ FILLED: "buy", REJECTED: "sell" })[status],
+      },
+      {
+        title: "Reason and terms",
+        style: "prose muted",
+        text: (order) => [endReason(order), terms(order)].filter(Boolean).join("; "),
+      },
+    ],
+    actions: [WHY],
   },
   {
     name: "fills",
@@ -201,6 +233,7 @@ export const TABLES = [
     name: "statement",
     title: "Statement",
     empty: "No entries.",
+    list: statement,
     isOffered: hasMoney,
     keyOf: (entry) => `${entry.seq} ${entry.accountID}`,
     columns: [

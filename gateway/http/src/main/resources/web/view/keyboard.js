@@ -5,6 +5,7 @@ import { preferences } from "../base/storage.js";
 import { focusTicket } from "../ticket/ticket.js";
 import { focusTable } from "./blotter.js";
 import { chooseInterval, INTERVALS } from "./chart.js";
+import { toggleDepth } from "./depth.js";
 import { focusLadder } from "./ladder.js";
 import { showView } from "./layout.js";
 import { skip, togglePlay } from "./player.js";
@@ -26,16 +27,18 @@ const SHORTCUTS = [
   ["Esc", "Leave a field, a dialog or a drag"],
   ["/", "Find an instrument", () => focus("markets", "#search")],
   ["[ ]", "Previous, next instrument", (i) => selectNeighbour(2 * i - 1)],
-  ["L", "Ladder; Enter takes a price", focusLadder],
-  ["C", "Chart; Tab goes from line to line", () => focus("chart", ".grip:enabled", "#plot")],
+  ["L", "Ladder; Enter takes a price, Home centres", focusLadder],
+  ["C", "Chart; Tab goes from line to line", () => focus("chart", "#depth:not([hidden])", ".grip:enabled", "#plot")],
+  ["V", "Depth chart or candles", toggleDepth],
   ["1 2 3 4 5 6 7", "Candles, from a minute to a day", (i) => chooseInterval(INTERVALS[i]), "1 … 7"],
-  ["← → + -", "In the chart: scroll, zoom"],
+  ["← → + -", "In a chart: move, zoom; in the ladder: group"],
   [
     "O T P I M",
     "Orders, trades, positions, limits, messages",
     (i) => focusTable(["orders", "fills", "positions", "limits", "messages"][i]),
   ],
-  ["A N", "Balances, statement", (i) => focusTable(["balances", "statement"][i])],
+  ["H A N", "Order history, balances, statement", (i) => focusTable(["history", "balances", "statement"][i])],
+  ["F", "Fold or unfold the tables", () => byId("fold").click()],
   ["E R W", "In a row: replace or transfer, reduce, why"],
   ["Delete", "Cancel an order, close a position"],
   ["X", "Cancel all", () => byId("cancel-all").click()],
@@ -65,7 +68,7 @@ function dropRepeats(event) {
 function onKey(event) {
   const isCommand = (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState("AltGraph");
   if (event.defaultPrevented || isCommand || document.querySelector("dialog[open]")) return;
-  if (event.key === "Escape") event.target.blur();
+  if (event.key === "Escape" && !event.target.closest("[popover]")) event.target.blur();
   if (!enabled.checked || event.target.matches("select, input:not([type=checkbox], [type=range])")) return;
   for (const [keys, , action] of SHORTCUTS) {
     const index = keys.split(" ").indexOf(event.key.toUpperCase());

@@ -14,12 +14,17 @@ function splitter(name, { least, usual, most }, growth) {
   const node = Object.assign(byId(`${name}-splitter`), { tabIndex: 0, ariaValueMin: least, ariaValueMax: most });
   let size;
   let sizeAtStart;
-  const resize = (wanted) => {
+  const show = (wanted) => {
     size = Math.round(Math.max(least, Math.min(most, wanted)));
     node.ariaValueNow = size;
     root.style.setProperty(`--${name}-size`, `${size}px`);
+  };
+  const resize = (wanted) => {
+    show(wanted);
     preferences.set(`${name}-size`, size);
   };
+  // Until the trader chooses a size, it follows the window.
+  const fit = () => show(preferences.get(`${name}-size`, 0) || usual());
   onDrag(node, {
     start(event) {
       event.preventDefault();
@@ -30,13 +35,59 @@ function splitter(name, { least, usual, most }, growth) {
   node.onkeydown = ({ key }) => {
     if (ARROWS[key]) resize(size + growth(...ARROWS[key]));
   };
-  byId("reset-layout").addEventListener("click", () => resize(usual));
-  resize(preferences.get(`${name}-size`, usual));
+  byId("reset-layout").addEventListener("click", () => {
+    preferences.set(`${name}-size`, 0);
+    fit();
+  });
+  addEventListener("resize", fit);
+  fit();
 }
 
-splitter("watch", { least: 200, usual: 224, most: 420 }, (x) => x);
-splitter("book", { least: 240, usual: 270, most: 520 }, (x) => -x);
-splitter("own", { least: 100, usual: 220, most: 700 }, (_, y) => -y);
+splitter("watch", { least: 200, usual: () => (innerWidth < 1400 ? 204 : 224), most: 420 }, (x) => x);
+splitter("book", { least: 240, usual: () => 310, most: 520 }, (x) => -x);
+splitter(
+  "own",
+  { least: 100, usual: () => Math.max(140, Math.min(220, innerHeight * 0.4 - 120)), most: 700 },
+  (_, y) => -y,
+);
+
+const lowWindow = matchMedia("(height < 760px)");
+/** The trader's choice. Without one, a low window folds the tables until they have a row. */
+let isFolded;
+let hasHadRows = false;
+
+function drawFold() {
+  const folded = isFolded ?? (lowWindow.matches && !hasHadRows);
+  document.body.dataset.folded = folded;
+  byId("fold").ariaExpanded = String(!folded);
+  setText(byId("fold"), folded ? "▲" : "▼");
+}
+
+function fold(wanted) {
+  isFolded = wanted;
+  drawFold();
+}
+
+export const showTables = () => fold(false);
+
+/** Unfolding moves the ladder and the chart, so it waits while the pointer is on one of them. */
+export function offerTables() {
+  if (hasHadRows) return;
+  const aimedAt = matchMedia("(hover: none) and (pointer: coarse)").matches
+    ? undefined
+    : document.querySelector(":is(#book-panel, #chart-panel):hover");
+  if (aimedAt) {
+    aimedAt.onpointerleave = offerTables;
+  } else {
+    hasHadRows = true;
+    drawFold();
+  }
+}
+
+byId("fold").onclick = () => fold(document.body.dataset.folded !== "true");
+byId("reset-layout").addEventListener("click", () => fold(undefined));
+lowWindow.onchange = drawFold;
+drawFold();
 
 export function showView(wanted) {
   const view = VIEWS.includes(wanted) ? wanted : "trade";

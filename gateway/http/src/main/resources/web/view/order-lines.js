@@ -2,23 +2,34 @@
 
 import { compare, nearestTick } from "../base/decimal.js";
 import { arrowSteps, button, byId, element, keyedList, onDrag, setText } from "../base/dom.js";
-import { describe, isAlert, sideOf, waitingField, waitingPrice } from "../base/order.js";
+import { describe, isAlert, isLeg, legName, sideOf, waitingField, waitingPrice } from "../base/order.js";
 import { draw, may, mayCancel, ordersOf, state } from "../base/state.js";
 import { grouped, toneOfSide, words } from "../base/words.js";
 import { cancel } from "../link/requests.js";
 import { askReplace, replaceChecked } from "../ticket/amend.js";
 import { stepped } from "../ticket/input.js";
 import { LineStyle } from "../vendor/lightweight-charts.js";
-import { chart, freezeScale, prices } from "./chart.js";
+import { chart, freezeScale, isNarrow, prices, topPx } from "./chart.js";
 import { colour } from "./layout.js";
 import { PositionLine, positionPrices } from "./position-lines.js";
 
 const MOST_LINES = 50;
 const SLOP_PX = 4;
 const TAG_PX = 26;
-const TOP_PX = 36;
+const EDGE_PX = 8;
+// The tags leave this share of the chart's width to the newest candles.
+const NEWEST_SHARE = 0.36;
+// How many rows a tag may stand above or below its line, in the order of trying.
+const SHIFTS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6];
 
 const lines = new Set();
+
+function labelOf(order) {
+  if (isAlert(order)) return "Alert";
+  if (isLeg(order)) return `${words(legName(order))} ${grouped(order.openQty)}`;
+  const kind = order.type === "LIMIT" ? "" : ` ${words(order.type).toLowerCase()}`;
+  return `${words(order.side)} ${grouped(order.openQty)}${kind}`;
+}
 
 class OrderLine {
   /** The price that the trader has moved the line to, until the exchange has answered. */
@@ -57,8 +68,7 @@ class OrderLine {
     if (waitingField(order) !== waitingField(this.order)) this.abandon();
     this.order = order;
     if (order.seq > this.outdatedSeq) this.finish();
-    const kind = order.type === "LIMIT" ? "" : ` ${words(order.type).toLowerCase()}`;
-    this.label = isAlert(order) ? "Alert" : `${words(order.side)} ${grouped(order.openQty)}${kind}`;
+    this.label = labelOf(order);
     this.grip.ariaDescription = "Up and down move the order, Enter sends, Delete cancels.";
     this.close.ariaLabel = `Cancel: ${describe(order)}`;
     this.close.disabled = !mayCancel();
@@ -133,15 +143,31 @@ class OrderLine {
   }
 }
 
-/** Puts each tag on its line, or at the edge if that is out of sight. Tags that would overlap stand side by side. */
+/** The first free place beside the tags that are placed, on the line or else in a row near it. */
+function freePlace(line, placed, { right, top, bottom }) {
+  for (const shift of SHIFTS) {
+    const y = line.y + shift * TAG_PX;
+    let x = EDGE_PX;
+    for (const other of placed.filter((tag) => Math.abs(tag.y - y) < TAG_PX).sort((a, b) => a.x - b.x)) {
+      if (other.x < x + line.width) x = Math.max(x, other.x + other.width);
+    }
+    if (y >= top && y <= bottom && x + line.width <= right) return { x, y };
+  }
+  return { x: EDGE_PX, y: line.y };
+}
+
+/** Puts each tag on its line, or at the edge if that is out of sight. */
 function placeTags() {
   if (lines.size === 0) return;
   const { width, height } = chart.paneSize();
   byId("lines").style.setProperty("--axis", `${prices.priceScale().width()}px`);
+  const room = { right: width * (1 - NEWEST_SHARE), top: topPx(), bottom: height - TAG_PX / 2 };
+  byId("lines").style.setProperty("--room", `${room.right - EDGE_PX - SLOP_PX - 1}px`);
+  byId("lines").dataset.narrow = isNarrow();
   for (const line of lines) {
     const exact = prices.priceToCoordinate(Number(line.price));
     line.node.hidden = exact === null;
-    line.y = Math.max(TOP_PX, Math.min(height - TAG_PX / 2, exact));
+    line.y = Math.max(room.top, Math.min(room.bottom, exact));
     setText(
       line.grip,
       `${line.label} ${exact < line.y ? "↑" : exact > line.y ? "↓" : "@"} ${line.price}${line.suffix ?? ""}`,
@@ -150,15 +176,15 @@ function placeTags() {
   for (const line of lines) line.width = line.grip.offsetWidth + line.close.offsetWidth + SLOP_PX;
   const placed = [];
   for (const line of lines) {
-    if (!line.draft) {
-      line.x = 8;
-      for (const other of placed.filter(({ y }) => Math.abs(y - line.y) < TAG_PX).sort((a, b) => a.x - b.x)) {
-        if (other.x < line.x + line.width) line.x = Math.max(line.x, other.x + other.width);
-      }
-      placed.push(line);
+    // A tag stays where it is under the hand.
+    if (!line.draft && !line.isDragged) {
+      const { x, y } = freePlace(line, placed, room);
+      Object.assign(line, { x, shift: y - line.y });
     }
+    if (!line.draft) placed.push({ x: line.x, y: line.y + line.shift, width: line.width });
     line.node.style.top = `${line.y}px`;
-    line.node.style.paddingLeft = `${Math.min(line.x, width - line.width)}px`;
+    line.node.style.setProperty("--left", `${line.x}px`);
+    line.node.style.setProperty("--shift", `${line.shift}px`);
   }
 }
 

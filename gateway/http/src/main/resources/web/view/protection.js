@@ -4,7 +4,7 @@ import { byId, setText } from "../base/dom.js";
 import { draw, state } from "../base/state.js";
 import { dateAndClock, duration, words } from "../base/words.js";
 import { LineStyle } from "../vendor/lightweight-charts.js";
-import { prices } from "./chart.js";
+import { isNarrow, prices } from "./chart.js";
 import { colour } from "./layout.js";
 
 const EDGES = [
@@ -38,14 +38,15 @@ draw(["protection", "nextPhase", "time"], () => {
   byId("next-phase").title = next ? `${dateAndClock(next.time)} UTC` : "";
 });
 
-draw(["protection", "theme"], () => {
+const drawEdges = draw(["protection", "theme"], () => {
   for (const { field, id, text, line } of EDGES) {
     const price = state.protection?.[field];
     byId(id).hidden = !price;
     setText(byId(id), price && `${text} ${price}`);
     line.applyOptions({
       price: Number(price ?? 0),
-      title: price ? "Band" : "",
+      // The title stands at the right edge. On a phone, it would cover the newest candles.
+      title: price && !isNarrow() ? "Band" : "",
       color: colour("warn"),
       lineVisible: Boolean(price),
       axisLabelVisible: Boolean(price),
@@ -54,3 +55,4 @@ draw(["protection", "theme"], () => {
     });
   }
 });
+new ResizeObserver(drawEdges).observe(byId("plot"));

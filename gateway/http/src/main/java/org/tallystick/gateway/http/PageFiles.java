@@ -1,5 +1,6 @@
 package org.tallystick.gateway.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,7 +18,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Serves the trading page from the resources below {@code web/}. */
+/** Serves the trading page from the resources below {@code web/}, and the manual. */
 final class PageFiles {
     private static final Pattern NAME = Pattern.compile("(?:/\\w[\\w.-]*){1,6}\\.(\\w+)");
     private static final Map<String, String> TYPES = Map.of(
@@ -30,6 +31,7 @@ final class PageFiles {
             "png", "image/png");
 
     private static final String TAGGED_TERMS = "/base/tagged-terms.js";
+    private static final String CITED_RULES = "/base/cited-rules.js";
 
     record Resource(byte[] bytes, String type, String tag) {
         void send(Request request, Response response, Callback callback) {
@@ -61,20 +63,28 @@ final class PageFiles {
         return loaded.computeIfAbsent(path.equals("/") ? "/index.html" : path, PageFiles::load);
     }
 
+    private static byte[] filled(byte[] script, String blank, JsonNode value) {
+        return new String(script, StandardCharsets.UTF_8)
+                .replace(blank, value.toString())
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
     private static Resource load(String path) {
         Matcher name = NAME.matcher(path);
         if (!name.matches() || !TYPES.containsKey(name.group(1))) {
             return null;
         }
-        try (InputStream in = PageFiles.class.getResourceAsStream("/web" + path)) {
+        try (InputStream in = path.startsWith(ManualPages.FOLDER)
+                ? ManualPages.open(path)
+                : PageFiles.class.getResourceAsStream("/web" + path)) {
             if (in == null) {
                 return null;
             }
             byte[] bytes = in.readAllBytes();
             if (TAGGED_TERMS.equals(path)) {
-                bytes = new String(bytes, StandardCharsets.UTF_8)
-                        .replace("[]", OrderFieldJson.forPage().toString())
-                        .getBytes(StandardCharsets.UTF_8);
+                bytes = filled(bytes, "[]", OrderFieldJson.forPage());
+            } else if (CITED_RULES.equals(path)) {
+                bytes = filled(bytes, "{}", ManualPages.rulesWithoutSteps());
             }
             CRC32 sum = new CRC32();
             sum.update(bytes);

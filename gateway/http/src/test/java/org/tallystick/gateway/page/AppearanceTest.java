@@ -41,6 +41,6 @@ class AppearanceTest extends InBrowser {
         alice.counts("[data-theme=" + otherTheme + "]", 1)
                 .shows("#intervals [aria-pressed=true]", "1d")
                 .shows("[aria-selected=true]", "Positions");
-        alice.shows("#legend", "C 10.00").until("document.getElementById('book-panel').offsetWidth === 286");
+        alice.shows("#legend", "C 10.00").until("document.getElementById('book-panel').offsetWidth === 326");
     }
 }

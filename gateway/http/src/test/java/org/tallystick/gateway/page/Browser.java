@@ -32,6 +32,7 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.interactions.PointerInput;
+import org.openqa.selenium.interactions.WheelInput;
 import org.openqa.selenium.logging.LogEntry;
 
 /** Headless Chromium with the page in it. Input is real input; expectations poll until a deadline. */
@@ -94,6 +95,10 @@ final class Browser implements AutoCloseable {
 
     Browser desk() {
         return screen(1440, 860, false);
+    }
+
+    Browser laptop() {
+        return screen(1366, 650, false);
     }
 
     Browser phone() {
@@ -217,7 +222,7 @@ final class Browser implements AutoCloseable {
 
     /** Sends the ticket, and waits until it is free again. */
     Browser send(String fields) {
-        return fill(fields).click("#send").until("!document.getElementById('send').textContent.startsWith('Sending')");
+        return fill(fields).click("#send").until("!document.getElementById('send').textContent.includes('Sending')");
     }
 
     Browser select(String ticker) {
@@ -227,6 +232,19 @@ final class Browser implements AutoCloseable {
     Browser pointAt(String selector) {
         new Actions(driver, Duration.ZERO).moveToElement(find(selector)).perform();
         return this;
+    }
+
+    Browser wheel(String selector, int pixels) {
+        new Actions(driver, Duration.ZERO)
+                .scrollFromOrigin(WheelInput.ScrollOrigin.fromElement(find(selector)), 0, pixels)
+                .perform();
+        return this;
+    }
+
+    /** {@return a measure of the element's rectangle in pixels, such as "top" or "height"} */
+    double box(String selector, String measure) {
+        return ((Number) run("return arguments[0].getBoundingClientRect()[arguments[1]]", find(selector), measure))
+                .doubleValue();
     }
 
     /** Presses the first order line and moves it to a price. A finger then lets go; the mouse waits for {@link #drop}. */

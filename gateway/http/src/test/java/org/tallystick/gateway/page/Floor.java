@@ -1,5 +1,7 @@
 package org.tallystick.gateway.page;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -108,11 +110,18 @@ final class Floor implements AutoCloseable {
     }
 
     void order(String user, String ticker, Map<String, Object> fields) {
-        client(user)
+        makeOrder(user, ticker, fields).ok();
+    }
+
+    void refusedOrder(String user, String ticker, Map<String, Object> fields) {
+        assertEquals(409, makeOrder(user, ticker, fields).status());
+    }
+
+    private WebClient.Answer makeOrder(String user, String ticker, Map<String, Object> fields) {
+        return client(user)
                 .post(
                         "/assets/" + ticker + "/orders/makeOrder",
-                        new ObjectMapper().valueToTree(fields).toString())
-                .ok();
+                        new ObjectMapper().valueToTree(fields).toString());
     }
 
     /** Sends a command as the operator. */

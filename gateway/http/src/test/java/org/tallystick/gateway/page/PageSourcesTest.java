@@ -37,6 +37,14 @@ class PageSourcesTest {
     }
 
     @Test
+    void shouldServeTheMarkdownLibraryAsPublished() throws Exception {
+        byte[] library = Files.readAllBytes(WEB.resolve("vendor/marked.js"));
+        String sum =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(library));
+        assertTrue(Files.readAllLines(WEB.resolve("vendor/NOTICE.txt")).contains("sha256: " + sum), sum);
+    }
+
+    @Test
     void shouldNeitherParseMarkupNorNameAHost() throws IOException {
         Pattern banned = Pattern.compile("HTML|DOMParser|document\\.write|ContextualFragment|\\w://");
         try (Stream<Path> files = Files.walk(WEB)) {
@@ -59,7 +67,17 @@ class PageSourcesTest {
         String[] themes = Files.readString(WEB.resolve("style/theme.css")).split("data-theme");
         assertEquals(2, themes.length);
         for (String theme : themes) {
-            for (String text : List.of("text", "muted", "accent", "buy", "sell", "warn")) {
+            for (String text : List.of(
+                    "text",
+                    "muted",
+                    "accent",
+                    "buy",
+                    "sell",
+                    "warn",
+                    "average-0",
+                    "average-1",
+                    "average-2",
+                    "average-3")) {
                 for (String surface : List.of("ground", "panel", "raised", "buy-soft", "sell-soft", "warn-soft")) {
                     double ratio = (luminance(theme, text) + 0.05) / (luminance(theme, surface) + 0.05);
                     assertTrue(Math.max(ratio, 1 / ratio) >= 4.5, text + " on " + surface + ": " + ratio);

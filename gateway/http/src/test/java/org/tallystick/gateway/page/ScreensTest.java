@@ -37,15 +37,18 @@ class ScreensTest {
                     .click("#demo-users [value=ALICE]")
                     .shows("#user", "ALICE")
                     .live();
-            page.send("qty=200")
-                    .send("type=LIMIT qty=300 limit=" + day.price(-6))
-                    .click("#sell")
-                    .send("qty=200 timeInForce=GTC limit=" + day.price(9));
-            page.send("type=STOP stopPrice=" + day.price(-30))
-                    .send("type=ALERT triggerPrice=" + day.price(35))
-                    .hasOrders(4);
+            save(page.laptop().click("#show-depth"), "light", "depth");
+            page.desk().click("#show-depth").click("#more-title");
+            page.send("qty=200 link=BRACKET profit=" + day.price(9) + " loss=" + day.price(-30))
+                    .send("type=ALERT triggerPrice=" + day.price(35));
+            order(
+                    gateway,
+                    folder,
+                    "ALICE",
+                    "{'side':'buy','type':'limit','qty':300,'limit':'%s'}".formatted(day.price(-6)));
             save(page.reload().hasOrders(4), "dark", "dark");
             save(page.phone(), "dark", "narrow");
+            save(page.click("#view-chart"), "dark", "narrow-chart");
 
             page.desk()
                     .click("#log-out")
@@ -53,12 +56,22 @@ class ScreensTest {
                     .shows("#user", "OPERATOR")
                     .live();
             page.click("#operator [value=CLOSING_AUCTION]").click("#ask-yes").shows("#phase", "auction");
-            page.send("type=LIMIT qty=2000 limit=" + day.price(2))
-                    .shows("#spread", "Indicative")
-                    .click("#tab-messages");
+            order(
+                    gateway,
+                    folder,
+                    "OPERATOR",
+                    "{'side':'buy','type':'limit','qty':2000,'limit':'%s'}".formatted(day.price(2)));
+            page.shows("#spread", "Indicative").click("#tab-messages");
             save(page, "light", "light");
             assertEquals(List.of(), page.complaints());
         }
+    }
+
+    private static void order(Gateway gateway, Path folder, String user, String body) {
+        new WebClient(gateway.address())
+                .bearing(new ApiTokens(folder.resolve("gateway")).create(user, List.of("trade"), ""))
+                .post("/assets/ABC/orders/makeOrder", body)
+                .ok();
     }
 
     private static void save(Browser page, String theme, String name) throws IOException {

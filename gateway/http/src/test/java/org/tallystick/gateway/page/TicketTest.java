@@ -14,7 +14,7 @@ class TicketTest extends InBrowser {
         rests(
                 "qty=10 limit=9.90 timeInForce=GTC postOnly displayQty=2",
                 "Limit 9.90 10 0 Active GTC, post-only, shows 2");
-        rests("postOnly displayQty= timeInForce=GTD expireTime=2200-01-02T03:04", "GTD, 2200-01-02 03:04:00");
+        rests("timeInForce=GTD expireTime=2200-01-02T03:04", "GTD, 2200-01-02 03:04:00");
         rests("timeInForce=AT_THE_OPENING", "Awaiting auction At the opening");
         rests("timeInForce=AT_THE_CLOSE", "Awaiting auction At the close");
         rests("type=STOP stopPrice=10.20", "Stop 10.20 10 0 Sleeping DAY");
@@ -25,11 +25,11 @@ class TicketTest extends InBrowser {
                 "Pegged 9.94 10 0 Active DAY, follows bid, offset -1, limit 9.99");
         rests("type=LIMIT limit=9.91 link=OCO otherStop=10.30", "Stop 10.30 10 0 Sleeping DAY, pair with");
         rests("link=BRACKET profit=10.40 loss=9.80 lossLimit=9.75", "Sell Stop limit 9.75 9.80 10 0 Held GTC");
-        rests("profit= loss= lossType=TRAILING_STOP lossDistance=7", "Held GTC, trails 7 ticks");
+        rests("link=BRACKET lossType=TRAILING_STOP lossDistance=7", "Held GTC, trails 7 ticks");
         alice.shows("#orders", "one reduces other");
         alice.click("#sell");
         rests(
-                "link= limit=10.10 short selfTradePrevention=DECREMENT selfTradeGroup=7 algoID=2147483647",
+                "limit=10.10 short selfTradePrevention=DECREMENT selfTradeGroup=7 algoID=2147483647",
                 "Sell Limit 10.10 10 0 Active DAY, short, algorithm id 2147483647");
         JsonNode open = floor.openOrders(ticker);
         assertEquals(16, open.size());
@@ -49,9 +49,11 @@ class TicketTest extends InBrowser {
         alice.send("type=MARKET_TO_LIMIT qty=4").shows("#messages", "Bought 4 at 10.05");
         alice.send("type=LIMIT qty=200 timeInForce=FOK").shows("#messages", "Cancelled: it could not trade in full");
         alice.send("timeInForce=IOC minQty=150").shows("#messages", "Cancelled: less than its minimum could trade");
-        alice.send("minQty=").shows("#messages", "Bought 93").shows("#messages", "the rest could not trade at once");
+        alice.send("timeInForce=IOC")
+                .shows("#messages", "Bought 93")
+                .shows("#messages", "the rest could not trade at once");
         alice.expectFailedRequests()
-                .send("type=MARKET_TO_LIMIT")
+                .send("type=MARKET_TO_LIMIT timeInForce=IOC")
                 .shows("#messages", "Rejected")
                 .counts("#messages td.sell", 1);
     }

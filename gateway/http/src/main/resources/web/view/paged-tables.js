@@ -1,0 +1,52 @@
+// The filters and the pages of the statement and of the order history.
+
+import { byId, offer, setText } from "../base/dom.js";
+import { accountChoices, ownAccounts } from "../base/money.js";
+import { draw, follow, state } from "../base/state.js";
+import { onOwnerLeaving } from "../link/account.js";
+import { assetName } from "../link/http.js";
+import { orderHistory, statement } from "../link/paging.js";
+
+const [account, currency, holds] = ["account", "currency", "holds"].map((name) => byId(`statement-${name}`));
+const currencies = new Set();
+
+for (const list of [statement, orderHistory]) {
+  const [page, newer, older] = ["page", "newer", "older"].map((name) => byId(`${list.part}-${name}`));
+  newer.onclick = () => list.showNewer();
+  older.onclick = () => list.showOlder();
+  list.isShown = () => byId(list.part).checkVisibility();
+  draw([list.part], () => {
+    setText(page, `Page ${list.cursors.length + 1}`);
+    // A disabled button would lose the focus while its page loads.
+    newer.ariaDisabled = String(list.cursors.length === 0);
+    older.ariaDisabled = String(!list.next);
+  });
+}
+
+const filterStatement = () =>
+  statement.filter({ accountID: account.value, currency: currency.value, holds: String(holds.checked) });
+
+const filterHistory = () =>
+  orderHistory.filter({ asset: byId("only-selected").checked && state.asset && assetName(state.asset) });
+
+function forgetPages() {
+  currencies.clear();
+  account.value = "";
+  currency.value = "";
+  filterStatement();
+  filterHistory();
+}
+
+draw(["statement", "balances", "session"], () => {
+  for (const row of [...state.balances.values(), ...state.statement]) currencies.add(row.currency);
+  account.hidden = ownAccounts().length < 2;
+  offer(account, [["", "All accounts"], ...accountChoices(ownAccounts())]);
+  offer(currency, [["", "All currencies"], ...[...currencies].sort().map((symbol) => [symbol, symbol])]);
+});
+
+follow(["owner"], forgetPages);
+onOwnerLeaving(forgetPages);
+follow(["balances"], () => statement.outdate());
+follow(["asset"], () => byId("only-selected").checked && filterHistory());
+byId("only-selected").addEventListener("change", filterHistory);
+byId("statement-bar").onchange = filterStatement;
