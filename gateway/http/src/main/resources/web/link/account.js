@@ -103,8 +103,8 @@ function onFills(message, isSnapshot) {
   for (const bust of message.busts ?? []) {
     const subject = `${words(bust.side)} ${grouped(bust.qty)} ${bust.ticker} at ${bust.price}`;
     const text = `An operator busted trade ${bust.tradeID}. It no longer counts for your position`;
-    const { seq, time } = bust;
-    post({ key: `bust ${fillKey(bust)}`, seq, time, subject, text, tone: "warn", past: isSnapshot });
+    const { seq, time, assetID } = bust;
+    post({ key: `bust ${fillKey(bust)}`, seq, time, assetID, subject, text, tone: "warn", past: isSnapshot });
   }
 }
 

@@ -45,6 +45,8 @@ class OrderStoryTest extends InBrowser {
                 "market",
                 "qty",
                 "4",
+                "contingencyType",
+                "one_reduces_other",
                 "takeProfit",
                 Map.of("limit", "10.20"),
                 "stopLoss",
@@ -66,7 +68,8 @@ class OrderStoryTest extends InBrowser {
     @Test
     void shouldTotalAFilledOrderAndLinkEachRuleOnce() {
         floor.order("BOB", ticker, "sell", 300, "10.09");
-        alice.send("qty=400 limit=10.09").wasTold("Bought 300 at 10.09. Filled 400 in total, average price 10.08");
+        floor.order("ALICE", ticker, "buy", 400, "10.09");
+        alice.wasTold("Bought 300 at 10.09. Filled 400 in total, average price 10.08");
         alice.press(Keys.ESCAPE, "h")
                 .shows("#history", "Buy Limit 10.09 400 400 10.08 Filled")
                 .press("hw")
