@@ -13,6 +13,7 @@ import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -22,7 +23,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Says what a file is, how it is read, and what is wrong in it.",
             "Knows flows, instruments files, and the recorded market data that tally flow import reads. Shows the",
-            "first rows as they are understood, and the first problems with their places."
+            "first rows as they are understood, and the first problems with their places. A flow is run through the",
+            "engine, and each row that it refuses is a problem."
         },
         exitCodeList = {"0:nothing is wrong in it", "1:something is wrong in it, or it cannot be read"})
 public final class FlowCheckCommand extends TallyCommand {
@@ -35,12 +37,18 @@ public final class FlowCheckCommand extends TallyCommand {
             description = "A flow's instruments; default: as for tally flow run.")
     private Path instruments;
 
+    @Mixin
+    private FlowProtectionOptions options;
+
     @Override
     public Integer call() throws IOException {
         Finding finding;
         try (Progress progress = progress("checking", "bytes")) {
             finding = FileCheck.of(
-                    file, instruments, (stage, done, total) -> progress.onProgress(stage, "bytes", done, total));
+                    file,
+                    instruments,
+                    options.protection(),
+                    (stage, done, total) -> progress.onProgress(stage, "bytes", done, total));
         }
         say("%s: %s", file, finding.kind());
         if (!finding.form().isEmpty()) {

@@ -47,12 +47,13 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs a flow through an exchange.",
             "Writes its trades (trades.csv), the book at the end (book.csv), the figures (summary.json) and, with",
-            "--depth, the best levels after every row (depth.csv). Rejected rows are counted; a row that cannot",
-            "be read stops the run. With assets it also writes balances.csv, positions.csv and refusals.csv."
+            "--depth, the best levels after every row (depth.csv). Rejected rows are listed in refusals.csv; a",
+            "row that cannot be read stops the run. With assets it also writes balances.csv and positions.csv."
         },
         exitCodeList = {"0:done", "1:a file could not be read or written, or the run failed"})
 public final class FlowRunCommand extends TallyCommand {
     private static final int REASONS_SHOWN = 5;
+    private static final int ROWS_SHOWN = 5;
     private static final long END_OF_1970_NS = TimeUnit.DAYS.toNanos(365);
 
     /** How a flow is run. */
@@ -149,8 +150,8 @@ public final class FlowRunCommand extends TallyCommand {
                 }
 
                 @Override
-                public void onFirstRefusals(List<String> lines) {
-                    refusals.addAll(lines);
+                public void onFirstRefusals(List<FlowRun.Refusal> first) {
+                    first.stream().limit(ROWS_SHOWN).forEach(refusal -> refusals.add(refusal.text()));
                 }
             });
         }
@@ -236,11 +237,12 @@ public final class FlowRunCommand extends TallyCommand {
             report(summary.log());
         }
         say(
-                "%s: trades.csv, book.csv, %s%s%ssummary.json",
+                "%s: trades.csv, book.csv, %s%s%s%ssummary.json",
                 out,
                 depth > 0 ? "depth.csv, " : "",
                 summary.bustedTrades() > 0 ? "busts.csv, " : "",
-                hasAssets ? "balances.csv, positions.csv, refusals.csv, " : "");
+                hasAssets ? "balances.csv, positions.csv, " : "",
+                hasAssets || summary.rejected() > 0 ? "refusals.csv, " : "");
         Path page = out.resolve(ClearingReport.FILE);
         if (Files.exists(page)) {
             say("marks, close-outs, pools and who paid: %s", page);

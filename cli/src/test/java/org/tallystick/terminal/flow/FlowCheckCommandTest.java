@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,9 +77,53 @@ final class FlowCheckCommandTest {
         assertHas(
                 check(ExitCodes.FAILED, flow),
                 "row 3, column cl_ord_id: \"x\" is not a whole number",
-                "row 4: a number has more decimals than its instrument",
+                "row 4, column price, PRICE_OFF_TICK: NEW ABC: a number has more decimals than its instrument",
                 "row 5, column symbol: \"XYZ\" is not a symbol of the instruments file",
                 "5 rows");
+    }
+
+    @Test
+    void shouldNameTheRowsThatTheEngineRefusesAsARunDoes() throws IOException {
+        Files.writeString(flow, """
+                time_ns,action,symbol,cl_ord_id,side,type,price,qty,cl_ord_text,flags,tif
+                1,NEW,ABC,9,S,LIMIT,10.05,100,,,
+                2,PHASE,ABC,,,CONTINUOUS,,,,,
+                3,NEW,ABC,1,S,LIMIT,10.05,100,big\u00a0offer,,
+                4,NEW,ABC,2,B,LIMIT,10.05,40,Z\u00fcrich 1,,
+                5,NEW,ABC,3,B,LIMIT,10.05,40,,POST_ONLY,IOC
+                6,NEW,ABC,4,B,LIMIT,10.05,0.5,,,
+                7,NEW,ABC,5,B,LIMIT,10.05,40,,,
+                8,NEW,ABC,5,B,LIMIT,10.05,40,,,
+                9,CANCEL,ABC,6,,,,,,,
+                """);
+        final String[] first = {
+            "row 1, NOT_ALLOWED_IN_PHASE",
+            "row 3, column cl_ord_text, BAD_TEXT",
+            "A text id has printable ASCII characters only.",
+            "row 4, column cl_ord_text, BAD_TEXT",
+            "row 5, column flags, CANNOT_REST",
+            "row 6, column qty, QUANTITY_OFF_LOT"
+        };
+
+        assertHas(check(ExitCodes.FAILED, flow), first);
+        assertHas(out.toString(), "row 8, DUPLICATE_CL_ORD_ID", "row 9, UNKNOWN_ORDER");
+
+        out.getBuffer().setLength(0);
+        final Path run = folder.resolve("run");
+        assertEquals(ExitCodes.DONE, tally.execute("flow", "run", flow.toString(), "--out", run.toString()));
+        assertHas(out.toString(), first);
+        assertEquals(
+                List.of("row", "1", "3", "4", "5", "6", "8", "9"),
+                Files.readAllLines(run.resolve("refusals.csv")).stream()
+                        .map(line -> line.split(",")[0])
+                        .toList());
+    }
+
+    @Test
+    void shouldLetTheEngineJudgeAnInstrumentsFile() throws IOException {
+        Files.writeString(flow, "symbol,price_decimals,tick_size,qty_decimals,lot_size\nBRK B,2,0.01,0,1\n");
+
+        assertHas(check(ExitCodes.FAILED, flow), "the exchange refused the definition of instrument \"BRK B\"");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
@@ -130,6 +131,21 @@ public final class FlowReader implements AutoCloseable {
             unfinished.refusal = row.refusal;
         }
         return true;
+    }
+
+    /** Reads the next row that can be read, and tells what is wrong in those before it; false at the end. */
+    public boolean readOn(FlowRow row, Consumer<FlowFormatException> faults) {
+        while (true) {
+            long before = rowsRead();
+            try {
+                return read(row);
+            } catch (FlowFormatException e) {
+                faults.accept(e);
+                if (rowsRead() == before) {
+                    return false;
+                }
+            }
+        }
     }
 
     private boolean next() throws FlowFormatException {

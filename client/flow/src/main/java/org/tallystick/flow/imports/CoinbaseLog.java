@@ -1,6 +1,5 @@
 package org.tallystick.flow.imports;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -8,22 +7,41 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.ByteArrayOutputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.SourceFile;
+import org.tallystick.flow.imports.CoinbaseMessage.Type;
 
 /** Reads a recorded feed of Coinbase Exchange message by message. */
 final class CoinbaseLog implements AutoCloseable {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final Pattern MARKS = Pattern.compile(
+            "(sequence|order_id)[\"']\\s*:|[\"']type[\"']\\s*:\\s*[\"'](received|open|match|change|done)[\"']"
+                    + "|\\[\\s*[\"'](open|match|change|done|noop)[\"']");
 
     final CoinbaseMessage message;
-    private final JsonLines lines;
+    final JsonLines lines;
     /** Reads the current line; null in front of the next one. */
     private JsonParser json;
+    /** Offset in the line behind its last message; 0 before the first one. */
+    private long behind;
 
     CoinbaseLog(Path file) throws FlowFormatException {
-        lines = new JsonLines(file);
+        lines = new JsonLines(file, MARKS);
         message = new CoinbaseMessage(lines.name());
+    }
+
+    /** Whether a file of order books is a log, whose lines begin with something of the recorder's. */
+    static boolean isLog(Path path) throws IOException {
+        if (!Files.isRegularFile(path)) {
+            return false;
+        }
+        try (JsonLines lines = new JsonLines(path, MARKS)) {
+            return lines.next() && lines.inFront().matches("[^\"]*\\w[^\"]*");
+        } catch (FlowFormatException e) {
+            return false;
+        }
     }
 
     /** Reads an order book as the REST interface gives it: one object, in as many lines as it likes. */
@@ -38,12 +56,12 @@ final class CoinbaseLog implements AutoCloseable {
                     throw book.fault("longer than " + JsonLines.MAX_LINE_LENGTH + " bytes");
                 }
             }
-            try (JsonParser json = JSON.createParser(bytes.toByteArray())) {
+            try (JsonParser json = JsonLines.JSON.createParser(bytes.toByteArray())) {
                 if (json.nextToken() == JsonToken.START_OBJECT) {
                     book.read(json);
                 }
             } catch (JsonProcessingException | CharConversionException e) {
-                throw book.fault("no JSON: " + reason(e));
+                throw book.fault("no JSON: " + JsonLines.reason(e));
             }
         }
         return book;
@@ -66,47 +84,50 @@ final class CoinbaseLog implements AutoCloseable {
         boolean hasBegun = false;
         try {
             if (json == null) {
-                json = JSON.createParser(lines.bytes, lines.start, lines.end - lines.start);
+                json = lines.parser();
+                behind = 0;
             }
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token.isScalarValue() && !json.getParsingContext().inArray()) {
+                    checkRest("has more than a message behind the time of receipt");
+                    return false;
+                }
                 if (token == JsonToken.START_OBJECT || token.isScalarValue()) {
-                    if (token != JsonToken.START_OBJECT
-                            && !json.getParsingContext().inArray()) {
-                        throw lines.fault("has more than a message behind the time of receipt");
-                    }
                     hasBegun = true;
-                    message.read(json);
+                    read();
                     return true;
                 }
             }
         } catch (JsonEOFException e) {
-            if (lines.isUnfinished) {
-                lines.isCutOff = true;
-            } else if (hasBegun || e.getTokenBeingDecoded() != null) {
-                throw lines.fault("ends in the middle of a message, which must be on one line");
-            }
             // Otherwise a list of messages goes on in the next line.
+            if (lines.isUnfinished || hasBegun || e.getTokenBeingDecoded() != null) {
+                lines.passOver(e);
+            }
         } catch (JsonProcessingException | CharConversionException e) {
-            throw lines.fault("no JSON: " + reason(e));
+            if (behind > 0 && !hasBegun) {
+                checkRest("no JSON: " + JsonLines.reason(e));
+            } else {
+                lines.passOver(e);
+            }
         }
         return false;
     }
 
-    private static String reason(IOException e) {
-        return JsonLines.shown(e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage());
+    private void read() throws IOException {
+        message.read(json);
+        behind = json.currentLocation().getByteOffset();
+        if (message.type() == Type.OTHER || message.type() == Type.FULL_SNAPSHOT) {
+            lines.onOther();
+        } else {
+            lines.onMessage();
+        }
     }
 
-    /** Whether the file ended in the middle of a message. */
-    boolean isCutOff() {
-        return lines.isCutOff;
-    }
-
-    long bytesRead() {
-        return lines.bytesRead();
-    }
-
-    long fileLength() {
-        return lines.fileLength();
+    /** A recorder may write something of its own behind a message, but no second message may get lost there. */
+    private void checkRest(String problem) throws FlowFormatException {
+        if (lines.hasMessageFrom(behind)) {
+            throw lines.fault(problem);
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.DecimalText;
@@ -89,6 +90,9 @@ final class CoinbaseMessage {
 
     static final long NO_SEQUENCE = -1;
 
+    /** Fields in which a recorder keeps a message as text. */
+    private static final Set<String> WRAPPERS = Set.of("data", "message", "msg", "payload", "raw");
+
     private static final int UUID_LENGTH = 36;
     /** Length of a time up to its minute, {@code 2023-03-28T23:24:}. */
     private static final int MINUTE_LENGTH = 17;
@@ -105,6 +109,7 @@ final class CoinbaseMessage {
     /** Fields of the compact messages in their order. */
     private final Map<Type, List<String>> schema = new EnumMap<>(Type.class);
 
+    private boolean hasSides;
     private String minute = "";
     private long minuteNs;
 
@@ -127,12 +132,17 @@ final class CoinbaseMessage {
         Arrays.fill(values, null);
         Arrays.fill(depths, 0);
         book.clear();
-        int depth = 1;
+        hasSides = false;
+        readFrom(json, 1);
+    }
+
+    private void readFrom(JsonParser json, int outerDepth) throws IOException {
+        int depth = outerDepth;
         if (json.currentToken() != JsonToken.START_OBJECT) {
             readList(json, "", depth);
             return;
         }
-        while (depth > 0) {
+        while (depth >= outerDepth) {
             switch (json.nextToken()) {
                 case START_OBJECT -> depth++;
                 case END_OBJECT -> depth--;
@@ -142,23 +152,42 @@ final class CoinbaseMessage {
                     readList(json, name, depth + 1);
                 }
                 case FIELD_NAME -> {}
-                default -> put(json.currentName(), json, depth);
+                default -> {
+                    if (outerDepth == 1 && WRAPPERS.contains(json.currentName())) {
+                        readQuoted(json.getText(), depth + 1);
+                    }
+                    put(json.currentName(), json, depth);
+                }
             }
         }
     }
 
-    /** The order book of this message with its place, for when the next messages have been read. */
-    CoinbaseMessage copyOfBook() {
+    private void readQuoted(String text, int depth) throws IOException {
+        if (text.startsWith("{") && text.endsWith("}")) {
+            try (JsonParser json = JsonLines.JSON.createParser(text)) {
+                json.nextToken();
+                readFrom(json, depth);
+            }
+        }
+    }
+
+    /** This message with its place, for when the next messages have been read. */
+    CoinbaseMessage copy() {
         CoinbaseMessage copy = new CoinbaseMessage(file);
         copy.row = row;
-        copy.values[Field.SEQUENCE.ordinal()] = text(Field.SEQUENCE);
+        copy.hasSides = hasSides;
+        copy.schema.clear();
+        System.arraycopy(values, 0, copy.values, 0, values.length);
         copy.book.addAll(book);
         return copy;
     }
 
     private void put(String name, JsonParser json, int depth) throws IOException {
         Field field = Field.BY_NAME.get(name);
-        if (field != null && depth >= depths[field.ordinal()] && json.currentToken() != JsonToken.VALUE_NULL) {
+        if (field != null
+                && depth >= depths[field.ordinal()]
+                && json.currentToken() != JsonToken.VALUE_NULL
+                && json.getTextLength() > 0) {
             values[field.ordinal()] = json.getText();
             depths[field.ordinal()] = depth;
         }
@@ -181,6 +210,7 @@ final class CoinbaseMessage {
                 schema.put(Type.of(name), names);
             }
         } else if (name.equals("bids") || name.equals("asks")) {
+            hasSides = true;
             readSide(json, name.equals("bids") ? Side.BUY : Side.SELL);
         }
         for (; json.currentToken() != JsonToken.END_ARRAY; json.nextToken()) {
@@ -203,7 +233,13 @@ final class CoinbaseMessage {
     }
 
     Type type() {
-        return Type.of(values[Field.TYPE.ordinal()]);
+        Type type = Type.of(values[Field.TYPE.ordinal()]);
+        return type == Type.OTHER && hasSides && has(Field.SEQUENCE) ? Type.FULL_SNAPSHOT : type;
+    }
+
+    /** Whether the book has orders, and not the price levels that the REST interface gives by default. */
+    boolean isBookOfOrders() {
+        return book.isEmpty() || book.get(0).id() != null && book.get(0).id().length() == UUID_LENGTH;
     }
 
     boolean has(Field field) {

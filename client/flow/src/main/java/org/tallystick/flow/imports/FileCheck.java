@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.tallystick.client.EventStreamException;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowColumn;
@@ -24,9 +26,10 @@ import org.tallystick.flow.FlowWriter;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
-import org.tallystick.flow.RowRefusal;
 import org.tallystick.flow.imports.china.ChinaImporter;
 import org.tallystick.flow.imports.china.TickTable;
+import org.tallystick.flow.run.EngineRunner;
+import org.tallystick.flow.run.FlowProtection;
 import org.tallystick.flow.run.FlowRun;
 
 /** Says what a file is, how it is read, and what is wrong in it: a flow, its instruments, or recorded market data. */
@@ -38,7 +41,8 @@ public final class FileCheck {
     private final Path file;
     private final FlowRun.Listener progress;
     private final Path scratch;
-    private final List<String> problems = new ArrayList<>();
+    private final FlowProtection protection;
+    private final List<Problem> problems = new ArrayList<>();
     private long problemCount;
 
     /**
@@ -69,7 +73,11 @@ public final class FileCheck {
     /** A kind of recorded data, and how it is imported if nothing is said of its day, symbol and prices. */
     private record Recorded(String kind, String format, String form, Importer importer) {}
 
-    private FileCheck(Path file, FlowRun.Listener progress, Path scratch) {
+    /** What is wrong, and in which row; 0 in front of all rows. */
+    private record Problem(long row, String text) {}
+
+    private FileCheck(Path file, FlowProtection protection, FlowRun.Listener progress, Path scratch) {
+        this.protection = protection;
         this.file = file;
         this.progress = progress;
         this.scratch = scratch;
@@ -77,9 +85,15 @@ public final class FileCheck {
 
     /** Reads a whole file. A flow's instruments may be null: then they are looked for beside it. */
     public static Finding of(Path file, Path instruments, FlowRun.Listener progress) throws IOException {
+        return of(file, instruments, FlowProtection.NONE, progress);
+    }
+
+    /** Reads a whole file, and runs a flow with this protection. */
+    public static Finding of(Path file, Path instruments, FlowProtection protection, FlowRun.Listener progress)
+            throws IOException {
         Path scratch = Files.createTempDirectory("tally-check");
         try {
-            return new FileCheck(file, progress, scratch).check(instruments);
+            return new FileCheck(file, protection, progress, scratch).check(instruments);
         } finally {
             IoUtil.delete(scratch.toFile(), true);
         }
@@ -132,7 +146,7 @@ public final class FileCheck {
             Importer importer = isWhole ? new ChinaImporter(table.exchange, file, null, Set.of(), day) : null;
             return new Recorded(table.toString(), table.exchange.format, table.form(file), importer);
         }
-        if (JsonLines.isJson(file)) {
+        if (!JsonLines.sample(file).isEmpty()) {
             return new Recorded(
                     "messages of Coinbase Exchange", "coinbase", "", new CoinbaseImporter(file, null, Set.of()));
         }
@@ -165,18 +179,9 @@ public final class FileCheck {
             try (FlowWriter writer = FlowWriter.create(
                     understood, instruments, reader.accounts(), reader.commandColumns(), reader.columns())) {
                 int shown = 0;
-                while (isThereMore(reader, row)) {
+                while (reader.readOn(row, fault -> problem(reader.rowsRead(), fault.getMessage()))) {
                     beginNs = beginNs == 0 ? row.timeNs : beginNs;
-                    RowRefusal refusal = row.refusal != null || row.symbol() < 0 || beside == null
-                            ? row.refusal
-                            : RowRefusal.ofKind(row.actionWord(), instruments.get(row.symbol()));
-                    if (refusal != null) {
-                        problem(file + " row " + row.number + ": " + refusal.detail() + "; a run refuses the row ("
-                                + refusal.reason() + ")");
-                    } else if (row.hasTooManyDecimals()) {
-                        problem(file + " row " + row.number + ": a number has more decimals than its instrument;"
-                                + " the exchange will refuse the order");
-                    } else if (shown++ < FIRST_ROWS) {
+                    if (row.refusal == null && !row.hasTooManyDecimals() && shown++ < FIRST_ROWS) {
                         writer.write(row);
                     }
                     if (row.number % Importer.MESSAGES_A_STEP == 0) {
@@ -184,9 +189,13 @@ public final class FileCheck {
                     }
                 }
             }
+            if (beside != null) {
+                run(file, beside);
+            }
             reader.accountsWithoutOrders()
-                    .forEach(account ->
-                            problem(file + ": only commands name the account " + account + "; is it misspelt?"));
+                    .forEach(account -> problem(
+                            Long.MAX_VALUE,
+                            file + ": only commands name the account " + account + "; is it misspelt?"));
             return new Finding(
                     "a flow" + (beside == null ? "" : "; its instruments are in " + beside),
                     null,
@@ -196,7 +205,7 @@ public final class FileCheck {
                     reader.rowsRead(),
                     beginNs,
                     reader.timeNs(),
-                    problems,
+                    problems(),
                     problemCount);
         }
     }
@@ -231,18 +240,27 @@ public final class FileCheck {
         return instruments;
     }
 
-    /** Goes to the next row that can be read, and notes what is wrong in those before it. */
-    private boolean isThereMore(FlowReader reader, FlowRow row) {
-        while (true) {
-            long before = reader.rowsRead();
-            try {
-                return reader.read(row);
-            } catch (FlowFormatException e) {
-                problem(e.getMessage());
-                if (reader.rowsRead() == before) {
-                    return false;
-                }
+    /** Lets the engine judge the instruments and the rows, so that a check and a run cannot differ. */
+    private void run(Path flow, Path instruments) {
+        List<FlowRun.Refusal> first = new ArrayList<>();
+        FlowRun.Listener listener = new FlowRun.Listener() {
+            @Override
+            public void onProgress(String stage, long done, long total) {
+                progress.onProgress(stage, done, total);
             }
+
+            @Override
+            public void onFirstRefusals(List<FlowRun.Refusal> refusals) {
+                first.addAll(refusals);
+            }
+        };
+        try {
+            FlowRun run = new FlowRun(flow, instruments, scratch.resolve("run"), 0, protection);
+            long rejected = new EngineRunner(run, listener).runReadableRows().rejected();
+            first.forEach(refusal -> problem(refusal.row(), file + " " + refusal.text()));
+            problemCount += Math.max(0, rejected - first.size());
+        } catch (IOException | EventStreamException e) {
+            problem("a run stops: " + e.getMessage());
         }
     }
 
@@ -260,6 +278,8 @@ public final class FileCheck {
         Path understood = scratch.resolve("instruments.csv");
         Instruments instruments = InstrumentsFile.read(file);
         InstrumentsFile.write(understood, instruments);
+        String noRows = String.join(",", FlowColumn.headers(FlowColumn.REQUIRED)) + "\n";
+        run(Files.writeString(scratch.resolve("flow.csv"), noRows), file);
         return new Finding(
                 "instruments of a flow",
                 null,
@@ -269,8 +289,8 @@ public final class FileCheck {
                 instruments.count(),
                 0,
                 0,
-                problems,
-                0);
+                problems(),
+                problemCount);
     }
 
     /** Imports a file to see what comes of it. */
@@ -297,15 +317,25 @@ public final class FileCheck {
                 rows,
                 0,
                 0,
-                problems,
+                problems(),
                 problemCount);
     }
 
     private void problem(String text) {
+        problem(0, text);
+    }
+
+    private void problem(long row, String text) {
         problemCount++;
-        if (problems.size() < PROBLEMS) {
-            problems.add(text);
+        problems.add(new Problem(row, text));
+        problems.sort(Comparator.comparingLong(Problem::row));
+        if (problems.size() > PROBLEMS) {
+            problems.remove(PROBLEMS);
         }
+    }
+
+    private List<String> problems() {
+        return problems.stream().map(Problem::text).toList();
     }
 
     private static List<String> firstLines(Path csv) throws IOException {

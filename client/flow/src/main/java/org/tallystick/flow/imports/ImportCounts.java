@@ -87,6 +87,13 @@ public final class ImportCounts {
         }
     }
 
+    /** Adds a remark with a count, unless that is 0. */
+    public void remark(String what, long count) {
+        if (count > 0) {
+            remarks.add(what + ": " + count);
+        }
+    }
+
     void row(FlowAction action) {
         rows.merge(action, 1L, Long::sum);
     }

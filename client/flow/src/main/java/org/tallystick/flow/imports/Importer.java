@@ -1,6 +1,7 @@
 package org.tallystick.flow.imports;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -9,8 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.tallystick.flow.CsvRows;
+import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.FlowRow;
+import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.run.FlowRun;
 
 /** Reads recorded market data of one format from its beginning to its end. */
@@ -19,6 +23,7 @@ public abstract class Importer {
 
     protected static final int MESSAGES_A_STEP = 1 << 13;
     private static final int MAX_SYMBOL_LENGTH = 128;
+    private static final int MAX_SYMBOLS_SAID = 8;
     private static final int FIRST_YEAR = 1971;
     private static final int LAST_YEAR = 2200;
 
@@ -47,6 +52,25 @@ public abstract class Importer {
         if (rows.row() % MESSAGES_A_STEP == 0) {
             progress.onProgress("importing", rows.bytesRead(), rows.fileLength());
         }
+    }
+
+    /** Refuses a pipe. */
+    protected static void checkRegular(Path file) throws FlowFormatException {
+        if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
+            throw new FlowFormatException(
+                    file.toString(), FlowFormatException.NO_ROW, "is no regular file, but it must be read twice");
+        }
+    }
+
+    /** Tells the decimals of the first instruments, where the importer has chosen them. */
+    protected static void remarkDecimals(ImportedMarket market) {
+        List<InstrumentSpec> defined = market.instruments.all();
+        market.counts.remarks.add("decimals of prices and quantities, as many as the log needs: "
+                + defined.stream()
+                        .limit(MAX_SYMBOLS_SAID)
+                        .map(spec -> spec.symbol() + " " + spec.priceDecimals() + " and " + spec.qtyDecimals())
+                        .collect(Collectors.joining(", "))
+                + (defined.size() > MAX_SYMBOLS_SAID ? ", ..." : ""));
     }
 
     /** The symbol that a file's name says, as that of LOBSTER's {@code AAPL_2012-06-21_...} does. */

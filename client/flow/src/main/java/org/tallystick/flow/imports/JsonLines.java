@@ -1,20 +1,38 @@
 package org.tallystick.flow.imports;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.SourceFile;
 
 /**
  * The lines of a log that hold JSON each. A time of receipt may stand in front of it. A list with one element a line is
- * such a log as well: its brackets and commas at the ends of lines are passed over.
+ * such a log as well: its brackets and commas at the ends of lines are passed over. So are the recorder's own lines.
  */
-final class JsonLines implements AutoCloseable {
+public final class JsonLines implements AutoCloseable {
+    /** Also reads single quotes, as Python prints a message. */
+    static final JsonFactory JSON =
+            JsonFactory.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
+
     /** A file with a longer line, in bytes, is refused; a whole order book is one line. */
     static final int MAX_LINE_LENGTH = 1 << 28;
 
     private static final int MAX_SHOWN = 60;
+    private static final int SAMPLE_LINES = 200;
+    private static final int SAMPLE_LENGTH = 500;
+    private static final int MAX_IN_FRONT = 300;
+    private static final List<String> PYTHON_WORDS = List.of("None", "True", "False");
 
     private final SourceFile file;
     private final byte[] chunk = new byte[256 * 1024];
@@ -36,28 +54,49 @@ final class JsonLines implements AutoCloseable {
     boolean isUnfinished;
 
     /** Whether the file ends in the middle of a message, which is passed over. */
-    boolean isCutOff;
+    private boolean isCutOff;
 
-    JsonLines(Path path) throws FlowFormatException {
+    /** What only a line with a message has. Any other line that is no JSON is the recorder's own. */
+    private final Pattern marks;
+
+    private int lineStart;
+    private long ownLines;
+    private FlowFormatException firstOwnLine;
+    private long brokenMessages;
+    /** Of the line before, until the next one shows whether the recorder began anew there. */
+    private FlowFormatException broken;
+
+    /** Opens a log whose messages have these marks. */
+    public JsonLines(Path path, Pattern marks) throws FlowFormatException {
+        this.marks = marks;
         file = SourceFile.openText(path);
     }
 
-    /** Whether a file begins with JSON. */
-    static boolean isJson(Path path) throws IOException {
-        try (JsonLines lines = new JsonLines(path)) {
-            return lines.next() && "{[".indexOf(lines.bytes[lines.start]) >= 0;
+    /** The beginnings of the first lines with JSON, as one text; empty if the file does not begin like a log. */
+    public static String sample(Path path) throws IOException {
+        StringBuilder sample = new StringBuilder();
+        try (JsonLines lines = new JsonLines(path, Pattern.compile("(?!)"))) {
+            while (lines.row < SAMPLE_LINES && lines.nextLine()) {
+                if (lines.findJson()
+                        && lines.text(lines.start, Math.min(lines.end, lines.start + 8))
+                                .matches("(?s).\\s*[\"'{\\[].*")) {
+                    sample.append(lines.text(lines.start, Math.min(lines.end, lines.start + SAMPLE_LENGTH)));
+                }
+            }
         } catch (FlowFormatException e) {
-            return false;
+            return "";
         }
+        return sample.toString();
     }
 
     /** Goes to the next line with JSON; false at the end of the file. */
-    boolean next() throws FlowFormatException {
+    public boolean next() throws FlowFormatException {
         while (nextLine()) {
             if (findJson()) {
                 return true;
             }
         }
+        onMessage();
         return false;
     }
 
@@ -91,6 +130,7 @@ final class JsonLines implements AutoCloseable {
     private boolean lineIs(byte[] buffer, int from, int to) {
         row++;
         bytes = buffer;
+        lineStart = from;
         start = from;
         end = to;
         return true;
@@ -119,23 +159,121 @@ final class JsonLines implements AutoCloseable {
         while (at < end && !isBeginning(at)) {
             // A quote or a brace belongs to JSON whose beginning is lost, not to a time.
             if (bytes[at] == '"' || bytes[at] == '}') {
-                throw fault("does not begin with a JSON object");
+                passOver("does not begin with a JSON object");
+                return false;
             }
             isEmpty &= isBlank(bytes[at]) || bytes[at] == '[' || bytes[at] == ']';
             at++;
         }
         if (at == end) {
             if (!isEmpty && !isUnfinished) {
-                throw fault("no JSON object in it");
+                passOver("no JSON object in it");
             }
-            isCutOff = !isEmpty;
+            isCutOff = !isEmpty && isUnfinished;
             return false;
         }
         start = at;
         while (bytes[start] == '{' && (isBlank(bytes[end - 1]) || bytes[end - 1] == ']')) {
             end--;
         }
+        if (start + 1 < end && bytes[start + 1] == '\'') {
+            translatePythonWords();
+        }
         return true;
+    }
+
+    /** Python's words for null, true and false happen to have the same lengths. */
+    private void translatePythonWords() {
+        String line = text(start, end);
+        for (String word : PYTHON_WORDS) {
+            byte[] json =
+                    ("None".equals(word) ? "null" : word.toLowerCase(Locale.ROOT)).getBytes(StandardCharsets.US_ASCII);
+            for (int at = line.indexOf(": " + word); at >= 0; at = line.indexOf(": " + word, at + 1)) {
+                System.arraycopy(json, 0, bytes, start + at + 2, json.length);
+            }
+        }
+    }
+
+    private String text(int from, int to) {
+        return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Reads the JSON of the current line. */
+    public JsonParser parser() throws IOException {
+        return JSON.createParser(bytes, start, end - start);
+    }
+
+    /** What the recorder wrote in front of the JSON. */
+    public String inFront() {
+        return text(Math.max(lineStart, start - MAX_IN_FRONT), start);
+    }
+
+    /** Whether the marks of a message are in the line, from this offset of its JSON on. */
+    boolean hasMessageFrom(long offset) {
+        return marks.matcher(text((int) Math.min(end, start + offset), end)).find();
+    }
+
+    /** Passes over the current line, whose JSON cannot be read. */
+    public void passOver(IOException cause) throws FlowFormatException {
+        if (cause instanceof JsonEOFException && isUnfinished) {
+            isCutOff = true;
+        } else if (cause instanceof JsonEOFException) {
+            passOver("ends in the middle of a message, which must be on one line");
+        } else {
+            passOver("no JSON: " + reason(cause));
+        }
+    }
+
+    /**
+     * Passes over a line of the recorder. A damaged message is a fault, unless the recorder began anew behind it: see
+     * {@link #onMessage}.
+     */
+    void passOver(String problem) throws FlowFormatException {
+        if (marks.matcher(text(lineStart, end)).find()) {
+            onMessage();
+            broken = fault(problem);
+        } else {
+            firstOwnLine = ownLines == 0 ? fault(problem) : firstOwnLine;
+            ownLines++;
+            onOther();
+        }
+    }
+
+    /** Notes that the line has a message of the stream. Right behind a damaged one, it shows that the file is damaged. */
+    public void onMessage() throws FlowFormatException {
+        if (broken != null) {
+            throw broken;
+        }
+    }
+
+    /** Notes that the line has something else, such as the answer to a subscription or an order book. */
+    public void onOther() {
+        brokenMessages += broken == null ? 0 : 1;
+        broken = null;
+    }
+
+    /** The fault of the first line that was taken for the recorder's own; null if there is none. */
+    FlowFormatException firstOwnLine() {
+        return firstOwnLine;
+    }
+
+    /** What was passed over so far, for people. */
+    public List<String> remarks() {
+        List<String> remarks = new ArrayList<>();
+        if (isCutOff) {
+            remarks.add("the log ends in the middle of a message, which was passed over");
+        }
+        if (brokenMessages > 0) {
+            remarks.add("messages that break off where the recorder began anew, passed over: " + brokenMessages);
+        }
+        if (ownLines > 0) {
+            remarks.add("lines of the recorder, passed over: " + ownLines);
+        }
+        return remarks;
+    }
+
+    static String reason(IOException e) {
+        return shown(e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage());
     }
 
     /** Whether an object or a list begins; a time may stand in brackets. */
@@ -147,7 +285,7 @@ final class JsonLines implements AutoCloseable {
         while (next < end && isBlank(bytes[next])) {
             next++;
         }
-        return next < end && (bytes[next] == '"' || bytes[next] == '{' || bytes[next] == '[');
+        return next < end && (bytes[next] == '"' || bytes[next] == '\'' || bytes[next] == '{' || bytes[next] == '[');
     }
 
     private static boolean isBlank(byte b) {
@@ -158,21 +296,21 @@ final class JsonLines implements AutoCloseable {
         return file.name();
     }
 
-    long bytesRead() {
+    public long bytesRead() {
         return file.bytesRead();
     }
 
-    long fileLength() {
+    public long fileLength() {
         return file.length();
     }
 
     /** A fault in the current line. */
-    FlowFormatException fault(String problem) {
+    public FlowFormatException fault(String problem) {
         return new FlowFormatException(file.name(), row, problem);
     }
 
     /** The beginning of a text from the file, such that it cannot break a message into lines. */
-    static String shown(String text) {
+    public static String shown(String text) {
         String begin = text.length() > MAX_SHOWN ? text.substring(0, MAX_SHOWN) + "..." : text;
         return begin.replaceAll("\\p{Cc}", "\uFFFD");
     }

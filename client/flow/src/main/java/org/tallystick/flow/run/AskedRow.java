@@ -11,6 +11,7 @@ import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.CommandColumns;
 import org.tallystick.flow.FlowAction;
+import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
@@ -26,6 +27,7 @@ import org.tallystick.flow.RowRefusal;
  */
 record AskedRow(
         long row, String action, InstrumentSpec symbol, String column, long number, int decimals, RowRefusal refusal) {
+    private static final String DEFINITION = "definition of ";
     private static final Set<FlowAction> TOLD_BY_EVENTS = EnumSet.of(
             FlowAction.NEW,
             FlowAction.CANCEL,
@@ -58,13 +60,36 @@ record AskedRow(
         return new AskedRow(row.number, row.actionWord(), symbol, null, 0, 0, null);
     }
 
+    /** Of a definition, whose refusal may not even tell its number; {@code kind} is instrument or account. */
+    static AskedRow definition(String kind, String name) {
+        return new AskedRow(RowLedger.NONE, DEFINITION + kind + " \"" + name + '"', null, null, 0, 0, null);
+    }
+
+    boolean isDefinition() {
+        return action.startsWith(DEFINITION);
+    }
+
     /** Of the row for whose number a message is not sent. */
     static AskedRow unsent(FlowRow row, Instruments instruments) {
-        RowRefusal why = row.refusal == null
-                ? new RowRefusal(RowSender.whyNotSent(row), "a number has too many decimals")
-                : row.refusal;
-        return new AskedRow(
-                row.number, row.actionWord(), row.symbol() < 0 ? null : instruments.get(row.symbol()), null, 0, 0, why);
+        InstrumentSpec symbol = row.symbol() < 0 ? null : instruments.get(row.symbol());
+        if (row.refusal != null) {
+            return new AskedRow(row.number, row.actionWord(), symbol, null, 0, 0, row.refusal);
+        }
+        RowRefusal why = new RowRefusal(RowSender.whyNotSent(row), "a number has more decimals than its instrument");
+        FlowColumn column = tooFine(row);
+        return new AskedRow(row.number, row.actionWord(), symbol, column == null ? null : column.header(), 0, 0, why);
+    }
+
+    /** The first column of an order with too many decimals; null if it is another one. */
+    private static FlowColumn tooFine(FlowRow row) {
+        long[] numbers = {row.price, row.qty, row.stopPrice, row.displayQty};
+        FlowColumn[] columns = {FlowColumn.PRICE, FlowColumn.QTY, FlowColumn.STOP_PRICE, FlowColumn.DISPLAY_QTY};
+        for (int i = 0; i < numbers.length; i++) {
+            if (numbers[i] == FlowRow.TOO_MANY_DECIMALS) {
+                return columns[i];
+            }
+        }
+        return row.termWithTooManyDecimals();
     }
 
     /** Says why a row was not sent. */

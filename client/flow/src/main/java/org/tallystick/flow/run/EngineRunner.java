@@ -32,13 +32,22 @@ public final class EngineRunner {
     }
 
     public RunSummary run() throws IOException {
+        return run(false);
+    }
+
+    /** Runs the rows that can be read, and leaves out the others. */
+    public RunSummary runReadableRows() throws IOException {
+        return run(true);
+    }
+
+    private RunSummary run(boolean skipsUnreadable) throws IOException {
         long beganNs = System.nanoTime();
         Instruments instruments = InstrumentsFile.read(run.instruments());
         ImpliedRows implied = new ImpliedRows(instruments, run.protection());
         FlowReader reader = FlowReader.open(run.flow(), instruments);
 
         RowLedger ledger = new RowLedger();
-        try (RowBatches batches = new RowBatches(reader);
+        try (RowBatches batches = new RowBatches(reader, skipsUnreadable);
                 RunFiles files = new RunFiles(run, instruments, ledger, SESSION, 0);
                 FrameRelay relay = new FrameRelay(files)) {
             EngineSession session = new EngineSession(relay);

@@ -2,6 +2,7 @@ package org.tallystick.flow.run;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.tallystick.codecs.types.RejectReason;
 
 /** What to run, and the folder of its files; without depth levels there is no {@code depth.csv}. */
 public record FlowRun(Path flow, Path instruments, Path out, int depthLevels, FlowProtection protection) {
@@ -15,6 +16,21 @@ public record FlowRun(Path flow, Path instruments, Path out, int depthLevels, Fl
         return new FlowRun(flow, instruments, out.resolve(folder), 0, protection);
     }
 
+    /**
+     * A row that was refused.
+     *
+     * @param column that is at fault; null if the refusal names none
+     * @param detail what the row asked for, and the figures
+     * @param rule a sentence that explains the reason; may be empty
+     */
+    public record Refusal(long row, String column, RejectReason reason, String detail, String rule) {
+        /** All of it in one line, for people. */
+        public String text() {
+            return "row " + row + (column == null ? "" : ", column " + column) + ", " + reason + ": " + detail
+                    + (rule.isEmpty() ? "" : ". " + rule);
+        }
+    }
+
     @FunctionalInterface
     public interface Listener {
         void onProgress(String stage, long done, long total);
@@ -25,7 +41,7 @@ public record FlowRun(Path flow, Path instruments, Path out, int depthLevels, Fl
         /** Tells which accounts only commands have named. */
         default void onAccountsWithoutOrders(List<String> names) {}
 
-        /** Tells the first rows of {@code refusals.csv}, for people. */
-        default void onFirstRefusals(List<String> lines) {}
+        /** Tells the first ten rows of {@code refusals.csv}. */
+        default void onFirstRefusals(List<Refusal> refusals) {}
     }
 }

@@ -1,12 +1,18 @@
 package org.tallystick.flow.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventText;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.Reasons;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.CsvFile;
 
@@ -14,14 +20,28 @@ import org.tallystick.flow.CsvFile;
 final class RefusalsFile implements AutoCloseable {
     static final String NAME = "refusals.csv";
 
-    private static final int FIRST = 5;
+    private static final int FIRST = 10;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
-    private final CsvFile csv;
+    private final Path folder;
     private final EventText text = new EventText();
-    private final List<String> first = new ArrayList<>();
+    private final List<FlowRun.Refusal> first = new ArrayList<>();
+    private CsvFile csv;
 
-    RefusalsFile(Path folder) throws IOException {
-        csv = new CsvFile(folder.resolve(NAME), "row,reason,detail");
+    /** Unless the file is always written, it begins with the first refusal. */
+    RefusalsFile(Path folder, boolean isAlwaysWritten) {
+        this.folder = folder;
+        if (isAlwaysWritten) {
+            begin();
+        }
+    }
+
+    private void begin() {
+        try {
+            csv = new CsvFile(folder.resolve(NAME), "row,reason,detail");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Learns the symbols, the decimals and the names. */
@@ -37,26 +57,52 @@ final class RefusalsFile implements AutoCloseable {
     }
 
     void addUnsent(AskedRow row) {
-        add(row.row(), row.refusal().reason(), row.text());
-    }
-
-    void add(long row, RejectReason reason, String detail) {
-        csv.number(row)
-                .text(reason.name())
-                .userText(detail.replaceAll("[^ -~]", "?"))
-                .endRow();
+        write(row.row(), row.refusal().reason(), row.text());
         if (first.size() < FIRST) {
-            first.add("row " + row + ", " + reason + ": " + detail);
+            first.add(new FlowRun.Refusal(row.row(), row.column(), row.refusal().reason(), row.text(), ""));
         }
     }
 
-    /** The first refusals, for people. */
-    List<String> first() {
+    /**
+     * Adds a refusal of the exchange.
+     *
+     * @param event name of the event's message
+     * @param field that the event names; may be the null value
+     */
+    void add(long row, RejectReason reason, String detail, String event, OrderField field) {
+        String printable = write(row, reason, detail);
+        if (first.size() < FIRST) {
+            String rule = Reasons.of(event, reason.name()).sentence();
+            // A sentence with figures would need the request, and the detail has them already.
+            first.add(new FlowRun.Refusal(row, column(field), reason, printable, rule.contains("{") ? "" : rule));
+        }
+    }
+
+    private static String column(OrderField field) {
+        return DataDictionary.fields().stream()
+                .filter(each -> each.tag() == field && each.flow() != null)
+                .map(FieldDefinition::flow)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private String write(long row, RejectReason reason, String detail) {
+        if (csv == null) {
+            begin();
+        }
+        String printable = UNPRINTABLE.matcher(detail).replaceAll("?");
+        csv.number(row).text(reason.name()).userText(printable).endRow();
+        return printable;
+    }
+
+    List<FlowRun.Refusal> first() {
         return first;
     }
 
     @Override
     public void close() throws IOException {
-        csv.close();
+        if (csv != null) {
+            csv.close();
+        }
     }
 }

@@ -33,6 +33,7 @@ final class RowBatches implements AutoCloseable {
     }
 
     private final FlowReader reader;
+    private final boolean skipsUnreadable;
     private final BlockingQueue<Batch> free = new ArrayBlockingQueue<>(BATCHES);
     private final BlockingQueue<Batch> filled = new ArrayBlockingQueue<>(BATCHES + 1);
     private final Thread thread;
@@ -41,6 +42,12 @@ final class RowBatches implements AutoCloseable {
     private Batch current;
 
     RowBatches(FlowReader reader) {
+        this(reader, false);
+    }
+
+    /** Rows that cannot be read are left out, or else the first one ends the flow with its fault. */
+    RowBatches(FlowReader reader, boolean skipsUnreadable) {
+        this.skipsUnreadable = skipsUnreadable;
         this.reader = reader;
         for (int i = 0; i < BATCHES; i++) {
             free.add(new Batch());
@@ -70,7 +77,8 @@ final class RowBatches implements AutoCloseable {
         boolean more = true;
         try {
             while (more && batch.count < ROWS) {
-                more = reader.read(batch.rows[batch.count]);
+                FlowRow row = batch.rows[batch.count];
+                more = skipsUnreadable ? reader.readOn(row, fault -> {}) : reader.read(row);
                 if (more) {
                     batch.count++;
                 }

@@ -60,6 +60,9 @@ final class RowFeed extends RowSender {
             if (numbers.isNew(i)) {
                 int index = i;
                 ledger.sent(session.nextClientSeq(), RowLedger.NONE);
+                ledger.note(
+                        session.nextClientSeq(),
+                        AskedRow.definition("instrument", instruments.get(i).symbol()));
                 outlet.send(() -> define(instruments, index));
             }
         }
@@ -70,6 +73,7 @@ final class RowFeed extends RowSender {
             accounts.add(name);
             int id = accounts.size();
             ledger.sent(session.nextClientSeq(), RowLedger.NONE);
+            ledger.note(session.nextClientSeq(), AskedRow.definition("account", name));
             outlet.send(() -> defineAccount(id, name));
         }
     }
@@ -101,21 +105,21 @@ final class RowFeed extends RowSender {
                 RejectReason reason = whyNotSent(each);
                 refused.merge(reason == RejectReason.NONE ? RejectReason.LINKED_ORDER_REJECTED : reason, 1L, Long::sum);
             }
-            if (instruments.hasAssets()) {
-                letTimePass(row);
-            }
+            noteUnsent(row);
         }
         return isSent;
     }
 
-    /** Each row may bring a timed mark, also one that no message can carry. */
-    private void letTimePass(FlowRow last) throws IOException {
+    private void noteUnsent(FlowRow last) throws IOException {
         FlowRow faulty = last.message().stream()
                 .filter(each -> whyNotSent(each) != RejectReason.NONE)
                 .findFirst()
                 .orElseThrow();
         ledger.note(session.nextClientSeq(), AskedRow.unsent(faulty, instruments));
-        send(waitInstead(last, instruments));
+        if (instruments.hasAssets()) {
+            // Each row may bring a timed mark, also one that no message can carry.
+            send(waitInstead(last, instruments));
+        }
     }
 
     /** Sends what has to come ahead of a row. */
@@ -131,9 +135,7 @@ final class RowFeed extends RowSender {
             throw tooOld(row.number == RowLedger.NONE ? "a calendar or a price band" : "row " + row.number);
         }
         ledger.sent(session.nextClientSeq(), row.number);
-        if (instruments.hasAssets()) {
-            ledger.note(session.nextClientSeq(), AskedRow.of(row, instruments));
-        }
+        ledger.note(session.nextClientSeq(), AskedRow.of(row, instruments));
         if (row.detail != null) {
             ledger.sentTogether(session.nextClientSeq(), row.position());
         }

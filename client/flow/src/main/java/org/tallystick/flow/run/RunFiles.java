@@ -20,11 +20,7 @@ import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.Contract;
-import org.tallystick.codecs.entry.AccountDefinitionDecoder;
-import org.tallystick.codecs.entry.AssetDefinitionDecoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestDecoder;
-import org.tallystick.codecs.entry.ClearedInstrumentDefinitionDecoder;
-import org.tallystick.codecs.entry.InstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.NewOrderBracketDecoder;
 import org.tallystick.codecs.entry.NewOrderPairDecoder;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
@@ -35,6 +31,7 @@ import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.Contingency;
 import org.tallystick.flow.CsvFile;
@@ -57,7 +54,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     private final DepthFile depth;
     private final ClearingReport report = new ClearingReport();
 
-    /** Null unless the flow has assets. */
+    private final Instruments instruments;
     private final RefusalsFile refusals;
 
     /** The decimals of the fees of each cleared instrument, by its symbol. */
@@ -101,6 +98,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
     RunFiles(FlowRun run, Instruments instruments, RowLedger ledger, int sessionId, long lastSeqBefore)
             throws IOException {
         this.folder = run.out();
+        this.instruments = instruments;
         this.ledger = ledger;
         this.sessionId = sessionId;
         this.lastSeqBefore = lastSeqBefore;
@@ -110,7 +108,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 folder.resolve("trades.csv"),
                 "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id,aggressor"
                         + (instruments.hasAssets() ? ",buy_account,sell_account,buy_fee,sell_fee" : ""));
-        refusals = instruments.hasAssets() ? new RefusalsFile(folder) : null;
+        refusals = new RefusalsFile(folder, instruments.hasAssets());
         for (int i = 0; i < instruments.count(); i++) {
             if (instruments.get(i).clearing() != null) {
                 feeDecimals.put(instruments.get(i).symbol(), instruments.amountDecimals(i));
@@ -144,7 +142,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
         row = isOurs ? ledger.row(frame.causeClientSeq()) : RowLedger.NONE;
 
         rowsTogether = isOurs ? ledger.rowsTogether(frame.causeClientSeq()) : 0;
-        asked = isOurs && refusals != null ? ledger.noted(frame.causeClientSeq(), refusals::addUnsent) : null;
+        asked = isOurs ? ledger.noted(frame.causeClientSeq(), refusals::addUnsent) : null;
     }
 
     @Override
@@ -156,14 +154,19 @@ final class RunFiles implements EventHandler, AutoCloseable {
         }
         market.onEvent(templateId, buffer, offset);
         report.onEvent(seq, topic, templateId, buffer, offset, length);
-        if (refusals != null) {
-            refusals.learn(templateId, buffer, offset);
-        }
+        refusals.learn(templateId, buffer, offset);
         RejectReason reason = count(seq, templateId, buffer, offset);
-        if (reason != RejectReason.NONE && refusals != null && row != RowLedger.NONE) {
-            boolean isCommand = asked != null && templateId == CommandRejectedDecoder.TEMPLATE_ID;
-            refusals.add(
-                    row, reason, isCommand ? asked.text(commandRejected) : refusals.line(templateId, buffer, offset));
+        if (reason == RejectReason.NONE || row == RowLedger.NONE) {
+            return;
+        }
+        boolean isCommand = asked != null && templateId == CommandRejectedDecoder.TEMPLATE_ID;
+        String detail = isCommand ? asked.text(commandRejected) : refusals.line(templateId, buffer, offset);
+        switch (templateId) {
+            case OrderRejectedDecoder.TEMPLATE_ID ->
+                refusals.add(row, reason, detail, "OrderRejected", orderRejected.rejectField());
+            case OrderChangeRejectedDecoder.TEMPLATE_ID ->
+                refusals.add(row, reason, detail, "OrderChangeRejected", changeRejected.rejectField());
+            default -> refusals.add(row, reason, detail, "CommandRejected", OrderField.NULL_VAL);
         }
     }
 
@@ -222,7 +225,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
                             case SELL -> "S";
                             default -> "N";
                         });
-        if (refusals != null) {
+        if (instruments.hasAssets()) {
             trades.userText(accountName(event.buy().accountId()))
                     .userText(accountName(event.sell().accountId()));
             trades.text(fee(event.buyFee(), book)).text(fee(event.sellFee(), book));
@@ -274,16 +277,8 @@ final class RunFiles implements EventHandler, AutoCloseable {
             return RejectReason.NONE;
         }
         if (isOurs && row == RowLedger.NONE) {
-            int template = event.refTemplateId();
-            boolean isDefinition = template == InstrumentDefinitionDecoder.TEMPLATE_ID
-                    || template == ClearedInstrumentDefinitionDecoder.TEMPLATE_ID
-                    || template == AssetDefinitionDecoder.TEMPLATE_ID
-                    || template == AccountDefinitionDecoder.TEMPLATE_ID;
-            throw new EventStreamException("the exchange refused the "
-                    + (isDefinition
-                            ? "definition of instrument or account " + event.entityId()
-                            : "calendar or the price bands")
-                    + " of the flow: " + event.reason());
+            String what = asked != null && asked.isDefinition() ? asked.action() : "calendar or the price bands";
+            throw new EventStreamException("the exchange refused the " + what + " of the flow: " + event.reason());
         }
         int rows = switch (event.refTemplateId()) {
             case NewOrderPairDecoder.TEMPLATE_ID -> Contingency.OCO.rows;
@@ -305,10 +300,8 @@ final class RunFiles implements EventHandler, AutoCloseable {
 
     /** To be called after the last event. */
     void endRefusals(FlowRun.Listener listener) {
-        if (refusals != null) {
-            ledger.noted(Long.MAX_VALUE, refusals::addUnsent);
-            listener.onFirstRefusals(refusals.first());
-        }
+        ledger.noted(Long.MAX_VALUE, refusals::addUnsent);
+        listener.onFirstRefusals(refusals.first());
     }
 
     @Override

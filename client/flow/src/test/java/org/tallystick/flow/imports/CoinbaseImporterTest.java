@@ -244,11 +244,11 @@ final class CoinbaseImporterTest {
 
         assertEquals(4, imported.rows().size());
         assertEquals(1, imported.count("o", Outcome.OLD));
-        assertEquals(2, imported.count("d", Outcome.OLD));
+        assertEquals(1, imported.count("d", Outcome.OLD));
         assertEquals(2, imported.summary().counts().sequenceGaps);
         assertEquals(
-                "gaps in the sequence numbers, so that orders may have been lost: 2, with 6 messages; the first: BTC-USD"
-                        + " goes from 1 to 4 in row 2",
+                "gaps in the sequence numbers, so that orders may have been lost: 2, with 5 messages; the first: BTC-USD"
+                        + " goes from 1 to 3 in row 4",
                 imported.summary().counts().remarks.get(1));
     }
 
