@@ -8,8 +8,10 @@ import java.time.ZoneId;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.JsonFile;
 import org.tallystick.flow.imports.CoinbaseImporter;
+import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.imports.FlowImport;
 import org.tallystick.flow.imports.FlowImport.Verification;
 import org.tallystick.flow.imports.ImportCounts;
@@ -21,6 +23,9 @@ import org.tallystick.flow.imports.MboImporter.PriceFormat;
 import org.tallystick.flow.imports.Outcome;
 import org.tallystick.flow.imports.china.ChinaExchange;
 import org.tallystick.flow.imports.china.ChinaImporter;
+import org.tallystick.flow.imports.china.TickUnits;
+import org.tallystick.flow.imports.crypto.CryptoFormat;
+import org.tallystick.flow.imports.crypto.CryptoImporter;
 import org.tallystick.flow.run.FlowRun;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
@@ -34,9 +39,9 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
             "Converts recorded market data into a flow and its instruments.",
-            "Reads plain and gzipped files. An execution becomes an IOC order against the order that was",
+            "Reads plain and compressed files. An execution becomes an IOC order against the order that was",
             "executed; executions of hidden orders are counted, not invented. docs/importers.md describes the",
-            "conversion of every message."
+            "conversion of every message. Price levels (tardis, binance) become one order each, an approximation."
         },
         exitCodeList = {"0:done", "1:a file could not be read or written, or too few executions were reproduced"})
 public final class FlowImportCommand extends TallyCommand {
@@ -53,7 +58,13 @@ public final class FlowImportCommand extends TallyCommand {
         /** Level 2 of the Shanghai Stock Exchange. */
         sse,
         /** Level 2 of the Shenzhen Stock Exchange. */
-        szse
+        szse,
+        /** Price levels of Tardis: incremental_book_L2 and book_snapshot. */
+        tardis,
+        /** Price levels of Binance: its depth files, or a log of its depth stream. */
+        binance,
+        /** Orders of Bitstamp, as a table or as a log. */
+        bitstamp
     }
 
     @Parameters(paramLabel = "FILE", description = "The recorded messages, plain or gzipped.")
@@ -99,7 +110,7 @@ public final class FlowImportCommand extends TallyCommand {
             paramLabel = "FILE",
             description =
                     "lobster: the orderbook file, coinbase: the answer to GET /products/<id>/book?level=3, for the"
-                            + " book at the beginning; default: an empty book.")
+                            + " book at the beginning; binance: the file of snapshots; default: an empty book.")
     private Path orderbook;
 
     @Option(
@@ -122,6 +133,20 @@ public final class FlowImportCommand extends TallyCommand {
             defaultValue = "" + MboImporter.PRICE_DECIMALS,
             description = "mbo: decimals of the prices in the flow; default: ${DEFAULT-VALUE}.")
     private int priceDecimals;
+
+    @Option(
+            names = "--price-unit",
+            paramLabel = "UNIT",
+            description =
+                    "sse, szse: what 1 means in the column of prices, such as 0.0001; default: as the table shows.")
+    private BigDecimal priceUnit;
+
+    @Option(
+            names = "--qty-unit",
+            paramLabel = "UNIT",
+            description = "sse, szse, bitstamp: what 1 means in the column of quantities, such as 0.01; default: as the"
+                    + " table shows.")
+    private BigDecimal qtyUnit;
 
     @Option(
             names = "--verify",
@@ -148,6 +173,8 @@ public final class FlowImportCommand extends TallyCommand {
             FlowRun.Listener listener = (stage, done, total) -> progress.onProgress(stage, "bytes", done, total);
             FlowImport job = checked("", () -> new FlowImport(importer(), file, out, listener));
             summary = verify || least != null ? job.runAndVerify() : job.run();
+        } catch (FlowFormatException e) {
+            throw new IOException(otherKind().orElse(e.getMessage()), e);
         }
         report(summary);
         if (json != null) {
@@ -159,13 +186,20 @@ public final class FlowImportCommand extends TallyCommand {
         return isEnough ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
+    private Optional<String> otherKind() {
+        return FileCheck.otherKind(file, format.name());
+    }
+
     private Importer importer() {
+        boolean isChina = format == Format.sse || format == Format.szse;
+        check(priceUnit == null || isChina, "--price-unit belongs to --format sse or szse");
         check(
-                orderbook == null || format == Format.lobster || format == Format.coinbase,
-                "--orderbook belongs to --format lobster and coinbase");
+                qtyUnit == null || isChina || format == Format.bitstamp,
+                "--qty-unit belongs to --format sse, szse or bitstamp");
         check(
-                trades == null || format == Format.sse || format == Format.szse,
-                "--trades belongs to --format sse or szse");
+                orderbook == null || format == Format.lobster || format == Format.coinbase || format == Format.binance,
+                "--orderbook belongs to --format lobster and coinbase, and to binance");
+        check(trades == null || isChina, "--trades belongs to --format sse or szse");
         return switch (format) {
             case lobster -> new LobsterImporter(file, orderbook, symbol(), date(), zone);
             case itch -> new ItchImporter(file, symbols, date(), zone);
@@ -173,25 +207,39 @@ public final class FlowImportCommand extends TallyCommand {
             case coinbase -> new CoinbaseImporter(file, orderbook, symbols);
             case sse -> china(ChinaExchange.SHANGHAI);
             case szse -> china(ChinaExchange.SHENZHEN);
+            case tardis -> crypto(CryptoFormat.TARDIS);
+            case binance -> crypto(CryptoFormat.BINANCE);
+            case bitstamp -> crypto(CryptoFormat.BITSTAMP);
         };
     }
 
     private Importer china(ChinaExchange exchange) {
         LocalDate day = date == null ? ChinaImporter.dayOf(file).orElse(null) : date;
-        return new ChinaImporter(exchange, file, trades, symbols, day);
+        return new ChinaImporter(exchange, file, trades, symbols, day, new TickUnits(priceUnit, qtyUnit));
+    }
+
+    private Importer crypto(CryptoFormat crypto) {
+        return new CryptoImporter(crypto, file, orderbook, symbols, qtyUnit);
     }
 
     private String symbol() {
         check(symbols.size() <= 1, "--format lobster has one --symbol");
         Optional<String> symbol = symbols.stream().findFirst().or(() -> Importer.symbolOf(file));
-        check(symbol.isPresent(), "--symbol is needed: the file's name does not say it");
+        checkNamed(symbol.isPresent(), "--symbol");
         return symbol.get();
     }
 
     private LocalDate date() {
         Optional<LocalDate> day = Optional.ofNullable(date).or(() -> Importer.dateOf(file));
-        check(day.isPresent(), "--date is needed: the file's name does not say it");
+        checkNamed(day.isPresent(), "--date");
         return day.get();
+    }
+
+    /** A file of another format has no such name either, and then that is the news. */
+    private void checkNamed(boolean isNamed, String option) {
+        if (!isNamed) {
+            check(false, otherKind().orElse(option + " is needed: the file's name does not say it"));
+        }
     }
 
     private void report(FlowImport.Summary summary) {

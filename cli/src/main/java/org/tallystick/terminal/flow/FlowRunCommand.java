@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
+import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.report.ClearingReport;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.EmbeddedAccess;
@@ -121,6 +123,15 @@ public final class FlowRunCommand extends TallyCommand {
     @Override
     public Integer call() throws IOException {
         checkOptions();
+        try {
+            return runFlow();
+        } catch (IOException e) {
+            Optional<String> kind = FileCheck.otherKind(flow, null);
+            throw kind.isEmpty() ? e : new IOException(kind.get(), e);
+        }
+    }
+
+    private int runFlow() throws IOException {
         FlowRun run = new FlowRun(flow, instruments.of(flow), out, depth, options.protection());
         Instruments defined = InstrumentsFile.read(run.instruments());
         warnOfPriceBands(run, defined);

@@ -1,6 +1,7 @@
 package org.tallystick.flow;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -20,6 +21,8 @@ import org.tallystick.codecs.schema.CsvText;
  */
 public final class CsvRows implements AutoCloseable {
     private static final long EXACT_IN_A_FLOAT = 1L << 53;
+    private static final int USUAL_DECIMALS = 8;
+    private static final int MAX_NUMBER_LENGTH = 100;
 
     private final RowSplitter rows;
     private final TimeText times = new TimeText();
@@ -144,7 +147,8 @@ public final class CsvRows implements AutoCloseable {
                 .orElse("");
     }
 
-    boolean has(int column) {
+    /** Whether the header has a column. */
+    public boolean has(int column) {
         return IntStream.of(columnOfField).anyMatch(each -> each == column);
     }
 
@@ -304,6 +308,16 @@ public final class CsvRows implements AutoCloseable {
         return DecimalText.parse(plain, decimals);
     }
 
+    /** A field as a number with all its decimals; null if it is empty or no number. */
+    public BigDecimal number(int column) {
+        long number = decimal(column, USUAL_DECIMALS);
+        if (DecimalText.isNumber(number)) {
+            return BigDecimal.valueOf(number, USUAL_DECIMALS);
+        }
+        String plain = end(column) - start(column) > MAX_NUMBER_LENGTH ? null : numbers.plain(text(column), 0);
+        return plain == null || plain.isEmpty() ? null : new BigDecimal(plain);
+    }
+
     /** A number that is part of a field, read as {@link #decimal} reads a whole one. */
     long decimal(String text, int decimals) {
         long number = isPointDecimal ? DecimalText.parse(text, decimals) : DecimalText.NOT_A_NUMBER;
@@ -425,6 +439,11 @@ public final class CsvRows implements AutoCloseable {
     /** A fault of the whole file. */
     public FlowFormatException fault(String problem) {
         return new FlowFormatException(rows.file.name(), FlowFormatException.NO_ROW, problem);
+    }
+
+    /** A fault of the current row. */
+    public FlowFormatException rowFault(String problem) {
+        return new FlowFormatException(rows.place(), FlowFormatException.NO_ROW, problem);
     }
 
     private FlowFormatException headerFault(String problem) {

@@ -6,13 +6,15 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
- * What a text is encoded in: what its byte-order mark says, else UTF-16 where every other byte is zero, else UTF-8. A field that
- * is no UTF-8 is read as Windows-1252.
+ * What a text is encoded in: what its byte-order mark says, else UTF-16 where every other byte is zero, else GBK where it has
+ * Chinese words in that, else UTF-8. A field that is no UTF-8 is read as Windows-1252.
  */
 enum TextEncoding {
     UTF_8("UTF-8", StandardCharsets.UTF_8, 0),
@@ -20,9 +22,11 @@ enum TextEncoding {
     UTF_16LE_MARKED("UTF-16 with a byte-order mark", StandardCharsets.UTF_16LE, 2),
     UTF_16BE_MARKED("UTF-16, big-endian, with a byte-order mark", StandardCharsets.UTF_16BE, 2),
     UTF_16LE("UTF-16", StandardCharsets.UTF_16LE, 0),
-    UTF_16BE("UTF-16, big-endian", StandardCharsets.UTF_16BE, 0);
+    UTF_16BE("UTF-16, big-endian", StandardCharsets.UTF_16BE, 0),
+    GBK("GBK", Charset.forName("GBK"), 0);
 
     private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final Pattern SIX_HIGH_BYTES = Pattern.compile("[\\xa1-\\xfe]{6}");
     private static final int LOOK = 2048;
 
     private final String text;
@@ -54,7 +58,26 @@ enum TextEncoding {
             zeros[i % 2] += start[i] == 0 ? 1 : 0;
         }
         int most = start.length / 4;
-        return zeros[1] > most && zeros[0] == 0 ? UTF_16LE : zeros[0] > most && zeros[1] == 0 ? UTF_16BE : UTF_8;
+        return zeros[1] > most && zeros[0] == 0
+                ? UTF_16LE
+                : zeros[0] > most && zeros[1] == 0 ? UTF_16BE : ofBytes(start);
+    }
+
+    /** Three Chinese characters in a row would be six accented letters in Windows-1252, which no word has. */
+    private static TextEncoding ofBytes(byte[] start) {
+        boolean isChinese = !isText(start, StandardCharsets.UTF_8)
+                && isText(start, GBK.charset)
+                && SIX_HIGH_BYTES
+                        .matcher(new String(start, StandardCharsets.ISO_8859_1))
+                        .find();
+        return isChinese ? GBK : UTF_8;
+    }
+
+    /** Whether the beginning of a text has an encoding; it may end in the middle of a character. */
+    private static boolean isText(byte[] start, Charset charset) {
+        return !charset.newDecoder()
+                .decode(ByteBuffer.wrap(start), CharBuffer.allocate(start.length), false)
+                .isError();
     }
 
     /** The next bytes, which stay to be read. */

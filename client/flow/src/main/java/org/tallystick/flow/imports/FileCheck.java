@@ -11,8 +11,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.client.EventStreamException;
@@ -26,8 +28,13 @@ import org.tallystick.flow.FlowWriter;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
+import org.tallystick.flow.imports.china.ChinaExchange;
 import org.tallystick.flow.imports.china.ChinaImporter;
 import org.tallystick.flow.imports.china.TickTable;
+import org.tallystick.flow.imports.china.WindFile;
+import org.tallystick.flow.imports.crypto.CryptoFormat;
+import org.tallystick.flow.imports.crypto.CryptoImporter;
+import org.tallystick.flow.imports.kinds.OtherData;
 import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowProtection;
 import org.tallystick.flow.run.FlowRun;
@@ -36,6 +43,9 @@ import org.tallystick.flow.run.FlowRun;
 public final class FileCheck {
     private static final int FIRST_ROWS = 5;
     private static final int PROBLEMS = 10;
+    private static final Pattern COINBASE_ORDERS = Pattern.compile("[\"'](received|open|done|noop|full|level3)[\"']");
+    private static final Pattern LOBSTER_MESSAGE =
+            Pattern.compile("\\d{1,5}(\\.\\d+)?,[1-7],-?\\d+,\\d+,-?\\d+,-?1\\b");
     private static final ZoneId NEW_YORK = ZoneId.of("America/New_York");
 
     private final Path file;
@@ -71,7 +81,16 @@ public final class FileCheck {
             long problemCount) {}
 
     /** A kind of recorded data, and how it is imported if nothing is said of its day, symbol and prices. */
-    private record Recorded(String kind, String format, String form, Importer importer) {}
+    private record Recorded(String kind, String format, String form, Importer importer, Table alone) {
+        Recorded(String kind, String format, String form, Importer importer) {
+            this(kind, format, form, importer, null);
+        }
+    }
+
+    /** Orders and trades in files of their own make no flow without each other: they are only read. */
+    private interface Table {
+        long check(Path file) throws IOException;
+    }
 
     /** What is wrong, and in which row; 0 in front of all rows. */
     private record Problem(long row, String text) {}
@@ -99,6 +118,49 @@ public final class FileCheck {
         }
     }
 
+    /**
+     * Says what a file is that could not be read as this format, if it is of another known kind.
+     *
+     * @param format as {@code tally flow import} names it; null for a flow
+     * @return a sentence that begins with the file's name
+     */
+    public static Optional<String> otherKind(Path file, String format) {
+        try {
+            if (!Files.isRegularFile(file)) {
+                return Optional.empty();
+            }
+            boolean isDbn = DbnReader.isDbn(file);
+            if (!isDbn
+                    && CsvRows.formOf(file, FlowColumn.headers(FlowColumn.REQUIRED))
+                            .isPresent()) {
+                return Optional.ofNullable(format).map(any -> file + ": is a flow already: tally flow run reads it");
+            }
+            if (!isDbn && CsvRows.formOf(file, InstrumentsFile.REQUIRED).isPresent()) {
+                return Optional.of(file + ": has the instruments of a flow");
+            }
+            Recorded recorded = recorded(file);
+            if (recorded == null) {
+                return OtherData.of(file).map(kind -> file + ": " + kind);
+            }
+            return recorded.format.equals(format) || isGuess(recorded, file)
+                    ? Optional.empty()
+                    : Optional.of(file + ": has " + recorded.kind + ": tally flow import --format " + recorded.format
+                            + " reads it");
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A check takes any table of six numbers for LOBSTER's, and any JSON for Coinbase's. */
+    private static boolean isGuess(Recorded recorded, Path file) throws IOException {
+        return switch (recorded.format) {
+            case "lobster" ->
+                !LOBSTER_MESSAGE.matcher(OtherData.beginning(file)).lookingAt();
+            case "coinbase" -> !COINBASE_ORDERS.matcher(JsonLines.sample(file)).find();
+            default -> false;
+        };
+    }
+
     private Finding check(Path named) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             throw new FlowFormatException(
@@ -119,17 +181,20 @@ public final class FileCheck {
         if (form.isPresent()) {
             return instruments(form.get());
         }
-        Recorded recorded = recorded();
+        Recorded recorded = recorded(file);
         if (recorded != null) {
             return imported(recorded);
         }
         throw new FlowFormatException(
                 file.toString(),
                 FlowFormatException.NO_ROW,
-                "is neither a flow, nor an instruments file, nor recorded market data that tally flow import knows");
+                OtherData.of(file)
+                        .map(OtherData::toString)
+                        .orElse(
+                                "is neither a flow, nor an instruments file, nor recorded market data that tally flow import knows"));
     }
 
-    private Recorded recorded() throws IOException {
+    private static Recorded recorded(Path file) throws IOException {
         boolean isDbn = DbnReader.isDbn(file);
         Optional<String> form =
                 isDbn ? Optional.of("") : CsvRows.formOf(file, MboTable.REQUIRED, "ts_event", "ts_recv");
@@ -144,9 +209,28 @@ public final class FileCheck {
             LocalDate day = ChinaImporter.dayOf(file).orElse(LocalDate.EPOCH.plusYears(30));
             boolean isWhole = table.hasOrders() && table.hasTrades();
             Importer importer = isWhole ? new ChinaImporter(table.exchange, file, null, Set.of(), day) : null;
-            return new Recorded(table.toString(), table.exchange.format, table.form(file), importer);
+            return new Recorded(table.toString(), table.exchange.format, table.form(file), importer, table::check);
         }
-        if (!JsonLines.sample(file).isEmpty()) {
+        Optional<WindFile.Table> wind = WindFile.of(file);
+        if (wind.isPresent()) {
+            WindFile.Table table = wind.get();
+            String format = Objects.requireNonNullElse(table.exchange(), ChinaExchange.SHENZHEN).format;
+            return new Recorded(table.toString(), format, table.form(file), null, table::check);
+        }
+        String log = JsonLines.sample(file);
+        for (CryptoFormat crypto : CryptoFormat.values()) {
+            Optional<String> table = crypto.isInLog(log) ? Optional.of("") : crypto.formOf(file);
+            if (table.isPresent()) {
+                Importer importer = new CryptoImporter(crypto, file, null, Set.of(), null);
+                return new Recorded(crypto.toString(), crypto.word(), table.get(), importer);
+            }
+        }
+        if (!COINBASE_ORDERS.matcher(log).find()
+                && !ItchMessages.isItch(file)
+                && OtherData.of(file).isPresent()) {
+            return null;
+        }
+        if (!log.isEmpty() && !ItchMessages.isItch(file)) {
             return new Recorded(
                     "messages of Coinbase Exchange", "coinbase", "", new CoinbaseImporter(file, null, Set.of()));
         }
@@ -154,7 +238,7 @@ public final class FileCheck {
         if (ItchMessages.isItch(file)) {
             return new Recorded("NASDAQ ITCH", "itch", "", new ItchImporter(file, Set.of(), date, NEW_YORK));
         }
-        String lobster = formOfNumbers(6, 7);
+        String lobster = formOfNumbers(file, 6, 7);
         if (lobster != null) {
             String symbol = Importer.symbolOf(file).orElse("SYMBOL");
             Importer importer = new LobsterImporter(file, null, symbol, date, NEW_YORK);
@@ -265,7 +349,7 @@ public final class FileCheck {
     }
 
     /** How a table of numbers without a header is written; null if it has not between so many fields. */
-    private String formOfNumbers(int least, int most) throws IOException {
+    private static String formOfNumbers(Path file, int least, int most) throws IOException {
         try (CsvRows rows = CsvRows.open(file)) {
             int fields = rows.withoutHeader(count -> Collections.nCopies(count, "a number"));
             return fields >= least && fields <= most ? rows.form() : null;
@@ -298,9 +382,8 @@ public final class FileCheck {
         Path understood = scratch.resolve("flow.csv");
         long rows = 0;
         try {
-            // Orders and trades in files of their own make no flow without each other: they are only read.
             rows = recorded.importer() == null
-                    ? TickTable.of(file).orElseThrow().check(file)
+                    ? recorded.alone().check(file)
                     : new FlowImport(recorded.importer(), file, understood, progress)
                             .run()
                             .counts()

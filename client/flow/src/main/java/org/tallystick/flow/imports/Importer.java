@@ -1,6 +1,8 @@
 package org.tallystick.flow.imports;
 
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -24,6 +26,7 @@ public abstract class Importer {
     protected static final int MESSAGES_A_STEP = 1 << 13;
     private static final int MAX_SYMBOL_LENGTH = 128;
     private static final int MAX_SYMBOLS_SAID = 8;
+    private static final int MAX_UNIT_DECIMALS = 9;
     private static final int FIRST_YEAR = 1971;
     private static final int LAST_YEAR = 2200;
 
@@ -52,6 +55,18 @@ public abstract class Importer {
         if (rows.row() % MESSAGES_A_STEP == 0) {
             progress.onProgress("importing", rows.bytesRead(), rows.fileLength());
         }
+    }
+
+    /** The decimals of a unit such as 0.01. */
+    public static int decimalsOfUnit(BigDecimal unit) {
+        BigDecimal stripped = unit.stripTrailingZeros();
+        if (!BigInteger.ONE.equals(stripped.unscaledValue())
+                || stripped.scale() < 0
+                || stripped.scale() > MAX_UNIT_DECIMALS) {
+            throw new IllegalArgumentException(
+                    "the unit " + unit + " is none of 1, 0.1, 0.01 and so on to 0.000000001");
+        }
+        return stripped.scale();
     }
 
     /** Refuses a pipe. */

@@ -80,7 +80,8 @@ public final class JsonLines implements AutoCloseable {
                 if (lines.findJson()
                         && lines.text(lines.start, Math.min(lines.end, lines.start + 8))
                                 .matches("(?s).\\s*[\"'{\\[].*")) {
-                    sample.append(lines.text(lines.start, Math.min(lines.end, lines.start + SAMPLE_LENGTH)));
+                    sample.append(lines.inFront())
+                            .append(lines.text(lines.start, Math.min(lines.end, lines.start + SAMPLE_LENGTH)));
                 }
             }
         } catch (FlowFormatException e) {
@@ -201,6 +202,10 @@ public final class JsonLines implements AutoCloseable {
     /** Reads the JSON of the current line. */
     public JsonParser parser() throws IOException {
         return JSON.createParser(bytes, start, end - start);
+    }
+
+    public long row() {
+        return row;
     }
 
     /** What the recorder wrote in front of the JSON. */

@@ -19,7 +19,9 @@ class ChinaImporterFuzzTest {
     private static final byte SEPARATOR = '#';
 
     static Stream<byte[]> tables() {
-        return Stream.of("""
+        final byte[] wind = (ChinaVendorsTest.SHENZHEN_ORDERS + "#" + ChinaVendorsTest.SHENZHEN_TRADES)
+                .getBytes(ChinaVendorsTest.GBK);
+        final Stream<byte[]> others = Stream.of("""
                         BizIndex,SecurityID,TickTime,Type,BuyOrderNO,SellOrderNO,Price,Qty,TickBSFlag
                         1,600519,91500000,S,0,0,0,0,OCALL
                         2,600519,91500010,A,1,0,10.20,100,B
@@ -44,6 +46,7 @@ class ChinaImporterFuzzTest {
                         3,1,2,1,10.5000,200,70,09:31:00.000
                         5,1,0,1,0,100,4,09:32:00.000
                         """).map(text -> text.getBytes(StandardCharsets.UTF_8));
+        return Stream.concat(others, Stream.of(wind));
     }
 
     @MethodSource("tables")

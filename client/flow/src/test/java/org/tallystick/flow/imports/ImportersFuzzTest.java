@@ -26,6 +26,8 @@ import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.Scratch;
 import org.tallystick.flow.imports.MboImporter.PriceFormat;
+import org.tallystick.flow.imports.crypto.CryptoFormat;
+import org.tallystick.flow.imports.crypto.CryptoImporter;
 
 /** Any bytes as recorded market data. {@code scripts/fuzz.sh} searches on. */
 class ImportersFuzzTest {
@@ -152,6 +154,9 @@ class ImportersFuzzTest {
                 {"data":{"type":"match","product_id":"A-B","sequence":7,"time":"2023-03-28T23:24:04Z","maker_order_id":"%1$s",\
                 "price":"1.25","size":"0.5"}}
                 {"type":"full_snapshot","product_id":"A-B","sequence":4,"bids":[["1","2","%2$s"]],"asks":[]}
+                reconnected to "A-B"
+                B A-B {"sequence":9,"bids":[["1","1","%2$s"]],"asks":[]}
+                {'type':'noop','product_id':'A-B','sequence':11,'time':'2023-03-28T23:24:05Z','x': None} at 12
                 {"type":"level3","schema":{"noop":["type","product_id","sequence","time"]}}
                 ["done","A-B","8","%1$s","2023-03-28T23:24:04+01:00"]
                 #{"sequence":5,"bids":[["1","2","%2$s"]],"asks":[["1.5","2","%1$s"]]}
@@ -178,6 +183,33 @@ class ImportersFuzzTest {
         importOrRefuse(new CoinbaseImporter(source, orderbook, Set.of()), source);
     }
 
+    static Stream<byte[]> crypto() {
+        return Stream.of(
+                        CryptoImporterTest.TARDIS,
+                        CryptoImporterTest.TARDIS_BOOKS,
+                        CryptoImporterTest.BINANCE + (char) SEPARATOR + CryptoImporterTest.BINANCE,
+                        CryptoImporterTest.BINANCE_LOG,
+                        CryptoImporterTest.BITSTAMP,
+                        CryptoImporterTest.BITSTAMP_LOG)
+                .map(text -> text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @MethodSource("crypto")
+    @FuzzTest
+    void shouldImportOrRefuseAnyFileOfACryptoVenue(final byte[] bytes) throws IOException {
+        int end = 0;
+        while (end < bytes.length && bytes[end] != SEPARATOR) {
+            end++;
+        }
+        final Path source = Scratch.file("crypto", Arrays.copyOf(bytes, end));
+        final Path snapshots =
+                end < bytes.length ? Scratch.file("snap", Arrays.copyOfRange(bytes, end + 1, bytes.length)) : null;
+        for (final CryptoFormat format : CryptoFormat.values()) {
+            final Path books = format == CryptoFormat.BINANCE ? snapshots : null;
+            importOrRefuse(new CryptoImporter(format, source, books, Set.of(), null), source);
+        }
+    }
+
     /** A file of each kind, also compressed and in UTF-16. */
     static Stream<byte[]> files() throws IOException {
         final byte[] table = mbo().findFirst().orElseThrow();
@@ -194,7 +226,7 @@ class ImportersFuzzTest {
                 .replace('.', ',')
                 .getBytes(StandardCharsets.UTF_16);
         final Stream<byte[]> packed = Stream.of(gzip.toByteArray(), zip.toByteArray(), Zstd.compress(table), wide);
-        return Stream.of(packed, lobster(), itch(), dbn(), coinbase(), ChinaImporterFuzzTest.tables())
+        return Stream.of(packed, lobster(), itch(), dbn(), coinbase(), crypto(), ChinaImporterFuzzTest.tables())
                 .flatMap(files -> files);
     }
 

@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,13 +24,14 @@ import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.FlowImport.Verification;
 import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Importer;
+import org.tallystick.flow.imports.JsonLines;
 import org.tallystick.flow.imports.Outcome;
 import org.tallystick.flow.run.FlowRun;
 
 /**
  * Reads the tick-by-tick orders and trades (level 2) of the stock exchanges of Shanghai and Shenzhen.
  *
- * <p>The rows of both tables are numbered together, so an instrument's rows are put in that order before anything is
+ * <p>The rows of both tables are numbered together, day by day, so an instrument's rows are put in that order before anything is
  * written: all wanted rows are in memory once.
  */
 public final class ChinaImporter extends Importer {
@@ -40,6 +44,7 @@ public final class ChinaImporter extends Importer {
     private final Path trades;
     private final Set<String> symbols;
     private final LocalDate date;
+    private final TickUnits units;
     private final Map<String, List<RecordedTick>> ticks = new LinkedHashMap<>();
     private long tickCount;
     private ImportedMarket market;
@@ -52,6 +57,13 @@ public final class ChinaImporter extends Importer {
      * @param date the day of times without a date, null if they have one
      */
     public ChinaImporter(ChinaExchange exchange, Path file, Path trades, Set<String> symbols, LocalDate date) {
+        this(exchange, file, trades, symbols, date, TickUnits.UNSAID);
+    }
+
+    /** The same for tables whose units are known. */
+    public ChinaImporter(
+            ChinaExchange exchange, Path file, Path trades, Set<String> symbols, LocalDate date, TickUnits units) {
+        this.units = units;
         this.exchange = exchange;
         this.file = Objects.requireNonNull(file);
         this.trades = trades;
@@ -82,6 +94,35 @@ public final class ChinaImporter extends Importer {
     @Override
     protected void read(ImportedMarket into, FlowRun.Listener progress) throws IOException {
         market = into;
+        checkRegular(file);
+        Optional<WindFile.Table> wind = WindFile.of(file);
+        if (wind.isPresent()) {
+            readWind(wind.get(), progress);
+        } else {
+            readTables(progress);
+        }
+        List<RecordedTick> all = ticks.values().stream().flatMap(List::stream).toList();
+        units.apply(all, exchange, wind.isPresent(), file, market.counts.remarks);
+        writeDays(wind.isPresent());
+    }
+
+    private void readWind(WindFile.Table first, FlowRun.Listener progress) throws IOException {
+        if (first.isTrades()) {
+            throw headerFault(file, "is " + first + ", which belongs to --trades; the orders come first");
+        }
+        if (trades == null) {
+            throw headerFault(file, "is " + first + "; --trades must give the file with the trades");
+        }
+        checkRegular(trades);
+        Set<String> wanted = symbols.stream().map(WindFile::withoutExchange).collect(Collectors.toSet());
+        read(file, new WindFile(file, false, exchange), wanted, progress);
+        if (ticks.isEmpty() && first.exchange() != null && first.exchange() != exchange) {
+            throw headerFault(file, "is " + first + ": its format is " + first.exchange().format);
+        }
+        read(trades, new WindFile(trades, true, exchange), wanted, progress);
+    }
+
+    private void readTables(FlowRun.Listener progress) throws IOException {
         TickTable first = TickTable.of(file, exchange);
         TickTable second = trades == null ? null : TickTable.of(trades, exchange);
         checkExchange(file, first);
@@ -89,11 +130,11 @@ public final class ChinaImporter extends Importer {
             checkExchange(trades, second);
         }
         checkTables(first, second);
-        read(file, first, progress);
+        String onlySymbol = symbols.size() == 1 ? symbols.iterator().next() : null;
+        read(file, new TickFile(file, first, onlySymbol, date), symbols, progress);
         if (trades != null) {
-            read(trades, second, progress);
+            read(trades, new TickFile(trades, second, onlySymbol, date), symbols, progress);
         }
-        writeDays();
     }
 
     private void checkExchange(Path path, TickTable table) throws FlowFormatException {
@@ -121,18 +162,17 @@ public final class ChinaImporter extends Importer {
         return new FlowFormatException(path.toString(), FlowFormatException.HEADER_ROW, problem);
     }
 
-    private void read(Path path, TickTable table, FlowRun.Listener progress) throws IOException {
-        String onlySymbol = symbols.size() == 1 ? symbols.iterator().next() : null;
-        try (TickFile source = new TickFile(path, table, onlySymbol, date)) {
-            while (source.rows.next()) {
+    private void read(Path path, TickSource source, Set<String> wanted, FlowRun.Listener progress) throws IOException {
+        try (source) {
+            while (source.rows().next()) {
                 String symbol = source.symbol();
-                if (symbols.isEmpty() || symbols.contains(symbol)) {
+                if (symbol != null && (wanted.isEmpty() || wanted.contains(symbol))) {
                     ticks.computeIfAbsent(symbol, key -> new ArrayList<>()).add(source.tick());
                     checkMemory(path);
                 } else {
                     market.counts.message(source.type(), Outcome.OTHER_SYMBOL);
                 }
-                report(progress, source.rows);
+                report(progress, source.rows());
             }
         }
     }
@@ -149,33 +189,62 @@ public final class ChinaImporter extends Importer {
     }
 
     /** Lets the days of all instruments pass at once, since the times of a flow never go back. */
-    private void writeDays() {
-        PriorityQueue<TradingDay> days = new PriorityQueue<>(
-                Comparator.comparingLong(TradingDay::nextTimeNs).thenComparingInt(TradingDay::instrument));
-        ticks.forEach((symbol, recorded) -> {
-            List<RecordedTick> day = inOrder(recorded);
-            int decimals = decimals(day);
-            days.add(new TradingDay(
-                    market,
-                    market.define(symbol, decimals),
-                    decimals,
-                    exchange,
-                    exchange == ChinaExchange.SHANGHAI ? MarketableOrders.restore(day) : day));
-        });
+    private void writeDays(boolean isWind) throws FlowFormatException {
+        PriorityQueue<Deque<TradingDay>> instruments = new PriorityQueue<>(Comparator.comparing(
+                Deque::peek,
+                Comparator.comparingLong(TradingDay::nextTimeNs).thenComparingInt(TradingDay::instrument)));
+        for (Map.Entry<String, List<RecordedTick>> recorded : ticks.entrySet()) {
+            instruments.add(days(recorded.getKey(), recorded.getValue(), isWind));
+        }
         ticks.clear();
-        while (!days.isEmpty()) {
-            TradingDay day = days.remove();
-            if (day.pass()) {
-                days.add(day);
+        while (!instruments.isEmpty()) {
+            Deque<TradingDay> days = instruments.remove();
+            if (!days.peek().pass()) {
+                TradingDay past = days.remove();
+                if (days.isEmpty()) {
+                    continue;
+                }
+                past.closeForNextDay();
             }
+            instruments.add(days);
         }
     }
 
-    private List<RecordedTick> inOrder(List<RecordedTick> recorded) {
+    private Deque<TradingDay> days(String symbol, List<RecordedTick> recorded, boolean isWind)
+            throws FlowFormatException {
+        int decimals = decimals(recorded);
+        int instrument = market.define(symbol, decimals);
+        Map<Long, List<RecordedTick>> byDay = recorded.stream()
+                .collect(Collectors.groupingBy(
+                        tick -> TradingDay.dayOf(tick.timeNs), TreeMap::new, Collectors.toCollection(ArrayList::new)));
+        Deque<TradingDay> days = new ArrayDeque<>();
+        for (List<RecordedTick> unsorted : byDay.values()) {
+            if (isWind) {
+                WindSequence.number(unsorted, exchange);
+            }
+            List<RecordedTick> day = inOrder(symbol, unsorted);
+            days.add(new TradingDay(
+                    market,
+                    instrument,
+                    decimals,
+                    exchange,
+                    exchange == ChinaExchange.SHANGHAI ? MarketableOrders.restore(day) : day));
+        }
+        return days;
+    }
+
+    private List<RecordedTick> inOrder(String symbol, List<RecordedTick> recorded) throws FlowFormatException {
         recorded.sort(Comparator.comparingLong(tick -> tick.index));
         List<RecordedTick> once = new ArrayList<>(recorded.size());
         RecordedTick last = null;
         for (RecordedTick tick : recorded) {
+            if (last != null && tick.isOfOtherDayThan(last)) {
+                throw new FlowFormatException(
+                        file.toString(),
+                        FlowFormatException.NO_ROW,
+                        "two orders of " + JsonLines.shown(symbol) + " have the number " + tick.index
+                                + ": a table of several days needs the date in its times, or in a column TradingDay");
+            }
             if (last != null && tick.repeats(last)) {
                 market.counts.message(tick.type, Outcome.NO_EFFECT);
             } else {

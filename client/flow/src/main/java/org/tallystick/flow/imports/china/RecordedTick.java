@@ -71,6 +71,11 @@ final class RecordedTick {
                 && qty == other.qty;
     }
 
+    /** Whether both are orders with one number at different times; the numbers begin anew each day. */
+    boolean isOfOtherDayThan(RecordedTick other) {
+        return index == other.index && index > 0 && kind == Kind.ORDER && other.kind == kind && timeNs != other.timeNs;
+    }
+
     /** Whether an order may have caused this trade. */
     boolean isTradeOf(RecordedTick order) {
         return kind == Kind.TRADE

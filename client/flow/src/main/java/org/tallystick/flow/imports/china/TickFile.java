@@ -9,6 +9,8 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -18,12 +20,15 @@ import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.china.RecordedTick.Kind;
 
 /** Reads one table of tick-by-tick data of Shanghai or Shenzhen. */
-final class TickFile implements AutoCloseable {
+final class TickFile implements TickSource {
     static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
 
     private static final int SYMBOL_LENGTH = 6;
     private static final int FIRST_LETTER_CODE = '0';
     private static final int DATE_LENGTH = 8;
+    private static final int DAY_COLUMN = TickColumn.values().length;
+    private static final Pattern DAY =
+            Pattern.compile("(20\\d\\d)[-/.]?(\\d\\d|\\d(?=\\D))[-/.]?(\\d\\d|(?<=\\D)\\d)(\\.0|[ T]00:00:00)?");
     private static final String TIME_EXPECTED = "a time like 09:30:00.010, 93000010 or 20230207093000010";
 
     private final TickTable table;
@@ -47,8 +52,14 @@ final class TickFile implements AutoCloseable {
         rows.expectThreeDecimals();
     }
 
+    @Override
+    public CsvRows rows() {
+        return rows;
+    }
+
     /** The instrument of the row. Programs that take symbols for numbers drop their zeros, and write 1.0 for 000001. */
-    String symbol() throws FlowFormatException {
+    @Override
+    public String symbol() throws FlowFormatException {
         int column = TickColumn.SYMBOL.ordinal();
         if (rows.isEmpty(column) && onlySymbol != null) {
             return onlySymbol;
@@ -68,7 +79,8 @@ final class TickFile implements AutoCloseable {
     }
 
     /** Type of the row as the exchange calls it; a table of Shanghai's trades has no other rows. */
-    char type() throws FlowFormatException {
+    @Override
+    public char type() throws FlowFormatException {
         return table == TickTable.SHANGHAI_TRADES ? 'T' : letter(TickColumn.TYPE, typesOf(table));
     }
 
@@ -82,8 +94,8 @@ final class TickFile implements AutoCloseable {
         };
     }
 
-    /** What the row says. */
-    RecordedTick tick() throws FlowFormatException {
+    @Override
+    public RecordedTick tick() throws FlowFormatException {
         char type = type();
         RecordedTick tick = switch (type) {
             case 'T', 'F' -> trade(type);
@@ -178,21 +190,39 @@ final class TickFile implements AutoCloseable {
     }
 
     private long wholeNumber(TickColumn column) throws FlowFormatException {
-        return number(column, 0, "a whole number");
+        return number(rows, column.ordinal(), 0, "a whole number");
     }
 
     private long qty() throws FlowFormatException {
-        return number(TickColumn.QTY, 0, "a whole number of shares");
+        return number(rows, TickColumn.QTY.ordinal(), 0, "a whole number of shares");
     }
 
     private long price() throws FlowFormatException {
-        return number(TickColumn.PRICE, RecordedTick.PRICE_DECIMALS, "a price with at most 4 decimals");
+        return price(rows, TickColumn.PRICE.ordinal());
     }
 
-    private long number(TickColumn column, int decimals, String expected) throws FlowFormatException {
-        long number = rows.decimal(column.ordinal(), decimals);
+    static long price(CsvRows rows, int column) throws FlowFormatException {
+        return number(rows, column, RecordedTick.PRICE_DECIMALS, "a price with at most 4 decimals");
+    }
+
+    /** The day in a column of its own. */
+    static LocalDate day(CsvRows rows, int column) throws FlowFormatException {
+        Matcher day = DAY.matcher(rows.text(column).strip());
+        try {
+            if (day.matches()) {
+                return LocalDate.of(
+                        Integer.parseInt(day.group(1)), Integer.parseInt(day.group(2)), Integer.parseInt(day.group(3)));
+            }
+        } catch (DateTimeException e) {
+            // The fault below has the text.
+        }
+        throw rows.unexpected(column, "a day like 20230207 or 2023-02-07");
+    }
+
+    private static long number(CsvRows rows, int column, int decimals, String expected) throws FlowFormatException {
+        long number = rows.decimal(column, decimals);
         if (!DecimalText.isNumber(number) || number < 0) {
-            throw rows.unexpected(column.ordinal(), expected);
+            throw rows.unexpected(column, expected);
         }
         return number;
     }
@@ -204,7 +234,7 @@ final class TickFile implements AutoCloseable {
         int clock = colon >= 0 ? Math.max(0, colon - 2) : text.length() > 2 * DATE_LENGTH ? DATE_LENGTH : 0;
         try {
             LocalDate day = clock < DATE_LENGTH
-                    ? date
+                    ? rows.isEmpty(DAY_COLUMN) ? date : day(rows, DAY_COLUMN)
                     : LocalDate.parse(text.substring(0, clock).replaceAll("\\D", ""), DateTimeFormatter.BASIC_ISO_DATE);
             if (day == null) {
                 throw rows.unexpected(
@@ -222,7 +252,7 @@ final class TickFile implements AutoCloseable {
      * A clock without colons: in milliseconds (93000010, 143000010) or, as in Shanghai's own files, in hundredths
      * of a second (9300001, 14300001). Nobody trades before 3 o'clock, so the first digit of eight tells them apart.
      */
-    private static LocalTime digits(String text) {
+    static LocalTime digits(String text) {
         long number = Long.parseLong(text);
         boolean isHundredths = text.length() == 7 || text.length() == 8 && text.charAt(0) < '3';
         long ms = isHundredths ? number * 10 : number;

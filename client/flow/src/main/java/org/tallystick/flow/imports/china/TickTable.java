@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 
@@ -135,17 +136,20 @@ public enum TickTable {
 
     /**
      * Names of the columns as a file spells them, in the order of {@link TickColumn}. One that the table never has gets a
-     * name that is in no file.
+     * name that is in no file. The last one is that of the day.
      */
     List<String> columns(Path file) throws IOException {
         List<String> header = header(file);
-        return Arrays.stream(TickColumn.values())
-                .map(column -> {
-                    String specified = names[column.ordinal()].split(" ")[0];
-                    String found = find(column, header);
-                    return found != null ? found : specified.isEmpty() ? "no " + column : specified;
-                })
-                .toList();
+        String day = Stream.of("TradingDay", "TradeDate", "TradingDate", "TradeDay", "MDDate", "Date")
+                .filter(name -> header.stream().anyMatch(written -> CsvRows.isSameName(name, written)))
+                .findFirst()
+                .orElse("TradingDay");
+        Stream<String> columns = Arrays.stream(TickColumn.values()).map(column -> {
+            String specified = names[column.ordinal()].split(" ")[0];
+            String found = find(column, header);
+            return found != null ? found : specified.isEmpty() ? "no " + column : specified;
+        });
+        return Stream.concat(columns, Stream.of(day)).toList();
     }
 
     /** How a file of this table is written, for people. */

@@ -55,6 +55,16 @@ final class TradingDay {
                 .noneMatch(clock -> clock >= CLOSING_AUCTION_NS && clock < CLOSE_NS);
     }
 
+    /** The number of the day that a time lies in. */
+    static long dayOf(long timeNs) {
+        return Math.floorDiv(timeNs + TimeUnit.HOURS.toNanos(8), NS_A_DAY);
+    }
+
+    /** Ends the day, however far it was recorded, so that its orders expire before the next one. */
+    void closeForNextDay() {
+        enter(TradingPhase.CLOSED);
+    }
+
     int instrument() {
         return instrument;
     }

@@ -1,0 +1,98 @@
+package org.tallystick.terminal.flow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
+import picocli.CommandLine;
+
+/** Files that are given to the wrong command or format. A slash stands for the end of a line. */
+final class OtherKindsTest {
+    private final StringWriter said = new StringWriter();
+    private final CommandLine tally =
+            Tally.commandLine().setOut(new PrintWriter(said, true)).setErr(new PrintWriter(said, true));
+
+    @TempDir
+    private Path folder;
+
+    private void assertSays(int exitCode, String text, String... arguments) {
+        said.getBuffer().setLength(0);
+        assertEquals(exitCode, tally.execute(arguments), said::toString);
+        assertTrue(said.toString().contains(text), said::toString);
+    }
+
+    private String file(String content) throws IOException {
+        return Files.writeString(folder.resolve("data.csv"), content.replace('/', '\n'))
+                .toString();
+    }
+
+    private String[] importing(String format, String file) {
+        return new String[] {
+            "flow",
+            "import",
+            "--format",
+            format,
+            file,
+            "--out",
+            folder.resolve("out.csv").toString()
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            exchange,symbol,timestamp,local_timestamp,id,side,price,amount/v,C,1,1,1,buy,1,1/ | tardis   | trades only
+            7,100.5,0.1,10.05,1704067200000,True,True/                                        | binance  | trades only
+            Date,Open,High,Low,Close,Volume/2024-01-02,1,2,1,2,9/                             | mbo      | candles
+            1704067200000,1,2,1,2,9,1704067259999,9,1,1,1,0/                                  | binance  | candles
+            symbol,timestamp,ask_amount,ask_price,bid_price,bid_amount/C,1,1,2,1,1/           | tardis   | best bids and offers
+            ts_event,action,side,price,size,bid_px_00,ask_px_00/1,A,B,1,1,1,2/                | mbo      | the schema mbo
+            timestamp,percentage,depth,notional/2024-01-02 00:00:00,-5,1,1/                   | binance  | bookDepth
+            SecurityID,UpdateTime,BidPrice1,AskPrice1/1,93000000,1,2/                         | szse     | best levels
+            5859400,200,5853300,18/                                                           | bitstamp | --orderbook
+            {"type":"l2update","product_id":"A-B","changes":[]}/                              | coinbase | level2
+            """)
+    void shouldNameDataThatMakesNoFlow(String content, String format, String kind) throws IOException {
+        assertSays(ExitCodes.FAILED, kind, importing(format, file(content)));
+        assertSays(ExitCodes.FAILED, kind, "flow", "check", file(content));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            symbol,timestamp,is_snapshot,side,price,amount/C,1704067200000,true,bid,1,1/      | mbo      | tardis
+            timestamp,side,update_type,price,qty/1704067200000,b,set,1,1/                     | coinbase | binance
+            id,timestamp,price,volume,action,direction/1,1704067200000,1,1,created,bid/       | sse      | bitstamp
+            ts_event,action,side,price,size,order_id,symbol/1718000000,A,B,5.25,1,7,ABC/      | tardis   | mbo
+            34200.5,1,7,10,5853000,1/                                                         | binance  | lobster
+            """)
+    void shouldNameTheRightFormat(String content, String wrong, String right) throws IOException {
+        assertSays(ExitCodes.FAILED, "--format " + right + " reads it", importing(wrong, file(content)));
+        assertSays(ExitCodes.DONE, "--format " + right, "flow", "check", file(content));
+    }
+
+    @Test
+    void shouldTellFlowsFromRecordedData() throws IOException {
+        String flow = file("time_ns,action,symbol,cl_ord_id,side,type,price,qty/");
+        assertSays(ExitCodes.FAILED, "is a flow already", importing("mbo", flow));
+
+        String levels = file("timestamp,side,update_type,price,qty/1704067200000,b,set,1,1/");
+        assertSays(ExitCodes.FAILED, "--format binance", "flow", "run", levels, "--out", folder.toString());
+        assertSays(ExitCodes.DONE, "an approximation", importing("binance", levels));
+    }
+
+    @Test
+    void shouldKeepTheFaultOfATableThatOnlyLacksAColumn() throws IOException {
+        String table = file("ts_event,action,side,price,size,symbol/1718000000,A,B,5.25,1,ABC/");
+
+        assertSays(ExitCodes.FAILED, "column order_id is missing", importing("mbo", table));
+    }
+}

@@ -1,0 +1,204 @@
+package org.tallystick.flow.imports.crypto;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.InstrumentSpec;
+import org.tallystick.flow.imports.ImportedMarket;
+import org.tallystick.flow.imports.Importer;
+import org.tallystick.flow.imports.JsonLines;
+import org.tallystick.flow.imports.Outcome;
+import org.tallystick.flow.run.FlowRun;
+
+/**
+ * Reads price levels of Tardis and Binance, and orders of Bitstamp. The files are read twice: first for the decimals that
+ * their prices and quantities need, then for the books.
+ */
+public final class CryptoImporter extends Importer {
+    /** Programs write 0.3 as 0.30000000000000004. */
+    private static final MathContext DIGITS_OF_A_FLOAT = new MathContext(15);
+
+    private static final int SATOSHI_DECIMALS = 8;
+
+    private final CryptoFormat format;
+    private final Path file;
+    private final Path snapshots;
+    private final Set<String> symbols;
+    private final BigDecimal qtyUnit;
+    private final Map<String, Decimals> needs = new HashMap<>();
+    private final Map<String, Integer> instruments = new HashMap<>();
+    private int qtyShift;
+    private long count;
+    private ImportedMarket market;
+
+    /** What the prices and the quantities of a symbol need. */
+    private static final class Decimals {
+        int price;
+        int qty;
+    }
+
+    /** Makes a flow of the records of one format. Prices and quantities are in the smallest units of the instrument. */
+    interface Mapper {
+        void take(VenueRecord record, int instrument, long price, long qty);
+
+        void finish();
+    }
+
+    private interface Step {
+        void take(VenueRecord record, VenueSource source) throws FlowFormatException;
+    }
+
+    /**
+     * Prepares to read some instruments, or all where none is named. One symbol also names a file that names none.
+     *
+     * @param snapshots Binance's file of snapshots; may be null
+     * @param qtyUnit what 1 means in the column of quantities, a power of ten up to 1; null for the format's own
+     */
+    public CryptoImporter(CryptoFormat format, Path file, Path snapshots, Set<String> symbols, BigDecimal qtyUnit) {
+        this.format = format;
+        this.file = Objects.requireNonNull(file);
+        this.snapshots = snapshots;
+        this.symbols = Set.copyOf(symbols);
+        this.symbols.forEach(Importer::checkSymbol);
+        this.qtyUnit = qtyUnit;
+        this.qtyShift = qtyUnit == null ? 0 : decimalsOfUnit(qtyUnit);
+    }
+
+    @Override
+    protected void read(ImportedMarket into, FlowRun.Listener progress) throws IOException {
+        market = into;
+        checkRegular(file);
+        if (snapshots != null) {
+            checkRegular(snapshots);
+        }
+        eachRecord("scanning", progress, this::scan);
+        boolean isWhole = needs.values().stream().allMatch(need -> need.qty == 0);
+        if (format == CryptoFormat.BITSTAMP && qtyUnit == null && isWhole && !isLog(file)) {
+            qtyShift = SATOSHI_DECIMALS;
+            needs.values().forEach(need -> need.qty = SATOSHI_DECIMALS);
+            market.counts.remarks.add(
+                    "volumes are whole numbers, read as units of 0.00000001; --qty-unit says otherwise");
+        }
+        Mapper mapper = format == CryptoFormat.BITSTAMP ? new BitstampOrders(market) : new PriceLevels(market);
+        List<String> remarks = eachRecord("importing", progress, (record, source) -> map(record, source, mapper));
+        mapper.finish();
+        remarkDecimals(market);
+        market.counts.remarks.addAll(remarks);
+    }
+
+    private boolean isLog(Path path) throws IOException {
+        return format != CryptoFormat.TARDIS
+                && format.formOf(path).isEmpty()
+                && !JsonLines.sample(path).isEmpty();
+    }
+
+    private VenueSource open(Path path, String symbol) throws IOException {
+        return isLog(path) ? new VenueLog(path, format, symbol) : new VenueTable(path, format, symbol);
+    }
+
+    /** The name of what has none: the one that was asked for, else the first that the file says, else the venue's. */
+    private String onlySymbol() throws IOException {
+        if (symbols.size() == 1) {
+            return symbols.iterator().next();
+        }
+        VenueRecord record = new VenueRecord();
+        try (VenueSource source = open(file, format.name())) {
+            boolean isUnnamed = true;
+            for (int i = 0; isUnnamed && i < MESSAGES_A_STEP * 4 && source.next(record); i++) {
+                isUnnamed = format.name().equals(record.symbol);
+            }
+            return isUnnamed ? format.name() : record.symbol;
+        }
+    }
+
+    /** Reads the file, with each snapshot of the other one in front of the updates that follow it. */
+    private List<String> eachRecord(String stage, FlowRun.Listener progress, Step step) throws IOException {
+        String symbol = onlySymbol();
+        VenueRecord record = new VenueRecord();
+        VenueRecord level = new VenueRecord();
+        try (VenueSource source = open(file, symbol);
+                VenueSource books = snapshots == null ? null : open(snapshots, symbol)) {
+            boolean hasLevel = books != null && books.next(level);
+            while (source.next(record)) {
+                for (; hasLevel && isBefore(level, record); hasLevel = books.next(level)) {
+                    level.timeNs = level.timeNs == 0 ? record.timeNs : level.timeNs;
+                    step.take(level, books);
+                }
+                step.take(record, source);
+                if (++count % MESSAGES_A_STEP == 0) {
+                    progress.onProgress(stage, source.bytesRead(), source.fileLength());
+                }
+            }
+            for (; hasLevel; hasLevel = books.next(level)) {
+                step.take(level, books);
+            }
+            return source.remarks();
+        }
+    }
+
+    private static boolean isBefore(VenueRecord level, VenueRecord update) {
+        boolean isNumbered = level.id >= 0 && update.id >= 0 && level.symbol.equals(update.symbol);
+        return isNumbered ? level.id <= update.id : level.timeNs <= update.timeNs;
+    }
+
+    private boolean isWanted(String symbol) {
+        return symbols.isEmpty() || symbols.contains(symbol) || symbols.contains(symbol.split("@", -1)[0]);
+    }
+
+    private void scan(VenueRecord record, VenueSource source) throws FlowFormatException {
+        if (!isWanted(record.symbol)) {
+            return;
+        }
+        Decimals need = needs.computeIfAbsent(record.symbol, symbol -> new Decimals());
+        need.price = Math.max(need.price, tidy(record.price).scale());
+        need.qty = Math.max(need.qty, tidy(record.qty).scale() + qtyShift);
+        if (Math.max(need.price, need.qty) > DecimalText.MAX_DECIMALS) {
+            throw source.fault("a price or quantity has more than " + DecimalText.MAX_DECIMALS + " decimals");
+        }
+        if (needs.size() > MessageLimits.MAX_INSTRUMENTS) {
+            throw source.fault("more than " + MessageLimits.MAX_INSTRUMENTS + " instruments: choose some by --symbol");
+        }
+    }
+
+    private static BigDecimal tidy(BigDecimal number) {
+        BigDecimal stripped = number.stripTrailingZeros();
+        boolean isFloat =
+                stripped.scale() > SATOSHI_DECIMALS && stripped.precision() > DIGITS_OF_A_FLOAT.getPrecision();
+        return isFloat ? stripped.round(DIGITS_OF_A_FLOAT).stripTrailingZeros() : stripped;
+    }
+
+    private void map(VenueRecord record, VenueSource source, Mapper mapper) throws FlowFormatException {
+        Decimals need = needs.get(record.symbol);
+        if (need == null) {
+            market.counts.message(record.kind.letter(), Outcome.OTHER_SYMBOL);
+            return;
+        }
+        int instrument = instruments.computeIfAbsent(
+                record.symbol, symbol -> market.define(new InstrumentSpec(symbol, need.price, 1, need.qty, 1)));
+        mapper.take(
+                record,
+                instrument,
+                units(record.price, need.price, source),
+                units(record.qty, need.qty - qtyShift, source));
+    }
+
+    private static long units(BigDecimal number, int decimals, VenueSource source) throws FlowFormatException {
+        try {
+            return (number.scale() > SATOSHI_DECIMALS ? tidy(number) : number)
+                    .scaleByPowerOfTen(decimals)
+                    .longValueExact();
+        } catch (ArithmeticException e) {
+            throw source.fault(number.stripTrailingZeros().toPlainString() + " is too large for the " + decimals
+                    + " decimals that other rows need");
+        }
+    }
+}

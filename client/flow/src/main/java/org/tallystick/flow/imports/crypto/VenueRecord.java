@@ -1,0 +1,42 @@
+package org.tallystick.flow.imports.crypto;
+
+import java.math.BigDecimal;
+import org.tallystick.codecs.types.Side;
+
+/** One recorded price level, or one change of an order. A source fills the same record again and again. */
+final class VenueRecord {
+    static final long NO_NUMBER = -1;
+
+    /** What a record says. The first letter of each is its label in the counts. */
+    enum Kind {
+        /** A level of a whole book, which replaces the book before. */
+        SNAPSHOT,
+        /** The new total of a level. */
+        UPDATE,
+        NEW,
+        CHANGED,
+        DELETED;
+
+        char letter() {
+            return Character.toLowerCase(name().charAt(0));
+        }
+    }
+
+    Kind kind;
+    String symbol;
+    long timeNs;
+    Side side;
+    BigDecimal price;
+
+    /** Of the level, or what is left of the order. */
+    BigDecimal qty;
+
+    /** Id of the order, or number of the update; {@link #NO_NUMBER} if the venue has none. */
+    long id = NO_NUMBER;
+
+    /** Number of the update before; {@link #NO_NUMBER} if the venue does not say it. */
+    long previousId = NO_NUMBER;
+
+    /** The same for all levels of one snapshot. */
+    long message;
+}

@@ -1,0 +1,193 @@
+package org.tallystick.flow.imports.crypto;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import org.agrona.CloseHelper;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.flow.CsvRows;
+import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.Importer;
+import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
+
+/** A table of one of the {@link CryptoFormat}s. Columns are found by name; others are passed over. */
+final class VenueTable implements VenueSource {
+    private static final int SYMBOL = 0;
+    private static final int TIME = 1;
+    private static final int PRICE = 2;
+    private static final int QTY = 3;
+    private static final int SIDE = 4;
+    private static final int KIND = 5;
+    private static final int ID = 6;
+    private static final int PREVIOUS_ID = 7;
+    private static final int RECEIVED = 8;
+    private static final int EXCHANGE = 9;
+    private static final int FIRST_LEVEL = 10;
+    private static final int MAX_LEVELS = 100;
+
+    private static final Map<CryptoFormat, String> COLUMNS = Map.of(
+            CryptoFormat.TARDIS, "amount side is_snapshot no_id no_previous_id",
+            CryptoFormat.BINANCE, "qty side update_type last_update_id pu",
+            CryptoFormat.BITSTAMP, "volume direction action id no_previous_id");
+
+    private static final Map<String, Side> SIDES = Map.of(
+            "bid", Side.BUY, "b", Side.BUY, "buy", Side.BUY, "ask", Side.SELL, "a", Side.SELL, "sell", Side.SELL);
+
+    private static final Map<CryptoFormat, Map<String, Kind>> KINDS = Map.of(
+            CryptoFormat.TARDIS,
+            Map.of("true", Kind.SNAPSHOT, "1", Kind.SNAPSHOT, "false", Kind.UPDATE, "0", Kind.UPDATE),
+            CryptoFormat.BINANCE,
+            Map.of("snap", Kind.SNAPSHOT, "set", Kind.UPDATE, "update", Kind.UPDATE),
+            CryptoFormat.BITSTAMP,
+            Map.of("created", Kind.NEW, "changed", Kind.CHANGED, "modified", Kind.CHANGED, "deleted", Kind.DELETED));
+
+    private final CryptoFormat format;
+    private final String onlySymbol;
+    private final CsvRows rows;
+
+    /** Of both sides in a row that has a whole book; 0 in other tables. */
+    private int levels;
+
+    private int level;
+    private String firstExchange;
+
+    /** Opens a table; {@code onlySymbol} names the instrument if no column does. */
+    VenueTable(Path file, CryptoFormat format, String onlySymbol) throws IOException {
+        this.format = format;
+        this.onlySymbol = onlySymbol;
+        boolean isWide = format == CryptoFormat.TARDIS
+                && CsvRows.formOf(file, CryptoFormat.WIDE).isPresent();
+        List<String> columns = new ArrayList<>(
+                List.of(("symbol timestamp price " + COLUMNS.get(format) + " local_timestamp exchange").split(" ")));
+        for (int i = 0; isWide && i < MAX_LEVELS; i++) {
+            for (String side : List.of("asks[" + i + "].", "bids[" + i + "].")) {
+                columns.addAll(List.of(side + "price", side + "amount"));
+            }
+        }
+        rows = CsvRows.open(file);
+        try {
+            rows.readHeaderWith(columns, isWide ? CryptoFormat.WIDE : format.required);
+        } catch (FlowFormatException e) {
+            CloseHelper.quietClose(rows);
+            throw e;
+        }
+        rows.expectThreeDecimals();
+        while (isWide && levels < 2 * MAX_LEVELS && rows.has(FIRST_LEVEL + 2 * levels)) {
+            levels++;
+        }
+        level = levels;
+    }
+
+    @Override
+    public boolean next(VenueRecord record) throws IOException {
+        if (levels > 0) {
+            return nextOfBook(record);
+        }
+        if (!rows.next()) {
+            return false;
+        }
+        readPlace(record);
+        record.kind = word(KIND, KINDS.get(format));
+        record.side = word(SIDE, SIDES);
+        record.price = number(PRICE);
+        record.qty = number(QTY);
+        record.id = rows.wholeNumber(ID);
+        if (record.id < 0 && rows.has(ID)) {
+            throw rows.unexpected(ID, "a whole number");
+        }
+        record.previousId = rows.wholeNumber(PREVIOUS_ID);
+        if (record.kind == Kind.SNAPSHOT) {
+            record.message = record.id >= 0 ? record.id : rows.isEmpty(RECEIVED) ? record.timeNs : rows.time(RECEIVED);
+        }
+        return true;
+    }
+
+    /** A side may have fewer levels than the table has columns for. */
+    private boolean nextOfBook(VenueRecord record) throws FlowFormatException {
+        do {
+            level++;
+            if (level >= levels) {
+                if (!rows.next()) {
+                    return false;
+                }
+                level = 0;
+                readPlace(record);
+            }
+        } while (isMissing(FIRST_LEVEL + 2 * level) && level > 0);
+        int column = FIRST_LEVEL + 2 * level;
+        record.kind = Kind.SNAPSHOT;
+        record.message = rows.row();
+        record.side = level % 2 == 0 ? Side.SELL : Side.BUY;
+        // An empty first level still begins the snapshot, or the book before would stay.
+        record.price = rows.isEmpty(column) ? BigDecimal.ZERO : number(column);
+        record.qty = rows.isEmpty(column) ? BigDecimal.ZERO : number(column + 1);
+        return true;
+    }
+
+    /** Reading a word such as NaN as a number empties the field. */
+    private boolean isMissing(int column) {
+        return rows.number(column) == null && rows.isEmpty(column);
+    }
+
+    private void readPlace(VenueRecord record) throws FlowFormatException {
+        record.symbol = rows.has(SYMBOL) ? rows.text(SYMBOL) : onlySymbol;
+        if (!Importer.isRecordedSymbol(record.symbol)) {
+            throw rows.unexpected(SYMBOL, Importer.SYMBOL_EXPECTED);
+        }
+        if (rows.has(EXCHANGE)) {
+            String exchange = rows.text(EXCHANGE);
+            firstExchange = firstExchange == null ? exchange : firstExchange;
+            record.symbol += exchange.equals(firstExchange) ? "" : "@" + exchange;
+        }
+        record.timeNs = rows.time(TIME);
+        if (record.timeNs < 0) {
+            throw rows.unexpected(TIME, "a time");
+        }
+    }
+
+    private <T> T word(int column, Map<String, T> words) throws FlowFormatException {
+        T value = words.get(rows.text(column).strip().toLowerCase(Locale.ROOT));
+        if (value == null) {
+            throw rows.unexpected(column, "one of " + String.join(", ", new TreeSet<>(words.keySet())));
+        }
+        return value;
+    }
+
+    private BigDecimal number(int column) throws FlowFormatException {
+        BigDecimal number = rows.number(column);
+        if (number == null || number.signum() < 0) {
+            throw rows.unexpected(column, "a decimal number of 0 or more");
+        }
+        return number;
+    }
+
+    @Override
+    public FlowFormatException fault(String problem) {
+        return rows.rowFault(problem);
+    }
+
+    @Override
+    public List<String> remarks() {
+        return List.of();
+    }
+
+    @Override
+    public long bytesRead() {
+        return rows.bytesRead();
+    }
+
+    @Override
+    public long fileLength() {
+        return rows.fileLength();
+    }
+
+    @Override
+    public void close() throws IOException {
+        rows.close();
+    }
+}
