@@ -202,8 +202,9 @@ public final class WindFile implements TickSource {
         try {
             return TickFile.digits(digits.length() <= CLOCK_IN_SECONDS ? digits + "000" : digits);
         } catch (DateTimeException | IllegalArgumentException e) {
-            throw rows.unexpected(TIME, "a time like 93000010");
+            // The fault below has the text.
         }
+        throw rows.unexpected(TIME, "a time like 93000010");
     }
 
     private long number(int column) throws FlowFormatException {

@@ -106,6 +106,7 @@ final class BitstampOrders implements CryptoImporter.Mapper {
         return order.qty == UNKNOWN ? UNKNOWN : Math.max(0, order.qty - change.qty);
     }
 
+    /** The oldest fill of the same volume, else the newest one where a volume is unknown. */
     private void pair(Change fill) {
         while (!unpaired.isEmpty()
                 && (unpaired.size() >= MAX_UNPAIRED || fill.timeNs - unpaired.peek().timeNs > PAIR_NS)) {
@@ -120,7 +121,7 @@ final class BitstampOrders implements CryptoImporter.Mapper {
                 partner = other;
                 break;
             }
-            if (isOpposite && partner == null && (other.filled == UNKNOWN || fill.filled == UNKNOWN)) {
+            if (isOpposite && (other.filled == UNKNOWN || fill.filled == UNKNOWN)) {
                 partner = other;
             }
         }

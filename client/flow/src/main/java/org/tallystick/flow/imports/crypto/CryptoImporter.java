@@ -27,6 +27,7 @@ public final class CryptoImporter extends Importer {
     /** Programs write 0.3 as 0.30000000000000004. */
     private static final MathContext DIGITS_OF_A_FLOAT = new MathContext(15);
 
+    private static final BigDecimal GREATEST = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final int SATOSHI_DECIMALS = 8;
 
     private final CryptoFormat format;
@@ -134,7 +135,8 @@ public final class CryptoImporter extends Importer {
                     step.take(level, books);
                 }
                 step.take(record, source);
-                if (++count % MESSAGES_A_STEP == 0) {
+                count++;
+                if (count % MESSAGES_A_STEP == 0) {
                     progress.onProgress(stage, source.bytesRead(), source.fileLength());
                 }
             }
@@ -192,13 +194,11 @@ public final class CryptoImporter extends Importer {
     }
 
     private static long units(BigDecimal number, int decimals, VenueSource source) throws FlowFormatException {
-        try {
-            return (number.scale() > SATOSHI_DECIMALS ? tidy(number) : number)
-                    .scaleByPowerOfTen(decimals)
-                    .longValueExact();
-        } catch (ArithmeticException e) {
+        BigDecimal units = (number.scale() > SATOSHI_DECIMALS ? tidy(number) : number).scaleByPowerOfTen(decimals);
+        if (units.compareTo(GREATEST) > 0) {
             throw source.fault(number.stripTrailingZeros().toPlainString() + " is too large for the " + decimals
                     + " decimals that other rows need");
         }
+        return units.longValue();
     }
 }

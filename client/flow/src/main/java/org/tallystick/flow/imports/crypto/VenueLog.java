@@ -91,7 +91,8 @@ final class VenueLog implements VenueSource {
             lines.passOver(e);
             return null;
         } catch (NumberFormatException e) {
-            throw fault("has a number with too large an exponent");
+            lines.passOver(new IOException("a number has too large an exponent", e));
+            return null;
         }
     }
 
