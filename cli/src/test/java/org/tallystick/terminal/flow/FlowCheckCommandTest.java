@@ -88,8 +88,8 @@ final class FlowCheckCommandTest {
                 time_ns,action,symbol,cl_ord_id,side,type,price,qty,cl_ord_text,flags,tif
                 1,NEW,ABC,9,S,LIMIT,10.05,100,,,
                 2,PHASE,ABC,,,CONTINUOUS,,,,,
-                3,NEW,ABC,1,S,LIMIT,10.05,100,big\u00a0offer,,
-                4,NEW,ABC,2,B,LIMIT,10.05,40,Z\u00fcrich 1,,
+                3,NEW,ABC,1,S,LIMIT,0,100,,,
+                4,NEW,ABC,2,B,LIMIT,10.05,0,,,
                 5,NEW,ABC,3,B,LIMIT,10.05,40,,POST_ONLY,IOC
                 6,NEW,ABC,4,B,LIMIT,10.05,0.5,,,
                 7,NEW,ABC,5,B,LIMIT,10.05,40,,,
@@ -98,9 +98,8 @@ final class FlowCheckCommandTest {
                 """);
         final String[] first = {
             "row 1, NOT_ALLOWED_IN_PHASE",
-            "row 3, column cl_ord_text, BAD_TEXT",
-            "A text id has printable ASCII characters only.",
-            "row 4, column cl_ord_text, BAD_TEXT",
+            "row 3, PRICE_NOT_POSITIVE",
+            "row 4, QUANTITY_NOT_POSITIVE",
             "row 5, column flags, CANNOT_REST",
             "row 6, column qty, QUANTITY_OFF_LOT"
         };
@@ -117,6 +116,22 @@ final class FlowCheckCommandTest {
                 Files.readAllLines(run.resolve("refusals.csv")).stream()
                         .map(line -> line.split(",")[0])
                         .toList());
+    }
+
+    @Test
+    void shouldNameTheRowAndColumnOfATextIdThatIsNotAscii() throws IOException {
+        Files.writeString(flow, """
+                time_ns,action,symbol,cl_ord_id,side,type,price,qty,cl_ord_text
+                1,PHASE,ABC,,,CONTINUOUS,,,
+                2,NEW,ABC,1,S,LIMIT,10.05,100,big\u00a0offer
+                3,NEW,ABC,2,B,LIMIT,10.05,40,Z\u00fcrich 1
+                """);
+
+        assertHas(
+                check(ExitCodes.FAILED, flow),
+                "row 2, column cl_ord_text, BAD_TEXT",
+                "row 3, column cl_ord_text, BAD_TEXT",
+                "A text id has printable ASCII characters only.");
     }
 
     @Test

@@ -79,8 +79,9 @@ final class RefusalsFile implements AutoCloseable {
     }
 
     private static String column(OrderField field) {
+        String name = field.name().replace("_", "");
         return DataDictionary.fields().stream()
-                .filter(each -> each.tag() == field && each.flow() != null)
+                .filter(each -> each.name().equalsIgnoreCase(name) && each.flow() != null)
                 .map(FieldDefinition::flow)
                 .findFirst()
                 .orElse(null);

@@ -28,7 +28,7 @@ final class TickFile implements TickSource {
     private static final int DATE_LENGTH = 8;
     private static final int DAY_COLUMN = TickColumn.values().length;
     private static final Pattern DAY =
-            Pattern.compile("(20\\d\\d)[-/.]?(\\d\\d|\\d(?=\\D))[-/.]?(\\d\\d|(?<=\\D)\\d)(\\.0|[ T]00:00:00)?");
+            Pattern.compile("(20\\d\\d)[-/.]?(\\d\\d|\\d(?=\\D))[-/.]?(\\d\\d|(?<=\\D)\\d)([ T]00:00:00)?");
     private static final String TIME_EXPECTED = "a time like 09:30:00.010, 93000010 or 20230207093000010";
 
     private final TickTable table;
@@ -207,7 +207,8 @@ final class TickFile implements TickSource {
 
     /** The day in a column of its own. */
     static LocalDate day(CsvRows rows, int column) throws FlowFormatException {
-        Matcher day = DAY.matcher(rows.text(column).strip());
+        long number = rows.wholeNumber(column);
+        Matcher day = DAY.matcher(number < 0 ? rows.text(column).strip() : String.valueOf(number));
         try {
             if (day.matches()) {
                 return LocalDate.of(

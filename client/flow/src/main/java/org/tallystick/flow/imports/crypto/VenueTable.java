@@ -142,7 +142,7 @@ final class VenueTable implements VenueSource {
         if (rows.has(EXCHANGE)) {
             String exchange = rows.text(EXCHANGE);
             firstExchange = firstExchange == null ? exchange : firstExchange;
-            record.symbol += exchange.equals(firstExchange) ? "" : "@" + exchange;
+            record.symbol += exchange.equalsIgnoreCase(firstExchange) ? "" : "@" + exchange;
         }
         record.timeNs = rows.time(TIME);
         if (record.timeNs < 0) {

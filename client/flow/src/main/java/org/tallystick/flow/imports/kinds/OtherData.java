@@ -48,8 +48,17 @@ public enum OtherData {
     private static final int LOOK = 4096;
 
     /** A table of trades has none of these, or it is a table of orders or levels with a column missing. */
-    private static final List<String> OF_ORDERS =
-            List.of("order_id", "cl_ord_id", "update_type", "is_snapshot", "direction", "OrderQty", "OrdType");
+    private static final List<String> OF_ORDERS = List.of(
+            "order_id",
+            "cl_ord_id",
+            "update_type",
+            "is_snapshot",
+            "direction",
+            "OrderQty",
+            "OrdType",
+            "ApplSeqNum",
+            "BizIndex",
+            "last_update_id");
 
     /** Files without a header, and logs, by what their beginning has. */
     private static final List<Map.Entry<Pattern, OtherData>> BY_TEXT = List.of(
