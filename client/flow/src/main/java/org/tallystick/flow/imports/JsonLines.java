@@ -214,7 +214,7 @@ public final class JsonLines implements AutoCloseable {
     }
 
     /** Whether the marks of a message are in the line, from this offset of its JSON on. */
-    boolean hasMessageFrom(long offset) {
+    public boolean hasMessageFrom(long offset) {
         return marks.matcher(text((int) Math.min(end, start + offset), end)).find();
     }
 

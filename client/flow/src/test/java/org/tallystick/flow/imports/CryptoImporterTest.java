@@ -190,6 +190,16 @@ final class CryptoImporterTest {
     }
 
     @Test
+    void shouldLoseNoMessageThatSharesItsLine() throws IOException {
+        String created = BITSTAMP_LOG.lines().toList().get(1);
+        String deleted = created.replace("created", "deleted");
+
+        assertFlow(imported(CryptoFormat.BITSTAMP, created + "\r" + deleted + " at 7\n"), "NEW 1 S 9 2", "CANCEL 1");
+        assertFlow(imported(CryptoFormat.BITSTAMP, "[" + created + "," + deleted + "]"), "NEW 1 S 9 2", "CANCEL 1");
+        assertThrows(IOException.class, () -> imported(CryptoFormat.BITSTAMP, created + " and " + deleted + "\n"));
+    }
+
+    @Test
     void shouldReadBitstampsWholeNumbersAsSatoshisAndALossOfVolumeAsAnExecution() throws IOException {
         assertFlow(
                 imported(CryptoFormat.BITSTAMP, BITSTAMP),

@@ -2,6 +2,7 @@ package org.tallystick.flow.imports.crypto;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,7 +11,9 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +31,7 @@ import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
 final class VenueLog implements VenueSource {
     static final Pattern ORDER_EVENT = Pattern.compile("order_(created|changed|deleted)");
 
-    private static final Pattern MARKS = Pattern.compile("depthUpdate|order_(created|changed|deleted)\\W");
+    private static final Pattern MARKS = Pattern.compile("depthUpdate|lastUpdateId|order_(created|changed|deleted)\\W");
     private static final Pattern RECEIVED = Pattern.compile("(?<![\\d.])(\\d{10})\\.?(\\d{0,9})(?!\\d)");
     private static final Pattern NAMED = Pattern.compile("symbol=(\\w+)");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,40}(\\.\\d{0,40})?([eE][-+]?\\d{1,2})?");
@@ -38,6 +41,9 @@ final class VenueLog implements VenueSource {
 
     private final JsonLines lines;
     private final CryptoFormat format;
+
+    /** The messages of the current line that are still to come. */
+    private final Deque<JsonNode> ofLine = new ArrayDeque<>();
 
     /** The levels of the current message that are still to come. */
     private Iterator<JsonNode> bids = Collections.emptyIterator();
@@ -60,13 +66,13 @@ final class VenueLog implements VenueSource {
     @Override
     public boolean next(VenueRecord record) throws IOException {
         while (!bids.hasNext() && !asks.hasNext()) {
-            if (!lines.next()) {
-                return false;
+            while (ofLine.isEmpty()) {
+                if (!lines.next()) {
+                    return false;
+                }
+                readLine();
             }
-            JsonNode line = tree();
-            if (line == null) {
-                continue;
-            }
+            JsonNode line = ofLine.remove();
             if (format == CryptoFormat.BITSTAMP ? readOrder(line, record) : readDepth(line, record)) {
                 lines.onMessage();
                 if (format == CryptoFormat.BITSTAMP) {
@@ -84,15 +90,25 @@ final class VenueLog implements VenueSource {
         return true;
     }
 
-    private JsonNode tree() throws IOException {
+    /** A line may have several messages, or a list of them, and text of the recorder behind these. */
+    private void readLine() throws IOException {
+        long behind = 0;
+        IOException failure = null;
         try (JsonParser json = lines.parser()) {
-            return JSON.readTree(json);
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token == JsonToken.START_OBJECT) {
+                    ofLine.add(JSON.readTree(json));
+                    behind = json.currentLocation().getByteOffset();
+                }
+            }
         } catch (JsonProcessingException | CharConversionException e) {
-            lines.passOver(e);
-            return null;
+            failure = e;
         } catch (NumberFormatException e) {
-            lines.passOver(new IOException("a number has too large an exponent", e));
-            return null;
+            failure = new IOException("a number has too large an exponent", e);
+        }
+        if (failure != null && (behind == 0 || lines.hasMessageFrom(behind))) {
+            ofLine.clear();
+            lines.passOver(failure);
         }
     }
 
@@ -169,7 +185,8 @@ final class VenueLog implements VenueSource {
     }
 
     private long whole(String name, JsonNode value) throws FlowFormatException {
-        long number = DecimalText.parse(value.asText(), 0);
+        boolean isWhole = value.canConvertToLong() && value.canConvertToExactIntegral();
+        long number = isWhole ? value.longValue() : DecimalText.parse(value.asText(), 0);
         if (number < 0) {
             throw unexpected(name, value, "a whole number");
         }
