@@ -60,9 +60,10 @@ final class FlowRunCommandTest {
         List<String> text = out.toString().lines().toList();
         assertEquals("7 rows: 3 accepted, 4 rejected; 1 trades; 1 orders rest", text.get(0));
         assertEquals("rejected: 2 UNKNOWN_ORDER, 1 PRICE_OFF_TICK, 1 QUANTITY_NOT_POSITIVE", text.get(1));
-        assertTrue(text.get(2).matches("market hash [0-9a-f]{16}, state hash [0-9a-f]{16}"), text.get(2));
-        assertTrue(text.get(3).matches("[0-9.]+ s"), "seven rows have no rate: " + text.get(3));
-        assertEquals(results + ": trades.csv, book.csv, depth.csv, summary.json", text.get(4));
+        assertTrue(text.get(2).startsWith("  row 4, column price, PRICE_OFF_TICK"), text.get(2));
+        assertTrue(text.get(6).matches("market hash [0-9a-f]{16}, state hash [0-9a-f]{16}"), text.get(6));
+        assertTrue(text.get(7).matches("[0-9.]+ s"), "seven rows have no rate: " + text.get(7));
+        assertEquals(results + ": trades.csv, book.csv, depth.csv, refusals.csv, summary.json", text.get(8));
         assertEquals("", err.toString());
         assertEquals(
                 "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id,aggressor\n1,3,ABC,10.00,40,1,2,S\n",
