@@ -160,13 +160,24 @@ public final class DecimalText {
         int at = start + digits + (decimals > 0 ? 1 : 0);
         final int end = at;
         long rest = value;
-        for (int i = 0; i < digits; i++) {
-            if (i == decimals && i > 0) {
-                target[--at] = '.';
-            }
+        for (int i = 0; i < decimals; i++) {
             final long quotient = rest / 10;
             target[--at] = (byte) ('0' + Math.abs((int) (rest - quotient * 10)));
             rest = quotient;
+        }
+        if (decimals > 0) {
+            target[--at] = '.';
+        }
+        // Two digits a step: times and ids have up to 19, and each division waits for the one before.
+        while (at - start > 1) {
+            final long quotient = rest / 100;
+            final int pair = Math.abs((int) (rest - quotient * 100));
+            target[--at] = (byte) ('0' + pair % 10);
+            target[--at] = (byte) ('0' + pair / 10);
+            rest = quotient;
+        }
+        if (at > start) {
+            target[start] = (byte) ('0' + Math.abs((int) rest));
         }
         return end - offset;
     }
@@ -210,7 +221,8 @@ public final class DecimalText {
     private static int digitCount(final long value) {
         // Negative, because 2^63 has no positive counterpart.
         final long negative = value < 0 ? value : -value;
-        int digits = 1;
+        // Ten bits are a little more than three digits, so this starts at the count or just below it.
+        int digits = Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(-negative)) * 3 / 10);
         while (digits <= MAX_DECIMALS && negative <= -POWERS_OF_TEN[digits]) {
             digits++;
         }

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,6 +142,15 @@ final class DecimalTextTest {
     })
     void shouldFormat(final long value, final int decimals, final String expected) {
         assertEquals(expected, format(value, decimals));
+    }
+
+    @Test
+    void shouldFormatEveryCountOfDigitsAndBits() {
+        final LongStream tens = LongStream.iterate(1, power -> power * 10).limit(19);
+        final LongStream twos = LongStream.range(0, Long.SIZE).map(bits -> 1L << bits);
+        LongStream.concat(tens, twos)
+                .flatMap(power -> LongStream.of(power, power - 1, -power, 1 - power))
+                .forEach(value -> assertEquals(Long.toString(value), DecimalText.toString(value, 0)));
     }
 
     @Test

@@ -110,6 +110,16 @@ final class FlowImportCommandTest {
     }
 
     @Test
+    void shouldFailWhereTheFlowMakesATradeThatWasNotRecorded() throws IOException {
+        final Path messages = messages("34200,1,1,10,5853000,1\n34201,4,1,5,5853000,1\n34202,1,2,5,5853000,-1\n");
+
+        assertEquals(
+                ExitCodes.FAILED, run("--format", "lobster", messages, "--out", folder.resolve("a.csv"), "--verify"));
+        assertTrue(out.toString().contains("1 of 1 recorded executions reproduced, 50 %"), out::toString);
+        assertTrue(out.toString().contains("1 trades that were not recorded"), out::toString);
+    }
+
+    @Test
     void shouldTellMalformedInputInOneLine() throws IOException {
         final Path messages = messages("34200,1,1,10,5853000,1\n34200,9,2,10,5853000,1\n");
 

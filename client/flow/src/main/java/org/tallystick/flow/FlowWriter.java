@@ -22,6 +22,7 @@ public final class FlowWriter implements AutoCloseable {
     private final Instruments instruments;
     private final NameTable accounts;
     private final Set<FlowColumn> columns;
+    private final FlowColumn[] columnsInOrder;
     private final FlowColumn[] missingTerms;
 
     private FlowWriter(
@@ -31,6 +32,7 @@ public final class FlowWriter implements AutoCloseable {
         this.instruments = instruments;
         this.accounts = accounts;
         this.columns = columns;
+        this.columnsInOrder = columns.toArray(FlowColumn[]::new);
         this.missingTerms = FlowColumn.TERMS.stream()
                 .filter(term -> !columns.contains(term))
                 .toArray(FlowColumn[]::new);
@@ -65,7 +67,7 @@ public final class FlowWriter implements AutoCloseable {
         if (row.detail != null || row.action == FlowAction.WAIT) {
             DetailColumns.write(row, headers, instruments, accounts, csv);
         } else if (row.command == null) {
-            for (FlowColumn column : columns) {
+            for (FlowColumn column : columnsInOrder) {
                 put(column, row);
             }
             for (int i = columns.size(); i < headers.size(); i++) {

@@ -2,6 +2,7 @@ package org.tallystick.flow.imports;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,13 +63,9 @@ public final class ImportCounts {
     public final List<String> remarks = new ArrayList<>();
 
     private final long[][] messages = new long[TYPES][Outcome.values().length];
-    private final Map<FlowAction, Long> rows = new EnumMap<>(FlowAction.class);
+    private final long[] rows = new long[FlowAction.values().length];
 
-    ImportCounts() {
-        for (FlowAction action : FlowAction.NAMED) {
-            rows.put(action, 0L);
-        }
-    }
+    ImportCounts() {}
 
     /** Messages of one type, which is a letter or digit, with one outcome. */
     public record Line(String type, Outcome outcome, long count) {}
@@ -95,7 +92,7 @@ public final class ImportCounts {
     }
 
     void row(FlowAction action) {
-        rows.merge(action, 1L, Long::sum);
+        rows[action.ordinal()]++;
     }
 
     /** Messages by type and outcome, only those that there are. */
@@ -154,12 +151,18 @@ public final class ImportCounts {
 
     @JsonProperty
     public long rows() {
-        return rows.values().stream().mapToLong(Long::longValue).sum();
+        return Arrays.stream(rows).sum();
     }
 
     @JsonProperty("rows_by_action")
     Map<FlowAction, Long> rowsByAction() {
-        return rows;
+        Map<FlowAction, Long> byAction = new EnumMap<>(FlowAction.class);
+        for (FlowAction action : FlowAction.values()) {
+            if (FlowAction.NAMED.contains(action) || rows[action.ordinal()] > 0) {
+                byAction.put(action, rows[action.ordinal()]);
+            }
+        }
+        return byAction;
     }
 
     /** Counts a message that got the time of the one before, since its own was earlier. */

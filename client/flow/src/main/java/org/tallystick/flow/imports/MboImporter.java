@@ -51,6 +51,12 @@ public final class MboImporter extends Importer {
     private ImportedMarket market;
     private VenueEvents events;
 
+    /** Most records follow one of the same book. */
+    private Book lastBook;
+
+    private String lastSymbol;
+    private String lastPublisher;
+
     /** What one publisher says of one symbol. */
     private static final class Book {
         static final int NOT_DEFINED = -1;
@@ -246,6 +252,15 @@ public final class MboImporter extends Importer {
     }
 
     private Book book() {
+        if (!record.symbol.equals(lastSymbol) || !record.publisher.equals(lastPublisher)) {
+            lastSymbol = record.symbol;
+            lastPublisher = record.publisher;
+            lastBook = findBook();
+        }
+        return lastBook;
+    }
+
+    private Book findBook() {
         Map<String, Book> publishers = books.get(record.symbol);
         if (publishers == null) {
             publishers = new HashMap<>();
