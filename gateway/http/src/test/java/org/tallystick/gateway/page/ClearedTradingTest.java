@@ -129,6 +129,8 @@ class ClearedTradingTest extends InBrowser {
 
     @Test
     void shouldLetAnOperatorMoveMoneyAndGiveMarks() {
+        // The trader's page would ask for a preview in its own account with the operator's cookie.
+        page.visit("about:blank");
         page = floor.page(0, "OPERATOR", ticker);
         open("DEPOSIT").type("#command-account", trader + "/spare");
         page.type("#command-amount", "1.234" + Keys.ENTER).shows("#ask-error", "has 2 decimals");
