@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.tallystick.archive.replay.live.Speed;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.paper.FlowPlayer;
@@ -28,6 +30,7 @@ import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
@@ -58,6 +61,8 @@ import picocli.CommandLine.Parameters;
 public final class PaperCommand extends TallyCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String QUIT = "quit";
+    private static final String UNTIL = "until ";
+    private static final List<String> TRADER = List.of("trade");
 
     @Parameters(paramLabel = "FLOW", description = "The flow file.")
     private Path file;
@@ -86,7 +91,8 @@ public final class PaperCommand extends TallyCommand {
 
     @Option(
             names = "--step",
-            description = "Play one row for each Enter, or as many as the line says; 'quit' or the end of input ends.")
+            description =
+                    "Play one row for each Enter, as many as the line says, or with 'until TIME' those before that time; 'quit' or the end of input ends.")
     private boolean isStepwise;
 
     @Option(
@@ -105,7 +111,7 @@ public final class PaperCommand extends TallyCommand {
             description = "A new folder for the exchange, which keeps its record; default: a temporary one.")
     private Path dir;
 
-    @Option(names = "--web", description = "Also serve the trading page, on loopback.")
+    @Option(names = "--web", description = "Also serve the trading page and the HTTP API, on loopback.")
     private boolean hasPage;
 
     @Option(names = "--port", paramLabel = "N", description = "Port of the page; default: any free one.")
@@ -151,24 +157,27 @@ public final class PaperCommand extends TallyCommand {
                 FlowPlayer player = FlowPlayer.open(exchange, flow, ClockMode.FLOW);
                 MarketFeed feed = new MarketFeed().connect(exchange.eventStreamConfig())) {
             Map<String, List<String>> users = new TreeMap<>();
+            Map<String, String> tokens = new LinkedHashMap<>();
+            Path gatewayFolder = folder.resolve("gateway");
             for (String name : accounts) {
                 player.account(name);
-                users.put(name, List.of("trade"));
+                users.put(name, TRADER);
+                tokens.put(name, new ApiTokens(gatewayFolder).create(name, TRADER, "paper"));
             }
             PaperScreen screen = new PaperScreen(feed, json, this::sayAll);
             try (Gateway gateway = !hasPage
                     ? null
-                    : Gateway.launch(GatewayConfig.of(exchange, FlowGenesis.OPERATOR, folder.resolve("gateway"))
+                    : Gateway.launch(GatewayConfig.of(exchange, FlowGenesis.OPERATOR, gatewayFolder)
                             .port(port)
                             .demoUsers(users)
                             .log(this::warn)
                             .build())) {
                 advance(player, feed, () -> player.nextTimeNs() < fromNs);
-                screen.ready(folder, accounts.get(0), gateway == null ? null : gateway.address(), isStepwise);
+                screen.ready(folder, tokens, gateway == null ? null : gateway.address(), isStepwise);
                 try {
                     play(player, feed, screen);
                 } finally {
-                    screen.positions("summary", player.rowsPlayed());
+                    screen.positions("summary", player);
                 }
             }
         } finally {
@@ -197,12 +206,11 @@ public final class PaperCommand extends TallyCommand {
             String line = input.poll();
             if (QUIT.equals(line)) {
                 break;
-            } else if (line != null && line.matches("\\d{0,18}")) {
-                long last = player.rowsPlayed() + (line.isEmpty() ? 1 : Long.parseLong(line));
-                advance(player, feed, () -> player.rowsPlayed() < last);
-                screen.positions("step", player.rowsPlayed());
-            } else if (line != null) {
-                warn("'" + line + "': expected a number of rows, an empty line for one row, or " + QUIT);
+            }
+            BooleanSupplier step = line == null ? null : step(line, player);
+            if (step != null) {
+                advance(player, feed, step);
+                screen.positions("step", player);
             }
             if (player.isEnded() && !hasEnded && !exitsAtEnd) {
                 hasEnded = true;
@@ -210,6 +218,25 @@ public final class PaperCommand extends TallyCommand {
             }
         }
         advance(player, feed, () -> false);
+    }
+
+    /** Tells whether the next row belongs to the step that a line asks for. Null, with a warning, if it asks for none. */
+    private BooleanSupplier step(String line, FlowPlayer player) {
+        if (line.matches("\\d{0,18}")) {
+            long last = player.rowsPlayed() + (line.isEmpty() ? 1 : Long.parseLong(line));
+            return () -> player.rowsPlayed() < last;
+        }
+        if (!line.startsWith(UNTIL)) {
+            warn("'" + line + "': expected a number of rows, an empty line for one row, until TIME, or " + QUIT);
+            return null;
+        }
+        try {
+            long untilNs = EngineTime.parse(line.substring(UNTIL.length()).strip());
+            return () -> player.nextTimeNs() < untilNs;
+        } catch (IllegalArgumentException e) {
+            warn("'" + line + "': expected a time like 2026-01-05T09:30:00Z");
+            return null;
+        }
     }
 
     /** Plays rows at once while they are wanted, and reads their events. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.tallystick.client.clearing.Position;
@@ -24,6 +25,7 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.flow.paper.FlowPlayer;
 import org.tallystick.flow.paper.PaperStatement;
 import org.tallystick.flow.paper.PaperStatement.CloseOut;
 import org.tallystick.flow.paper.PaperStatement.Funds;
@@ -46,8 +48,13 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         feed.subscribe(this).dropCopy().subscribeAll(this);
     }
 
-    void ready(Path folder, String account, URI page, boolean isStepwise) {
-        ObjectNode event = event("ready").put("cluster", folder.toAbsolutePath().toString());
+    /** {@code tokens} has one for each paper account, the first account first. */
+    void ready(Path folder, Map<String, String> tokens, URI page, boolean isStepwise) {
+        String account = tokens.keySet().iterator().next();
+        ObjectNode event = event("ready")
+                .put("cluster", folder.toAbsolutePath().toString())
+                .put("token", tokens.get(account));
+        tokens.forEach(event.putObject("tokens")::put);
         List<String> lines = new ArrayList<>(List.of("The paper market is ready. In another terminal:", ""));
         lines.add("  export TALLY_CLUSTER=" + quoted(folder.toAbsolutePath().toString()) + " TALLY_AS="
                 + quoted(account));
@@ -57,9 +64,12 @@ final class PaperScreen implements DropCopyListener, MarketListener {
                     + quoted(book.symbol()) + " at market");
         });
         lines.add("");
+        lines.add("Cluster       " + folder.toAbsolutePath());
+        tokens.forEach((name, token) -> lines.add("Token         " + token + "  of " + name));
         if (page != null) {
-            event.put("page", page + "/");
+            event.put("page", page + "/").put("url", page.toString());
             lines.add("Trading page  " + page + "/");
+            lines.add("For Python    export TALLY_URL=" + page + " TALLY_TOKEN=" + tokens.get(account));
         }
         lines.add(
                 (isStepwise ? "Enter plays a row, a number so many rows. " : "") + "Ctrl-C ends and shows the profit.");
@@ -141,8 +151,12 @@ final class PaperScreen implements DropCopyListener, MarketListener {
                 + amount(position.unrealizedProfit(), book);
     }
 
-    void positions(String occasion, long rows) {
-        ObjectNode event = event(occasion).put("rows", rows);
+    void positions(String occasion, FlowPlayer player) {
+        long rows = player.rowsPlayed();
+        ObjectNode event = event(occasion)
+                .put("rows", rows)
+                .put("row_time", EngineTime.text(player.rowTimeNs()))
+                .put("next_time", player.isEnded() ? null : EngineTime.text(player.nextTimeNs()));
         ArrayNode positions = event.putArray("positions");
         TextTable table =
                 new TextTable("account", "symbol", "qty", "average", "last", "realized", "unrealized", "profit");

@@ -116,6 +116,12 @@ public final class WebDemo implements Callable<Integer> {
                                 + "/api/v1/assets/ABC/orders/makeOrder -d '{\"side\":\"buy\",\"type\":\"market\",\"qty\":10,\"api_key\":\""
                                 + token + "\"}'",
                         "",
+                        "Token         " + token + "  of ALICE; for others: tally gateway token new BOB --data "
+                                + folder,
+                        "For Python    export TALLY_URL=" + gateway.address() + " TALLY_TOKEN=" + token,
+                        "Cluster       " + exchange.folder()
+                                + "  for 'tally log', as --dir; it runs inside this process",
+                        "",
                         "ALICE and BOB have limits. A market order for 8,000 ABC reaches the price band, and starts a volatility auction.",
                         "AUCT has an auction every minute, and XYZ closes and opens every hour.",
                         "ETH-USD and the perpetual ETH-PERP move money. Each user has 10,000 USD and 5 ETH, and OPERATOR can deposit more.",

@@ -96,7 +96,7 @@ final class PaperCommandTest {
                 me.execute(me.order("ABC").buy(100).market()).join();
                 me.place(me.order("ABC").sell(100).limit(10_25)).join();
             }
-            keys.write(StandardCharsets.UTF_8.encode("\n"));
+            keys.write(StandardCharsets.UTF_8.encode("until noon\nuntil 2026-01-05T09:00:03Z\n\n"));
         } finally {
             paper.join();
             System.setIn(realInput);
@@ -105,6 +105,9 @@ final class PaperCommandTest {
         assertEquals(ExitCodes.DONE, paper.join(), err::toString);
         assertTrue(out.toString().contains("2026-01-05T09:00:01Z  PAPER bought 100 ABC at 10.00"), out::toString);
         assertTrue(out.toString().contains("PAPER holds 60 ABC at 10.00, realized 10.00"), out::toString);
+        assertTrue(out.toString().matches("(?s).*Cluster +\\Q" + dir + "\\E\\RToken +tally_.*"), out::toString);
+        assertTrue(out.toString().contains("after row 2"), out::toString);
+        assertTrue(err.toString().contains("'until noon': expected a time"), err::toString);
         assertEquals(Optional.empty(), LocalCluster.open(dir).leader());
     }
 

@@ -30,7 +30,9 @@ class WebDemoTest {
         FutureTask<Integer> run = new FutureTask<>(demo);
         new Thread(run).start();
         try {
-            Matcher curl = Pattern.compile("curl (\\S+)/api/v1(\\S+) -d '(.*)'").matcher(next());
+            String greeting = next();
+            assertTrue(greeting.matches("(?s).*TALLY_TOKEN=tally_\\w+\nCluster +/.*"), greeting);
+            Matcher curl = Pattern.compile("curl (\\S+)/api/v1(\\S+) -d '(.*)'").matcher(greeting);
             assertTrue(curl.find());
             WebClient visitor = new WebClient(URI.create(curl.group(1)));
             assertEquals("FILLED", visitor.post(curl.group(2), curl.group(3)).text("status"));

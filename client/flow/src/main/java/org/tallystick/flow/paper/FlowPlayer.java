@@ -55,6 +55,7 @@ public final class FlowPlayer implements AutoCloseable {
     private int lastAccount;
     private int lastParticipant = OPERATOR_ID;
     private long rowsPlayed;
+    private long rowTimeNs;
 
     private FlowPlayer(ExchangeEndpoint exchange, PaperFlow flow, ClockMode clock) {
         this.flow = flow;
@@ -93,6 +94,7 @@ public final class FlowPlayer implements AutoCloseable {
                                 new SecureRandom().nextLong(1, Long.MAX_VALUE), clock, FlowGenesis.OPERATOR));
         session = client.attach(SessionConfig.of(FlowGenesis.OPERATOR, "flow"), new SessionListener() {});
         session.transactTimeNs(startNs);
+        rowTimeNs = startNs;
         sender = new RowSender(session) {
             @Override
             protected int accountId(int index) {
@@ -236,6 +238,7 @@ public final class FlowPlayer implements AutoCloseable {
             client.send(() -> sender.sendTimed(RowSender.waitInstead(next, flow.instruments)));
         }
         rowsPlayed++;
+        rowTimeNs = next.timeNs;
         // A row that cannot be read ends the flow.
         hasNext = false;
         hasNext = flow.rows.read(next);
@@ -270,6 +273,11 @@ public final class FlowPlayer implements AutoCloseable {
     /** Whether all rows have been sent. */
     public boolean isEnded() {
         return !hasNext;
+    }
+
+    /** Time of the last row played, even if that caused no event; before the first row, the time of that. */
+    public long rowTimeNs() {
+        return rowTimeNs;
     }
 
     /** Time of the next row; {@link Long#MAX_VALUE} after the last. */
