@@ -29,6 +29,15 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>${tallystick.root}/client/python</directory>
+      <outputDirectory>client/python</outputDirectory>
+      <includes>
+        <include>pyproject.toml</include>
+        <include>src/tallystick/*.py</include>
+        <include>src/tallystick/py.typed</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>${tallystick.root}/codecs/src/main/resources/sbe</directory>
       <outputDirectory>schemas</outputDirectory>
       <includes>

@@ -1,0 +1,156 @@
+"""The client of the HTTP API."""
+
+from __future__ import annotations
+
+import os
+import ssl
+import uuid
+from collections.abc import Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any
+
+from .gateways import Gateways
+from .models import Order
+from .orders import Quote, Side, Terms, order_fields
+from .reader import Reader, segment
+from .values import Number, to_json
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+
+class Client(Reader):
+    """Trades and reads at the gateways of one exchange. Any thread may use it.
+
+    Every command gets an id, and is repeated with it until a gateway answers. So it takes effect at most once. Give
+    your own `client_order_id` or `request_id` to have that across runs of your program, too.
+    """
+
+    def __init__(
+        self,
+        url: str | Sequence[str] | None = None,
+        token: str | None = None,
+        *,
+        timeout: float = 15,
+        patience: float = 30,
+        tls: ssl.SSLContext | None = None,
+        new_id: Callable[[], str] = lambda: uuid.uuid4().hex,
+    ) -> None:
+        """
+        `url` is a gateway or several. The default is the variable TALLY_URL, with commas between several.
+        `token` is needed for all but market data. The default is TALLY_TOKEN.
+        `timeout` is the seconds for one attempt. No attempt begins after `patience` seconds.
+        `tls` has the certificates to trust, if not the usual ones. `new_id` makes the ids of commands.
+        """
+        url = url or os.environ.get("TALLY_URL")
+        if not url:
+            raise ValueError("which gateway? Give its address, like http://127.0.0.1:8080, or set TALLY_URL")
+        urls = [each.strip() for each in (url.split(",") if isinstance(url, str) else url)]
+        token = (os.environ.get("TALLY_TOKEN", "") if token is None else token).strip()
+        super().__init__(Gateways(urls, token, timeout, patience, tls))
+        self._new_id = new_id
+
+    def post(self, path: str, *, request_id: str | None = None, **fields: Any) -> Any:
+        """Sends any command below /api/v1, and returns the JSON of its answer."""
+        body = to_json(fields)
+        request_id = body.get("clientOrderID") or request_id or self._new_id()
+        return self._gateways.send("POST", path, body=body, request_id=request_id).json()
+
+    def buy(self, ticker: str, qty: Number, **terms: Unpack[Terms]) -> Order:
+        """Without terms it is a market order, and with `limit` a limit order. See `place`."""
+        return self.place(ticker, "buy", qty, **terms)
+
+    def sell(self, ticker: str, qty: Number, **terms: Unpack[Terms]) -> Order:
+        """Without terms it is a market order, and with `limit` a limit order. See `place`."""
+        return self.place(ticker, "sell", qty, **terms)
+
+    def place(self, ticker: str, side: Side, qty: Number, **terms: Unpack[Terms]) -> Order:
+        """Returns the order as its entry left it, with its `fills` and `linked` orders. A rejection raises Refused."""
+        fields = self._named(order_fields(side, qty, terms))
+        return Order.from_json(self.post(f"/assets/{segment(ticker)}/orders/makeOrder", **fields))
+
+    def _named(self, fields: dict[str, Any]) -> dict[str, Any]:
+        return fields if fields.get("client_order_id") is not None else {**fields, "client_order_id": self._new_id()}
+
+    def preview(self, ticker: str, side: Side, qty: Number, **terms: Unpack[Terms]) -> dict[str, Any]:
+        """Returns the JSON of what an order would cost, and whether the money suffices."""
+        body = to_json(order_fields(side, qty, terms))
+        return dict(self._gateways.send("POST", f"/assets/{segment(ticker)}/orders/preview", body=body).json())
+
+    def cancel(self, order: Order, *, request_id: str | None = None) -> Order:
+        """Raises Refused with UNKNOWN_ORDER if the order has ended."""
+        return self._change("cancelOrder", order, request_id)
+
+    def replace(
+        self,
+        order: Order,
+        *,
+        limit: Number | None = None,
+        qty: Number | None = None,
+        stop_price: Number | None = None,
+        request_id: str | None = None,
+    ) -> Order:
+        """`qty` is the new total, with what has been filled."""
+        return self._change("replaceOrder", order, request_id, limit=limit, qty=qty, stop_price=stop_price)
+
+    def reduce(self, order: Order, by: Number, *, request_id: str | None = None) -> Order:
+        """Takes quantity off an order, which keeps its priority."""
+        return self._change("reduceOrder", order, request_id, qty=by)
+
+    def _change(self, action: str, order: Order, request_id: str | None, **fields: Any) -> Order:
+        path = f"/assets/{segment(order.ticker)}/orders/{action}/{order.order_id}"
+        return Order.from_json(self.post(path, request_id=request_id, **fields))
+
+    def cancel_all(
+        self,
+        ticker: str | None = None,
+        *,
+        side: Side | None = None,
+        account: str | int | None = None,
+        request_id: str | None = None,
+    ) -> int:
+        """Returns how many orders it cancelled, or 0 if it had to be repeated."""
+        path = "/orders/cancelAll" if ticker is None else f"/assets/{segment(ticker)}/orders/cancelAll"
+        return int(self.post(path, request_id=request_id, side=side, account=account)["cancelled"])
+
+    def cancel_after(self, seconds: int) -> None:
+        """Cancels all your orders in so many seconds, unless you call it again. 0 turns that off."""
+        self.post("/orders/cancelAfter", timeout=seconds)
+
+    def quote(
+        self,
+        quotes: Mapping[str, Quote],
+        *,
+        post_only: bool | None = None,
+        account: str | int | None = None,
+        request_id: str | None = None,
+    ) -> list[dict[str, Any]]:
+        """Replaces your quotes in up to 25 assets at once.
+
+        Returns the JSON of each side, with its `orderID` or its `error`. It is empty if the command had to be repeated.
+        """
+        listed = [{"asset_id": ticker, **sides} for ticker, sides in quotes.items()]
+        fields = {"quotes": listed, "post_only": post_only, "account": account}
+        return list(self.post("/orders/massQuote", request_id=request_id, **fields).get("sides", ()))
+
+    def close_position(
+        self,
+        ticker: str,
+        qty: Number | None = None,
+        *,
+        worst_price: Number | None = None,
+        account: str | int | None = None,
+        client_order_id: str | None = None,
+    ) -> Order:
+        """Closes a position in a derivative, or `qty` of it, with a market order."""
+        fields = {"qty": qty, "worst_price": worst_price, "account": account, "client_order_id": client_order_id}
+        return Order.from_json(self.post(f"/assets/{segment(ticker)}/positions/close", **self._named(fields)))
+
+    def close(self) -> None:
+        """Closes the connections. Orders stay in the market, and books and streams have their own `close`."""
+        self._gateways.close()
+
+    def __enter__(self) -> Client:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()

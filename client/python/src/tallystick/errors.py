@@ -1,0 +1,46 @@
+"""What can go wrong, by what the caller may conclude from it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+
+class TallystickError(Exception):
+    """The base of all errors of this package. Bad arguments raise ValueError or TypeError instead."""
+
+
+class Refused(TallystickError):
+    """The gateway or the exchange said no. `details` has the whole answer, such as a limit's `refusal`."""
+
+    def __init__(self, details: dict[str, Any], status: int | None = None) -> None:
+        super().__init__(details, status)
+        self.details = details
+        self.status = status
+        self.code: str = details["code"]
+        self.field: str | None = details.get("field")
+
+    def __str__(self) -> str:
+        return f"{self.code}: {self.details.get('message', '')}"
+
+
+class Unavailable(TallystickError):
+    """No gateway served the request in time. Nothing was done."""
+
+
+class OutcomeUnknown(TallystickError):
+    """A command may have taken effect. Send it again with `request_id`, which for an order is its client order id."""
+
+    def __init__(self, reason: str, request_id: str) -> None:
+        super().__init__(reason, request_id)
+        self.request_id = request_id
+
+    def __str__(self) -> str:
+        return f"{self.args[0]}. The command may have taken effect: repeat it with the id {self.request_id!r}"
+
+
+class HistoryLost(TallystickError):
+    """A stream cannot go on without a gap: the exchange was restored from a backup, or the events are not kept."""
+
+
+class BacktestFailed(TallystickError):
+    """`tally paper` did not start, or ended before its time."""

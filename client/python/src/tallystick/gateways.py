@@ -1,0 +1,171 @@
+"""Sends requests to the gateway that works, and repeats them where that is safe."""
+
+from __future__ import annotations
+
+import ipaddress
+import logging
+import socket
+import ssl
+import time
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import httpx
+import websocket
+
+from .errors import OutcomeUnknown, Refused, Unavailable
+
+log = logging.getLogger("tallystick")
+
+_PREFIX = "/api/v1"
+_CONNECT_SECONDS = 3.0
+_FIRST_PAUSE_SECONDS = 0.02
+_LONGEST_PAUSE_SECONDS = 1.0
+
+
+class Backoff:
+    """Pauses between attempts that grow, until the patience is used up."""
+
+    def __init__(self, patience: float) -> None:
+        self._deadline = time.monotonic() + patience
+        self._pause = _FIRST_PAUSE_SECONDS
+
+    def next_pause(self) -> float | None:
+        """Returns the seconds until the next attempt, or None if there is to be none."""
+        left = self._deadline - time.monotonic()
+        pause, self._pause = self._pause, min(2 * self._pause, _LONGEST_PAUSE_SECONDS)
+        return min(pause, left) if left > 0 else None
+
+
+class Gateways:
+    """The gateways of one exchange. Any thread may use it."""
+
+    def __init__(
+        self, urls: Sequence[str], token: str | None, timeout: float, patience: float, tls: ssl.SSLContext | None
+    ) -> None:
+        self.urls = [_base_url(url) for url in urls]
+        self.patience = patience
+        self.history: int | None = None
+        """When the exchange was last restored. It goes with each request, so a later restore refuses them."""
+        self._current = 0
+        self._tls = tls
+        self._headers = {"Authorization": f"Bearer {token}"} if token else {}
+        self._http = httpx.Client(
+            headers=self._headers,
+            timeout=httpx.Timeout(timeout, connect=min(timeout, _CONNECT_SECONDS)),
+            verify=tls or True,
+            trust_env=not all(_is_loopback(url) for url in self.urls),
+        )
+
+    def send(
+        self,
+        method: str,
+        path: str,
+        query: Mapping[str, Any] | None = None,
+        body: Any = None,
+        request_id: str | None = None,
+    ) -> httpx.Response:
+        """Returns the first answer with status 200. A command needs `request_id`, and takes effect once for it."""
+        backoff = Backoff(self.patience)
+        may_be_done = False
+        attempts = 0
+        while True:
+            index = self._current
+            attempts += 1
+            try:
+                answer = self._attempt(method, self.urls[index] + path, query, body, request_id)
+            except httpx.RequestError as error:
+                problem = f"{type(error).__name__}: {error}"
+                may_be_done |= not isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout))
+            else:
+                if answer.status_code == 200:
+                    return answer
+                refusal = _refusal(answer)
+                problem = str(refusal)
+                if not _may_pass_later(refusal):
+                    if may_be_done and request_id and _was_turned_away(refusal):
+                        raise OutcomeUnknown(f"the repetition was refused with {problem}", request_id) from refusal
+                    raise refusal
+                # A proxy's 503 does not tell how far the request got.
+                may_be_done |= answer.status_code not in (429, 503) or refusal.code == "HTTP_503"
+            problem = f"{self.urls[index]}: {problem}"
+            log.info("%s %s failed at %s", method, path, problem)
+            self._current = (index + 1) % len(self.urls)
+            pause = backoff.next_pause()
+            if pause is None and attempts >= len(self.urls):
+                reason = f"no gateway served {method} {path} within {self.patience:g} s; the last was {problem}"
+                raise OutcomeUnknown(reason, request_id) if may_be_done and request_id else Unavailable(reason)
+            time.sleep(pause or 0)
+
+    def _attempt(
+        self, method: str, url: str, query: Mapping[str, Any] | None, body: Any, request_id: str | None
+    ) -> httpx.Response:
+        headers = {} if self.history is None else {"Tally-History": str(self.history)}
+        if request_id and "clientOrderID" not in (body or ()):
+            headers["Idempotency-Key"] = request_id
+        answer = self._http.request(method, url, params=query, json=body, headers=headers)
+        if self.history is None and "Tally-History" in answer.headers:
+            self.history = int(answer.headers["Tally-History"])
+        return answer
+
+    def open_socket(self, index: int) -> websocket.WebSocket:
+        """Connects to the WebSocket of a gateway. Raises Refused if no other attempt will help."""
+        url = self.urls[index % len(self.urls)]
+        address = httpx.URL(url)
+        options: dict[str, Any] = {"sslopt": {"context": self._tls}} if self._tls else {}
+        if address.scheme == "http" and _is_loopback(url):
+            # Only a socket of our own keeps the environment's proxy out of it.
+            options["socket"] = socket.create_connection((address.host, address.port or 80), _CONNECT_SECONDS)
+        try:
+            return websocket.create_connection(
+                "ws" + url.removeprefix("http") + "/ws",
+                timeout=_CONNECT_SECONDS,
+                header=self._headers,
+                suppress_origin=True,
+                skip_utf8_validation=True,
+                **options,
+            )
+        except websocket.WebSocketBadStatusException as error:
+            if error.status_code in (401, 403, 404):
+                code = "UNAUTHENTICATED" if error.status_code == 401 else f"HTTP_{error.status_code}"
+                raise Refused({"code": code, "message": f"{url} refused the WebSocket"}, error.status_code) from None
+            raise
+
+    def close(self) -> None:
+        self._http.close()
+
+
+def _base_url(url: str) -> str:
+    if not url.startswith(("http://", "https://")):
+        raise ValueError(f"expected a gateway's address like http://127.0.0.1:8080, not {url!r}")
+    return url.rstrip("/").removesuffix(_PREFIX) + _PREFIX
+
+
+def _is_loopback(url: str) -> bool:
+    host = httpx.URL(url).host
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
+
+
+def _refusal(answer: httpx.Response) -> Refused:
+    try:
+        details = answer.json()
+    except ValueError:
+        details = None
+    if not isinstance(details, dict) or "code" not in details:
+        details = {"code": f"HTTP_{answer.status_code}", "message": f"{answer.url} answered {answer.text[:200]!r}"}
+    return Refused(details, answer.status_code)
+
+
+def _may_pass_later(refusal: Refused) -> bool:
+    # The limit on messages uses up the request's id, and too many failures come from a wrong token.
+    is_final = refusal.code in ("LIMIT_EXCEEDED", "TOO_MANY_FAILURES")
+    return refusal.status in (408, 429, 500, 502, 503, 504) and not is_final
+
+
+def _was_turned_away(refusal: Refused) -> bool:
+    """Whether the refusal says nothing about what the exchange did with an earlier attempt."""
+    is_at_the_door = refusal.status in (401, 403) and "seq" not in refusal.details
+    return is_at_the_door or refusal.code in ("OTHER_HISTORY", "TOO_MANY_FAILURES")

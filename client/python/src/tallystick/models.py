@@ -1,0 +1,249 @@
+"""The objects of the API, as docs/http-api.md describes them. Words such as BUY and FILLED are in upper case."""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from decimal import ROUND_DOWN, ROUND_HALF_EVEN, Decimal
+from functools import cache
+from types import UnionType
+from typing import Any, NamedTuple, TypeVar, get_args, get_origin, get_type_hints
+
+from .values import Number, api_name, to_decimal, to_time
+
+M = TypeVar("M", bound="Model")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Model:
+    """An answer of the API. `raw` is its JSON, with the rarer fields and with times in nanoseconds."""
+
+    raw: Mapping[str, Any] = dataclasses.field(default_factory=dict, repr=False, compare=False)
+
+    @classmethod
+    def from_json(cls: type[M], json: Mapping[str, Any]) -> M:
+        kind: type = cls
+        readers = _readers(kind)
+        return cls(raw=json, **{name: read(json[key]) for name, key, read in readers if json.get(key) is not None})
+
+
+def field_types(kind: type) -> dict[str, Any]:
+    """Returns the types of a model's own fields, without their None."""
+    return {
+        name: get_args(hint)[0] if isinstance(hint, UnionType) else hint
+        for name, hint in get_type_hints(kind).items()
+        if name != "raw"
+    }
+
+
+@cache
+def _readers(kind: type) -> list[tuple[str, str, Callable[[Any], Any]]]:
+    return [(name, api_name(name), _reader(hint)) for name, hint in field_types(kind).items()]
+
+
+def _reader(hint: Any) -> Callable[[Any], Any]:
+    if get_origin(hint) is tuple:
+        read = _reader(get_args(hint)[0])
+        return lambda items: tuple(map(read, items))
+    if hint is datetime:
+        return to_time
+    reader: Callable[[Any], Any] = hint.from_json if issubclass(hint, Model) else hint
+    return reader
+
+
+@dataclass(frozen=True, kw_only=True)
+class Clearing(Model):
+    kind: str
+    currency: str
+    base_currency: str | None = None
+    multiplier: Decimal = Decimal(1)
+    maker_fee_ppm: int = 0
+    taker_fee_ppm: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class Asset(Model):
+    """An instrument, with its prices at the time of the request."""
+
+    asset_id: int
+    ticker: str
+    tick_size: Decimal
+    lot_size: Decimal
+    min_qty: Decimal
+    max_qty: Decimal
+    phase: str
+    last: Decimal | None = None
+    bid: Decimal | None = None
+    ask: Decimal | None = None
+    mark: Decimal | None = None
+    clearing: Clearing | None = None
+
+    def round_price(self, price: Number, rounding: str = ROUND_HALF_EVEN) -> Decimal:
+        """Returns a multiple of the tick, by default the nearest."""
+        return (to_decimal(price) / self.tick_size).quantize(Decimal(1), rounding) * self.tick_size
+
+    def round_qty(self, qty: Number, rounding: str = ROUND_DOWN) -> Decimal:
+        """Returns a multiple of the lot, by default the next one towards zero."""
+        return (to_decimal(qty) / self.lot_size).quantize(Decimal(1), rounding) * self.lot_size
+
+
+@dataclass(frozen=True, kw_only=True)
+class Trade(Model):
+    time: datetime
+    seq: int
+    trade_id: str
+    price: Decimal
+    qty: Decimal
+    aggressor: str | None = None
+    busted: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Fill(Model):
+    """One side of a trade. `open_qty` and `filled_qty` are the order's, after it. A rebate is a negative fee."""
+
+    time: datetime
+    seq: int
+    trade_id: str
+    order_id: str | None = None
+    client_order_id: str | None = None
+    ticker: str
+    account_id: int
+    side: str
+    price: Decimal
+    qty: Decimal
+    liquidity: str | None = None
+    open_qty: Decimal | None = None
+    filled_qty: Decimal | None = None
+    fee: Decimal = Decimal(0)
+    fee_currency: str | None = None
+    busted: bool = False
+
+    @property
+    def signed_qty(self) -> Decimal:
+        """What it adds to the position. A bust takes back what its fill added."""
+        return self.qty if (self.side == "BUY") != self.busted else self.qty.copy_negate()
+
+
+@dataclass(frozen=True, kw_only=True)
+class Order(Model):
+    """An order at one moment. One that was rejected, or whose entry the gateway no longer keeps, lacks fields."""
+
+    time: datetime
+    seq: int
+    order_id: str | None = None
+    client_order_id: str | None = None
+    ticker: str
+    account_id: int | None = None
+    side: str | None = None
+    type: str | None = None
+    time_in_force: str | None = None
+    limit: Decimal | None = None
+    stop_price: Decimal | None = None
+    qty: Decimal = Decimal(0)
+    open_qty: Decimal = Decimal(0)
+    filled_qty: Decimal = Decimal(0)
+    average_price: Decimal | None = None
+    status: str | None = None
+    reason: str | None = None
+    standing: str | None = None
+    created: datetime | None = None
+    fills: tuple[Fill, ...] = ()
+    linked: tuple[Order, ...] = ()
+
+    @property
+    def is_open(self) -> bool:
+        return self.status in ("NEW", "PARTIALLY_FILLED")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Balance(Model):
+    account_id: int
+    currency: str
+    balance: Decimal
+    hold: Decimal
+    margin: Decimal
+    available: Decimal
+
+
+@dataclass(frozen=True, kw_only=True)
+class Position(Model):
+    """`qty` is negative if short. Profits are before fees. Only a derivative has the fields from `currency` on."""
+
+    account_id: int
+    ticker: str
+    qty: Decimal
+    average_price: Decimal | None = None
+    realized_profit: Decimal = Decimal(0)
+    currency: str | None = None
+    mark: Decimal | None = None
+    unrealized_profit: Decimal | None = None
+    unsettled: Decimal | None = None
+    initial_margin: Decimal | None = None
+    maintenance_margin: Decimal | None = None
+    liquidation_price: Decimal | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Candle(Model):
+    time: datetime
+    open: Decimal
+    high: Decimal
+    low: Decimal
+    close: Decimal
+    volume: Decimal
+    trades: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class Mark(Model):
+    time: datetime
+    seq: int
+    kind: str
+    price: Decimal
+    rate: Decimal | None = None
+    funding_per_lot: Decimal | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementEntry(Model):
+    time: datetime
+    seq: int
+    account_id: int
+    currency: str
+    kind: str
+    amount: Decimal
+    cash: Decimal
+    ticker: str | None = None
+    order_id: str | None = None
+    trade_id: str | None = None
+
+
+class Level(NamedTuple):
+    price: Decimal
+    qty: Decimal
+    orders: int
+
+
+@dataclass(frozen=True)
+class Book:
+    """The displayed levels of an asset after the event `seq`, best first."""
+
+    ticker: str
+    seq: int
+    bids: tuple[Level, ...]
+    asks: tuple[Level, ...]
+
+    @property
+    def bid(self) -> Decimal | None:
+        return self.bids[0].price if self.bids else None
+
+    @property
+    def ask(self) -> Decimal | None:
+        return self.asks[0].price if self.asks else None
+
+    @property
+    def mid(self) -> Decimal | None:
+        return (self.bids[0].price + self.asks[0].price) / 2 if self.bids and self.asks else None

@@ -1,0 +1,206 @@
+"""The requests that change nothing: market data, own state, history and streams."""
+
+from __future__ import annotations
+
+import warnings
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Any
+from urllib.parse import quote
+
+from .errors import HistoryLost, Refused
+from .gateways import Gateways
+from .live_book import LiveBook
+from .models import Asset, Balance, Book, Candle, Fill, Level, M, Mark, Order, Position, StatementEntry, Trade
+from .rows import Rows
+from .streams import Items, Stream
+from .subscription import Subscription
+from .values import Time, time_text, to_json, to_time
+
+_PAGE_ROWS = 1000
+
+
+def segment(name: str | int) -> str:
+    """Makes a name one part of a path, whatever characters it has."""
+    return quote(str(name), safe="")
+
+
+class Reader:
+    """The reading half of `Client`.
+
+    A list of the past has all rows from `start` and before `end`, or only the `last` so many of them.
+    """
+
+    def __init__(self, gateways: Gateways) -> None:
+        self._gateways = gateways
+
+    def get(self, path: str, **query: Any) -> Any:
+        """Returns the JSON of any route below /api/v1. Parameters may have Python's spelling, like order_id."""
+        return self._gateways.send("GET", path, to_json(query)).json()
+
+    def assets(self) -> Rows[Asset]:
+        return Rows(Asset, map(Asset.from_json, self.get("/assets/all")))
+
+    def asset(self, ticker: str) -> Asset:
+        return Asset.from_json(self.get(f"/assets/{segment(ticker)}"))
+
+    def book(self, ticker: str, depth: int = 10) -> Book:
+        """Returns the best levels now."""
+        book = self.get(f"/assets/{segment(ticker)}/data/LOBSnapshot", depth=depth)
+        bids, asks = (
+            tuple(Level(Decimal(level["price"]), Decimal(level["volume"]), level["orders"]) for level in book[side])
+            for side in ("bids", "asks")
+        )
+        return Book(book["ticker"], book["seq"], bids, asks)
+
+    def order(self, order_id: str | int | None = None, *, client_order_id: str | None = None) -> Order:
+        """Returns an open or ended order with all its fills. Raises Refused with UNKNOWN_ORDER if there is none."""
+        if order_id is not None and client_order_id is None:
+            return Order.from_json(self.get(f"/orders/{segment(order_id)}"))
+        if client_order_id is not None and order_id is None:
+            return Order.from_json(self.get(f"/orders/by-client-id/{segment(client_order_id)}"))
+        raise ValueError("give either order_id or client_order_id")
+
+    def open_orders(self, ticker: str | None = None, *, account: str | int | None = None) -> Rows[Order]:
+        path = "/orders/open" if ticker is None else f"/assets/{segment(ticker)}/orders/open"
+        orders, query = Rows(Order), to_json({"account": account})
+        while True:
+            page = self._gateways.send("GET", path, query)
+            orders += map(Order.from_json, page.json())
+            if "Tally-Next" not in page.headers:
+                return orders
+            query["after"] = page.headers["Tally-Next"]
+
+    def balances(self, *, account: str | int | None = None) -> Rows[Balance]:
+        return Rows(Balance, map(Balance.from_json, self._forward("/balances", "balances", account=account)[0]))
+
+    def positions(self, *, account: str | int | None = None) -> Rows[Position]:
+        return Rows(Position, map(Position.from_json, self._forward("/positions", "positions", account=account)[0]))
+
+    def candles(
+        self,
+        ticker: str,
+        interval: str = "1m",
+        *,
+        start: Time | None = None,
+        end: Time | None = None,
+        last: int | None = None,
+    ) -> Rows[Candle]:
+        """`interval` is 1m, 5m, 15m, 30m, 1h, 4h, 1d, 1w or 1M. An interval without trades has no candle."""
+        path = f"/assets/{segment(ticker)}/data/priceHistory"
+        return self._past(Candle, path, "candles", start, end, last, timescale=interval)
+
+    def trades(
+        self, ticker: str, *, start: Time | None = None, end: Time | None = None, last: int | None = None
+    ) -> Rows[Trade]:
+        return self._past(Trade, f"/assets/{segment(ticker)}/data/trades", "trades", start, end, last)
+
+    def marks(
+        self, ticker: str, *, start: Time | None = None, end: Time | None = None, last: int | None = None
+    ) -> Rows[Mark]:
+        """The marks of a derivative. Those with funding have a `rate`."""
+        return self._past(Mark, f"/assets/{segment(ticker)}/data/marks", "marks", start, end, last)
+
+    def fills(
+        self, ticker: str | None = None, *, start: Time | None = None, end: Time | None = None, last: int | None = None
+    ) -> Rows[Fill]:
+        return self._past(Fill, "/fills", "fills", start, end, last, asset=ticker)
+
+    def ended_orders(
+        self, ticker: str | None = None, *, start: Time | None = None, end: Time | None = None, last: int | None = None
+    ) -> Rows[Order]:
+        return self._past(Order, "/orders/ended", "orders", start, end, last, asset=ticker)
+
+    def statement(
+        self,
+        currency: str | None = None,
+        *,
+        account: str | int | None = None,
+        holds: bool = True,
+        start: Time | None = None,
+        end: Time | None = None,
+        last: int | None = None,
+    ) -> Rows[StatementEntry]:
+        """Each change of an account's cash."""
+        query = {"currency": currency, "account": account, "holds": holds}
+        return self._past(StatementEntry, "/statement", "entries", start, end, last, **query)
+
+    def _past(
+        self,
+        kind: type[M],
+        path: str,
+        field: str,
+        start: Time | None,
+        end: Time | None,
+        last: int | None,
+        **query: Any,
+    ) -> Rows[M]:
+        """Pages backwards, so that the list ends where the market was at the call."""
+        if last is not None and last < 1:
+            raise ValueError(f"last must be 1 or more, not {last}")
+        query |= {name: time_text(time) for name, time in (("from", start), ("until", end)) if time is not None}
+        newest_first: Items = []
+        page: Mapping[str, Any] = {}
+        while len(newest_first) != last and (not page or "next" in page):
+            wanted = _PAGE_ROWS if last is None else min(_PAGE_ROWS, last - len(newest_first))
+            try:
+                page = self.get(path, **query, limit=wanted, before=page.get("next"))
+            except Refused as refusal:
+                if not page or refusal.code != "HISTORY_NOT_KEPT":
+                    raise
+                page = {field: [], "keptFrom": refusal.details["keptFrom"]}
+            newest_first += reversed(page[field] if last is None else page[field][len(newest_first) - last :])
+        rows = Rows(kind, map(kind.from_json, reversed(newest_first)))
+        if "keptFrom" in page:
+            rows.kept_from = to_time(page["keptFrom"]["time"])
+            if len(rows) != last and (start is None or to_time(start) < rows.kept_from):
+                warnings.warn(f"the gateway keeps no {field} from before {rows.kept_from}", stacklevel=3)
+        return rows
+
+    def _forward(self, path: str, field: str, **query: Any) -> tuple[Items, bool]:
+        """Returns the rows of all pages, and whether the gateway has kept all that were asked for."""
+        rows: Items = []
+        is_whole = True
+        while True:
+            page = self.get(path, **query)
+            rows += page[field]
+            is_whole &= "keptFrom" not in page or page["keptFrom"]["seq"] <= query.get("after", 0) + 1
+            if "next" not in page:
+                return rows, is_whole
+            query["after"] = page["next"]
+
+    def watch_book(self, ticker: str) -> LiveBook:
+        """Returns a book that stays up to date until you close it."""
+        book = LiveBook(self.subscribe("book", asset=ticker), self._gateways.patience)
+        try:
+            book.current(depth=0)
+        except BaseException:
+            book.close()
+            raise
+        return book
+
+    def watch_fills(self, *, after: int | None = None) -> Stream[Fill]:
+        """Returns your fills from now on, or those after an event. With 0 it has all that there ever were."""
+        return self._watch(Fill, "/fills", "fills", after)
+
+    def watch_trades(self, ticker: str, *, after: int | None = None) -> Stream[Trade]:
+        """Returns everybody's trades in an asset from now on, or those after an event."""
+        return self._watch(Trade, f"/assets/{segment(ticker)}/data/trades", "trades", after, asset=ticker)
+
+    def _watch(self, kind: type[M], path: str, channel: str, after: int | None, **request: Any) -> Stream[M]:
+        def history(after: int, last: int) -> Items:
+            rows, is_whole = self._forward(path, channel, after=after, before=last + 1, limit=_PAGE_ROWS, busted=True)
+            if not is_whole:
+                raise HistoryLost(f"the gateway no longer keeps the {channel} after event {after}")
+            return rows
+
+        start = self.get("/health")["seq"] if after is None else after
+        # An event number of an earlier run may be from before a restore. Without a history, the gateway checks that.
+        known = self._gateways.history if after is None else None
+        return Stream(
+            kind, channel, Subscription(self._gateways, {"channel": channel, **request}, start, known), history
+        )
+
+    def subscribe(self, channel: str, **request: Any) -> Subscription:
+        """Returns the messages of any channel, as in `subscribe("candles", asset="ABC", interval="1m")`."""
+        return Subscription(self._gateways, to_json({"channel": channel, **request}))

@@ -1,0 +1,93 @@
+"""Fills and trades as they happen: each once, and in their order."""
+
+from __future__ import annotations
+
+import math
+import time
+from collections import deque
+from collections.abc import Callable, Iterator
+from typing import Any, Generic
+
+from .errors import HistoryLost
+from .models import M
+from .subscription import Subscription
+
+_BUSTS_IN_SNAPSHOT = 50
+
+Items = list[dict[str, Any]]
+
+
+class Stream(Generic[M]):
+    """Fills or trades, without loss or repetition. What a gateway no longer has in memory comes from its history.
+
+    A bust comes as its trade once more, with `busted` set. For one thread at a time.
+    """
+
+    def __init__(
+        self, kind: type[M], field: str, subscription: Subscription, history: Callable[[int, int], Items]
+    ) -> None:
+        """`history` returns the items after one event, up to and including another."""
+        self._kind = kind
+        self._field = field
+        self._subscription = subscription
+        self._history = history
+        self._pending: deque[dict[str, Any]] = deque()
+        self._seq = subscription.seq or 0
+        self._is_lost = False
+
+    @property
+    def seq(self) -> int:
+        """The event up to which you have got everything. Store it, and pass it as `after` in your next run."""
+        return self._pending[0]["seq"] - 1 if self._pending else self._seq
+
+    def poll(self, timeout: float | None = 0) -> list[M]:
+        """Returns what has come. It waits up to `timeout` seconds for the first item, or with None for ever."""
+        self._await_items(timeout)
+        items = [self._kind.from_json(item) for item in self._pending]
+        self._pending.clear()
+        return items
+
+    def __iter__(self) -> Iterator[M]:
+        while self._await_items(None):
+            yield self._kind.from_json(self._pending.popleft())
+
+    def _await_items(self, timeout: float | None) -> bool:
+        deadline = math.inf if timeout is None else time.monotonic() + timeout
+        while not self._pending:
+            if self._is_lost:
+                raise HistoryLost("the exchange was restored from a backup: drop what you have, and start anew")
+            message = self._subscription.receive(deadline - time.monotonic())
+            if message is None:
+                self._seq = max(self._seq, self._subscription.seq or 0)
+                return False
+            try:
+                self._take(message)
+            except BaseException:
+                # The subscription has moved on, and must come back for what was not taken.
+                self._subscription.restart(self._seq)
+                raise
+        return True
+
+    def _take(self, message: dict[str, Any]) -> None:
+        busts = [{**bust, "busted": True} for bust in message.get("busts", ()) if bust["seq"] > self._seq]
+        if message["type"] == "update":
+            items = [item for item in message[self._field] if item["seq"] > self._seq]
+        elif message.get("gap") == "OTHER_HISTORY":
+            self._is_lost = True
+            return
+        elif len(busts) >= _BUSTS_IN_SNAPSHOT:
+            raise HistoryLost(f"too many trades were busted since event {self._seq} to tell them all")
+        else:
+            missed = self._history(self._seq, message["seq"]) if message["seq"] > self._seq else []
+            items = [{**item, "busted": False} for item in missed]
+        self._pending.extend(sorted(items + busts, key=lambda item: item["seq"]))
+        self._seq = max(self._seq, message["seq"])
+
+    def close(self) -> None:
+        self._subscription.close()
+
+    def __enter__(self) -> Stream[M]:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()

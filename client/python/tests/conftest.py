@@ -1,0 +1,32 @@
+"""Tests that need an exchange start the launcher that the variable TALLY names, by default the checkout's."""
+
+import os
+import random
+import socket
+import time
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+TALLY = os.environ.setdefault("TALLY", str(ROOT / "scripts/tally"))
+PATIENCE = 120
+
+
+def wait_until(condition):
+    deadline = time.monotonic() + PATIENCE
+    while not (result := condition()):
+        assert time.monotonic() < deadline, "waited in vain"
+        time.sleep(0.01)
+    return result
+
+
+def free_port():
+    """A port of the range that the build has given to this process."""
+    first, last = map(int, os.environ.get("TALLYSTICK_PORTS", "11000-19999").split("-"))
+    while True:
+        port = random.randint(first, last)
+        with socket.socket() as probe:
+            try:
+                probe.bind(("127.0.0.1", port))
+            except OSError:
+                continue
+        return port

@@ -1,0 +1,173 @@
+"""The client at a real exchange. Each test has its own instruments."""
+
+from datetime import datetime, timezone
+from decimal import Decimal
+
+import httpx
+import pytest
+from conftest import PATIENCE, free_port, wait_until
+from tallystick import Backtest, BacktestFailed, Client, Refused
+
+INSTRUMENTS = """\
+symbol,kind,price_decimals,tick_size,qty_decimals,lot_size,quote_asset,base_asset,maker_fee_ppm,taker_fee_ppm,initial_ppm,maintenance_ppm
+USD,ASSET,,,2,,,,,,,
+ETH,ASSET,,,0,,,,,,,
+ABC,SPOT,2,0.01,0,1,,,,,,
+MANY,SPOT,2,0.01,0,1,,,,,,
+ETH/USD,SPOT,0,1,0,1,USD,ETH,0,10000,,
+FUT,FUTURE,0,1,0,1,USD,,-1000,2000,100000,50000
+"""
+MANY_TRADES = 2500
+FLOW = [
+    "time_ns,action,symbol,cl_ord_id,side,type,price,qty",
+    *(f"2026-01-05 09:00,PHASE,{symbol},,,CONTINUOUS,," for symbol in ("ABC", "MANY", "ETH/USD", "FUT")),
+    "2026-01-05 09:00,DEPOSIT,USD,,,,,100000",
+    "2026-01-05 09:00,DEPOSIT,ETH,,,,,100",
+    "2026-01-05 09:00,MARK,FUT,,,,100,",
+    "2026-01-05 09:00,NEW,ABC,1,S,LIMIT,10.00,1000",
+    "2026-01-05 09:00,NEW,ABC,2,B,LIMIT,10.00,1",
+    "2026-01-05 09:00,NEW,ABC,3,B,LIMIT,9.90,1000",
+    "2026-01-05 09:00,NEW,ETH/USD,4,S,LIMIT,200,2",
+    f"2026-01-05 09:00,NEW,MANY,5,S,LIMIT,1.00,{MANY_TRADES}",
+    *(f"{1767603660 + 60 * n}000000001,NEW,MANY,{100 + n},B,LIMIT,1.00,1" for n in range(MANY_TRADES)),
+    "2026-01-08 09:00:10,NEW,FUT,6,S,LIMIT,100,10",
+    "2026-01-08 09:01:00,MARK,FUT,,,,97,",
+    "2026-01-08 09:05:10,NEW,ETH/USD,7,S,LIMIT,230,1",
+    "2026-01-08 09:05:20,NEW,ETH/USD,8,B,LIMIT,230,1",
+]
+
+
+@pytest.fixture(scope="module")
+def test(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("flow")
+    (folder / "instruments.csv").write_text(INSTRUMENTS)
+    (folder / "day.csv").write_text("\n".join(FLOW) + "\n")
+    with Backtest(folder / "day.csv", cash=10_000, start="2026-01-08", options=[f"--port={free_port()}"]) as backtest:
+        yield backtest
+
+
+@pytest.fixture
+def me(test):
+    yield test.client
+    test.client.cancel_all()
+
+
+@pytest.mark.parametrize(
+    ("terms", "expected"),
+    [
+        ({}, {"type": "MARKET", "status": "FILLED", "averagePrice": "10.00"}),
+        ({"worst_price": 9.99}, {"type": "MARKET", "status": "CANCELED"}),
+        ({"type": "market_to_limit"}, {"status": "FILLED"}),
+        ({"limit": 9.5, "post_only": True, "algo_id": 7}, {"type": "LIMIT", "postOnly": True, "algoID": 7}),
+        ({"limit": Decimal("9.5000"), "display_qty": 2}, {"limit": "9.50", "displayQty": "2"}),
+        ({"limit": "9.50", "expire_time": "2026-02-01"}, {"timeInForce": "GTD"}),
+        ({"limit": 10, "min_qty": 5}, {"timeInForce": "IOC", "status": "FILLED"}),
+        ({"limit": 9, "self_trade_prevention": "decrement"}, {"selfTradePrevention": "DECREMENT"}),
+        ({"stop_price": 11}, {"type": "STOP", "stopPrice": "11.00"}),
+        ({"stop_price": 11, "limit": 12}, {"type": "STOP_LIMIT", "limit": "12.00"}),
+        ({"trail_offset": 50}, {"type": "TRAILING_STOP", "stopPrice": "10.50"}),
+        ({"peg_type": "bid", "peg_offset": -1}, {"type": "PEGGED", "limit": "9.89"}),
+        ({"trigger_price": 9}, {"status": "NEW", "stopPrice": "9.00"}),
+    ],
+)
+def test_places_every_type_of_order(me, terms, expected):
+    order = me.buy("ABC", 10, **terms)
+    assert {key: order.raw.get(key) for key in expected} == expected
+
+
+def test_places_linked_orders_and_quotes(me):
+    pair = me.buy("ABC", 10, limit=9, oco={"stop_price": 11})
+    bracket = me.buy("ABC", 10, limit=9, take_profit={"limit": 12}, stop_loss={"stop_price": 8})
+    sides = me.quote({"ABC": {"bid": 9.1, "bid_qty": 5, "ask": 10.9, "ask_qty": 5}})
+
+    assert [leg.type for leg in pair.linked + bracket.linked] == ["STOP", "LIMIT", "STOP"]
+    assert [me.order(side["orderID"]).limit for side in sides] == [Decimal("9.10"), Decimal("10.90")]
+    assert len(me.open_orders("ABC")) == 7
+    assert me.cancel_all("ABC") == 7
+
+
+def test_changes_an_order(me):
+    order = me.sell("ABC", 10, limit=11, client_order_id="a/b %?#")
+    me.cancel_after(0)
+
+    assert me.replace(order, limit="11.50", qty=20).limit == Decimal("11.50")
+    assert me.reduce(order, 5).open_qty == 15
+    assert not me.cancel(me.order(client_order_id="a/b %?#")).is_open
+    assert me.ended_orders("ABC", last=1)[0].order_id == order.order_id
+    with pytest.raises(Refused, match="UNKNOWN_ORDER"):
+        me.cancel(order)
+
+
+def test_applies_a_command_once_if_its_answer_is_lost(me, monkeypatch):
+    attempt, answers = me._gateways._attempt, []
+
+    def lose_every_other_answer(*request):
+        answers.append(attempt(*request))
+        if len(answers) % 2:
+            raise httpx.ReadError("lost")
+        return answers[-1]
+
+    monkeypatch.setattr(me._gateways, "_attempt", lose_every_other_answer)
+    me.reduce(me.buy("ABC", 10, limit=9), 3)
+
+    assert [order.open_qty for order in me.open_orders()] == [7]
+
+
+def test_pages_through_the_history(me):
+    trades, candles = me.trades("MANY").to_pandas(), me.candles("MANY").to_pandas()
+
+    assert len(trades) == len(candles) == MANY_TRADES
+    assert list(trades.index.floor("min")) == list(candles.index)
+    assert trades.index.is_monotonic_increasing
+    assert [trade.seq for trade in me.trades("MANY", last=1200)] == list(trades.seq[-1200:])
+    assert len(me.trades("MANY", start=trades.index[5], end=trades.index[1105])) == 1100
+    assert len(me.candles("MANY", start="2026-01-06", end="2026-01-07")) == 24 * 60
+
+
+def test_streams_the_past_and_the_present(me):
+    with me.watch_trades("MANY", after=0) as stream:
+        assert [trade for _, trade in zip(range(MANY_TRADES), stream)] == me.trades("MANY")
+    with me.watch_fills() as fills, me.watch_book("ABC") as live:
+        order = me.sell("ABC", 3)
+        me.buy("ABC", 1, limit=9.95)
+
+        assert fills.poll(PATIENCE) == list(order.fills)
+        wait_until(lambda: live.current().bids == me.book("ABC").bids)
+        assert (next(iter(live)).bid, live.mismatches) == (Decimal("9.95"), 0)
+
+
+def test_names_what_is_wrong(test, me):
+    with pytest.raises(Refused, match="UNKNOWN_INSTRUMENT"):
+        me.watch_book("NONE")
+    with Client(test.url, "wrong") as stranger:
+        for request in (stranger.balances, lambda: stranger.watch_fills(after=0).poll(PATIENCE)):
+            with pytest.raises(Refused) as refusal:
+                request()
+            assert refusal.value.status == 401
+    with pytest.raises(BacktestFailed, match=r"missing\.csv"):
+        Backtest("missing.csv")
+
+
+def test_steps_and_counts_profit_and_fees(test, me):
+    before = test.step(0)
+    assert me.preview("ETH/USD", "buy", 2, limit=200)["fee"] == "4.00"
+    me.buy("ETH/USD", 2, limit=200)
+    me.buy("FUT", 10, limit=100)
+
+    steps = list(test.steps(seconds=60))
+    result = test.result()
+
+    assert [step.time for step in steps] == [datetime(2026, 1, 8, 9, end, tzinfo=timezone.utc) for end in (1, 2, 6)]
+    assert [[(fill.ticker, fill.fee) for fill in step.fills] for step in steps] == [
+        [("ETH/USD", 4), ("FUT", -1)],
+        [],
+        [],
+    ]
+    assert [step.profit - before.profit for step in steps] == [-3, -3 - 30, -3 - 30 + 60]
+    assert (result.fees, result.currency, result.curve[-1]) == (3, "USD", steps[-1])
+    assert result.max_drawdown == 33 - before.profit
+    assert {position.ticker: position.qty for position in me.positions()}["FUT"] == steps[-1].positions["FUT"] == 10
+    assert {balance.currency: balance.balance for balance in me.balances()} == {"USD": 10_000 - 400 - 33, "ETH": 2}
+    assert sum(entry.amount for entry in me.statement("USD", holds=False)) == 10_000 - 400 - 33
+    assert [mark.price for mark in me.marks("FUT")] == [100, 97]
+    me.close_position("FUT", worst_price=90)
