@@ -83,7 +83,8 @@ def test_places_linked_orders_and_quotes(me):
     assert [leg.type for leg in pair.linked + bracket.linked] == ["STOP", "LIMIT", "STOP"]
     assert [me.order(side["orderID"]).limit for side in sides] == [Decimal("9.10"), Decimal("10.90")]
     assert len(me.open_orders("ABC")) == 7
-    assert me.cancel_all("ABC") == 7
+    assert me.cancel_all("ABC", side="buy") == 3
+    assert [order.limit for order in me.open_orders()] == [Decimal("10.90")]
 
 
 def test_changes_an_order(me):
@@ -91,11 +92,12 @@ def test_changes_an_order(me):
     me.cancel_after(0)
 
     assert me.replace(order, limit="11.50", qty=20).limit == Decimal("11.50")
-    assert me.reduce(order, 5).open_qty == 15
-    assert not me.cancel(me.order(client_order_id="a/b %?#")).is_open
+    assert me.reduce(order.order_id, by=5).open_qty == 15
+    assert not me.cancel(client_order_id="a/b %?#").is_open
     assert me.ended_orders("ABC", last=1)[0].order_id == order.order_id
-    with pytest.raises(Refused, match="UNKNOWN_ORDER"):
+    with pytest.raises(Refused, match="UNKNOWN_ORDER") as late:
         me.cancel(order)
+    assert late.value.order == me.order(client_order_id="a/b %?#")
 
 
 def test_applies_a_command_once_if_its_answer_is_lost(me, monkeypatch):
@@ -108,7 +110,7 @@ def test_applies_a_command_once_if_its_answer_is_lost(me, monkeypatch):
         return answers[-1]
 
     monkeypatch.setattr(me._gateways, "_attempt", lose_every_other_answer)
-    me.reduce(me.buy("ABC", 10, limit=9), 3)
+    me.reduce(me.buy("ABC", 10, limit=9), by=3)
 
     assert [order.open_qty for order in me.open_orders()] == [7]
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from .gateways import Gateways
 from .models import Order
 from .orders import Quote, Side, Terms, order_fields
-from .reader import Reader, segment
+from .reader import Reader, order_name, segment
 from .values import Number, to_json
 
 if TYPE_CHECKING:
@@ -76,29 +76,42 @@ class Client(Reader):
         body = to_json(order_fields(side, qty, terms))
         return dict(self._gateways.send("POST", f"/assets/{segment(ticker)}/orders/preview", body=body).json())
 
-    def cancel(self, order: Order, *, request_id: str | None = None) -> Order:
-        """Raises Refused with UNKNOWN_ORDER if the order has ended."""
-        return self._change("cancelOrder", order, request_id)
+    def cancel(
+        self, order: Order | str | None = None, *, client_order_id: str | None = None, request_id: str | None = None
+    ) -> Order:
+        """Takes an order, its id, or your id of it. If it has ended, Refused has that `order`, with its fills."""
+        return self._change("cancelOrder", order, client_order_id, request_id)
 
     def replace(
         self,
-        order: Order,
+        order: Order | str | None = None,
         *,
+        client_order_id: str | None = None,
         limit: Number | None = None,
         qty: Number | None = None,
         stop_price: Number | None = None,
         request_id: str | None = None,
     ) -> Order:
-        """`qty` is the new total, with what has been filled."""
-        return self._change("replaceOrder", order, request_id, limit=limit, qty=qty, stop_price=stop_price)
+        """Finds the order as `cancel` does. `qty` is the new total, with what has been filled."""
+        fields = {"limit": limit, "qty": qty, "stop_price": stop_price}
+        return self._change("replaceOrder", order, client_order_id, request_id, **fields)
 
-    def reduce(self, order: Order, by: Number, *, request_id: str | None = None) -> Order:
-        """Takes quantity off an order, which keeps its priority."""
-        return self._change("reduceOrder", order, request_id, qty=by)
+    def reduce(
+        self,
+        order: Order | str | None = None,
+        *,
+        by: Number,
+        client_order_id: str | None = None,
+        request_id: str | None = None,
+    ) -> Order:
+        """Finds the order as `cancel` does, and takes quantity off it. It keeps its priority."""
+        return self._change("reduceOrder", order, client_order_id, request_id, qty=by)
 
-    def _change(self, action: str, order: Order, request_id: str | None, **fields: Any) -> Order:
-        path = f"/assets/{segment(order.ticker)}/orders/{action}/{order.order_id}"
-        return Order.from_json(self.post(path, request_id=request_id, **fields))
+    def _change(
+        self, action: str, order: Order | str | None, client_order_id: str | None, request_id: str | None, **fields: Any
+    ) -> Order:
+        name = order_name(order.order_id if isinstance(order, Order) else order, client_order_id)
+        return Order.from_json(self.post(f"/orders/{action}/{name}", request_id=request_id, **fields))
 
     def cancel_all(
         self,
@@ -108,7 +121,7 @@ class Client(Reader):
         account: str | int | None = None,
         request_id: str | None = None,
     ) -> int:
-        """Returns how many orders it cancelled, or 0 if it had to be repeated."""
+        """Returns the count, without orders that ended with a linked one. It is 0 if the command had to be repeated."""
         path = "/orders/cancelAll" if ticker is None else f"/assets/{segment(ticker)}/orders/cancelAll"
         return int(self.post(path, request_id=request_id, side=side, account=account)["cancelled"])
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from .models import Order
+
 
 class TallystickError(Exception):
     """The base of all errors of this package. Bad arguments raise ValueError or TypeError instead."""
@@ -18,6 +20,8 @@ class Refused(TallystickError):
         self.status = status
         self.code: str = details["code"]
         self.field: str | None = details.get("field")
+        self.order = Order.from_json(details["order"]) if "order" in details else None
+        """The order as it ended, after a change that came too late or a market order that found nothing."""
 
     def __str__(self) -> str:
         return f"{self.code}: {self.details.get('message', '')}"

@@ -22,7 +22,16 @@ _PAGE_ROWS = 1000
 
 def segment(name: str | int) -> str:
     """Makes a name one part of a path, whatever characters it has."""
-    return quote(str(name), safe="")
+    return "%2E" * len(str(name)) if name in (".", "..") else quote(str(name), safe="")
+
+
+def order_name(order_id: str | int | None, client_order_id: str | None) -> str:
+    """Returns the part of a path that names an order."""
+    if order_id is not None and client_order_id is None:
+        return segment(order_id)
+    if client_order_id is not None and order_id is None:
+        return f"by-client-id/{segment(client_order_id)}"
+    raise ValueError("name the order either by its id or by client_order_id")
 
 
 class Reader:
@@ -55,11 +64,7 @@ class Reader:
 
     def order(self, order_id: str | int | None = None, *, client_order_id: str | None = None) -> Order:
         """Returns an open or ended order with all its fills. Raises Refused with UNKNOWN_ORDER if there is none."""
-        if order_id is not None and client_order_id is None:
-            return Order.from_json(self.get(f"/orders/{segment(order_id)}"))
-        if client_order_id is not None and order_id is None:
-            return Order.from_json(self.get(f"/orders/by-client-id/{segment(client_order_id)}"))
-        raise ValueError("give either order_id or client_order_id")
+        return Order.from_json(self.get(f"/orders/{order_name(order_id, client_order_id)}"))
 
     def open_orders(self, ticker: str | None = None, *, account: str | int | None = None) -> Rows[Order]:
         path = "/orders/open" if ticker is None else f"/assets/{segment(ticker)}/orders/open"
