@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from decimal import Decimal
 
+import httpx
 import pytest
 from conftest import PATIENCE, TALLY, free_port, wait_until
 from tallystick import Backtest, Client, Refused
@@ -66,6 +67,23 @@ class Bot:
         wait_until(lambda: self.fills.extend(self.stream.poll(0.1)) or self.stream.seq >= seq)
 
 
+def kill_before_an_answer(client, gateway):
+    """A kill seldom falls between the commit of an order and its answer. So this drops the gateway's last answer."""
+    attempt = client._gateways._attempt
+
+    def lose_answer(method, url, *request):
+        answer = attempt(method, url, *request)
+        if url.startswith(gateway.url) and url.endswith("makeOrder") and answer.status_code == 200:
+            gateway.kill()
+            client._gateways._attempt = attempt
+            raise httpx.ReadError("killed")
+        return answer
+
+    client._gateways._attempt = lose_answer
+    client._gateways._current = client._gateways.urls.index(f"{gateway.url}/api/v1")
+    wait_until(lambda: gateway.process.poll() is not None)
+
+
 def recorded_fills(events, account):
     return [
         (event["seq"], str(event["tradeId"]), str(own["orderId"]), side.upper(), event["price"], event["quantity"])
@@ -104,7 +122,7 @@ def test_bots_have_the_recorded_fills_after_kills_of_gateways_and_the_leader(tmp
 
             try:
                 for fault in (
-                    gateways[0].kill,
+                    lambda: kill_before_an_answer(client, gateways[0]),
                     lambda: tally("cluster", "kill", "--leader", "--dir", cluster),
                     lambda: (gateways[1].kill(), gateways[0].start()),
                 ):
@@ -130,12 +148,12 @@ def test_bots_have_the_recorded_fills_after_kills_of_gateways_and_the_leader(tmp
         heard = [(f.seq, f.trade_id, f.order_id, f.side, str(f.price), str(f.qty)) for f in bot.fills]
         assert heard == recorded_fills(events, name)
         print(f"{name}: {len(bot.orders)} orders, {len(heard)} fills")
-    accepted = sorted(event["orderId"] for event in events if event["event"] == "OrderAccepted")
+    accepted = sorted(event["order"]["orderId"] for event in events if event["event"] == "OrderAccepted")
     assert accepted == sorted(int(order.order_id) for bot in bots.values() for order in bot.orders)
     failures = Counter(record.getMessage().split()[0] for record in caplog.records)
     repeated = sum(event.get("reason") == "DUPLICATE_REQUEST" for event in events)
     print(f"failed attempts: {dict(failures)}; repetitions that the exchange recognised: {repeated}")
-    assert failures["POST"] >= 2
+    assert repeated >= 1
 
 
 def backtest(flow, pause):
