@@ -23,6 +23,7 @@
             <type name="transactTime" primitiveType="int64" description="Engine time of the cause (FIX 60), ns since the epoch"/>
             <type name="sessionId" primitiveType="int32" description="Session number"/>
         </composite>
+        <type name="NotePart" primitiveType="char" length="32" characterEncoding="US-ASCII" description="32 bytes of a note, which the exchange does not read"/>
         <composite name="listCursor" description="Where a list goes on: all 0 for its first page, then as the last ListEnd has it">
             <ref name="fromId" type="Count" description="Next instrument, participant, account, alert or session"/>
             <ref name="fromOrderId" type="Count" description="Orders of that session below this id were listed"/>
@@ -329,6 +330,21 @@
         </group>
     </sbe:message>
 
+    <!-- Numbers of a gateway: the sequence numbers of another protocol, kept with the session. -->
+    <sbe:message name="SessionNote" id="36" sinceVersion="2" description="Take numbers for messages that a gateway makes itself. NoteReport answers. From the first note on, the session's reports have a ReportNumber. It needs no transactTime">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="mark" id="5900" type="OptionalSequence" description="A number for the session to keep; absent: it keeps the last"/>
+        <field name="numbers" id="5901" type="int32" description="How many numbers the note takes, 0 to 1,000,000"/>
+        <field name="restart" id="141" type="uint8" description="1: the numbers begin anew, with 1 for this note (FIX 141)"/>
+        <group name="parts" id="5902" dimensionType="groupSizeEncoding" description="A text that the report repeats">
+            <field name="part" id="5903" type="NotePart"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="RequestNumber" id="37" sinceVersion="2" description="Never sent alone: it follows a sequenced message in the same transport message, and names the request of a gateway's client that caused it">
+        <field name="requestNumber" id="45" type="Count" description="The session keeps the last (FIX 45)"/>
+        <field name="requestKind" id="372" type="uint8" description="Any value (compare FIX 372)"/>
+        <field name="requestText" id="5201" type="ClOrdText" description="Any bytes"/>
+    </sbe:message>
     <!-- Administration: sequenced, role operator. -->
     <sbe:message name="ParticipantDefinition" id="40" description="Define a participant">
         <field name="header" id="5000" type="commandHeader"/>
@@ -894,5 +910,28 @@
         <field name="initial" id="5834" type="WideAmount"/>
         <field name="maintenance" id="5835" type="WideAmount"/>
         <field name="orderLoss" id="5836" type="WideAmount"/>
+    </sbe:message>
+    <sbe:message name="NoteReport" id="87" sinceVersion="2" description="Answer to SessionNote, with all that the session keeps for its gateway">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="requestNumber" id="45" type="Count" description="Of the last RequestNumber; 0 before the first"/>
+        <field name="restartEventSeq" id="5904" type="Count" description="Newest event when the numbers began with 1"/>
+        <field name="mark" id="5900" type="Count" description="The last mark; 0 before the first"/>
+        <field name="previousMark" id="5905" type="Count" description="The mark before this note"/>
+        <field name="numbers" id="5901" type="int32"/>
+        <field name="restart" id="141" type="uint8"/>
+        <group name="parts" id="5902" dimensionType="groupSizeEncoding">
+            <field name="part" id="5903" type="NotePart"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ReportNumber" id="88" sinceVersion="2" description="Never sent alone: it follows each report of a session that has had a note, except those of lists">
+        <field name="number" id="34" type="Sequence" description="The first number that the report takes (FIX 34). Only a NoteReport takes more or fewer than one"/>
+        <field name="eventSeq" id="5064" type="Count" description="Newest event: the report's own, if it has one"/>
+    </sbe:message>
+    <sbe:message name="RequestEcho" id="89" sinceVersion="2" description="Never sent alone: it follows a ReportNumber, and repeats the RequestNumber of the report's cause. The execution reports of one new order lack it">
+        <field name="requestNumber" id="45" type="Count"/>
+        <field name="orderId" id="37" type="OptionalOrderId" description="Behind an OrderCancelReject: the live order that the request named"/>
+        <field name="ordStatus" id="39" type="OrdStatus" presence="optional" description="The status of that order"/>
+        <field name="requestKind" id="372" type="uint8"/>
+        <field name="requestText" id="5201" type="ClOrdText"/>
     </sbe:message>
 </sbe:messageSchema>

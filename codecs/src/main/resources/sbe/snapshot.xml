@@ -371,6 +371,13 @@
         <field name="makerFeePpm" id="5812" type="OptionalPpm"/>
         <field name="takerFeePpm" id="5813" type="OptionalPpm"/>
     </sbe:message>
+    <sbe:message name="GatewayNumbersRecord" id="64" sinceVersion="2" description="Of each session that has had a note, in order of session id">
+        <field name="nextNumber" id="34" type="Sequence"/>
+        <field name="requestNumber" id="45" type="Count"/>
+        <field name="restartEventSeq" id="5904" type="Count"/>
+        <field name="mark" id="5900" type="Count"/>
+        <field name="sessionId" id="5005" type="Id"/>
+    </sbe:message>
     <sbe:message name="SnapshotFooter" id="10" description="Last message: what must have been read">
         <field name="participants" id="1" type="Count"/>
         <field name="accounts" id="2" type="Count"/>

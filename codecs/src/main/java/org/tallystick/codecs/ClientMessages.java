@@ -28,6 +28,8 @@ final class ClientMessages {
             Map.entry("clientSeq", from1(MAX_SEQUENCE)),
             Map.entry("sessionId", ID),
             Map.entry("allParticipants", new ValueRange(0, 1)),
+            Map.entry("SessionNote.numbers", new ValueRange(0, MessageLimits.MAX_NOTE_NUMBERS)),
+            Map.entry("SessionNote.restart", new ValueRange(0, 1)),
             Map.entry("priceDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("qtyDecimals", new ValueRange(0, MAX_DECIMALS)),
             Map.entry("decimals", new ValueRange(0, MAX_DECIMALS)),
@@ -138,7 +140,7 @@ final class ClientMessages {
             case TEXT -> {
                 boolean isFree = "Description".equals(type);
                 // The engine judges a text id, so that its refusal names the order.
-                yield field.isTextId()
+                yield field.isTextId() || "NotePart".equals(type)
                         ? FieldRule.anyText(field, since)
                         : FieldRule.text(
                                 field, since, isFree || field.mayBeEmpty() || MAY_BE_EMPTY.equals(path), isFree);

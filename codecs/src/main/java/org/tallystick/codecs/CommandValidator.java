@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.RequestKeyDecoder;
+import org.tallystick.codecs.entry.RequestNumberDecoder;
 import org.tallystick.codecs.types.GroupSizeEncodingDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -30,8 +31,6 @@ public final class CommandValidator {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int GROUP_HEADER_LENGTH = GroupSizeEncodingDecoder.ENCODED_LENGTH;
 
-    private static final int KEY_LENGTH = HEADER_LENGTH + RequestKeyDecoder.BLOCK_LENGTH;
-
     private final MessageLayout[] layouts;
     private final int newestVersion;
     private final CommandFields fields = new CommandFields();
@@ -44,7 +43,8 @@ public final class CommandValidator {
     private int version;
     private int groupOffset;
     private int groupCount;
-    private int requestKeyOffset;
+    private int trailerOffset;
+    private int trailerTemplateId;
     private int templateId;
     private int sessionId;
     private long token;
@@ -140,7 +140,7 @@ public final class CommandValidator {
         templateId = template;
         version = 0;
         groupCount = 0;
-        requestKeyOffset = 0;
+        trailerTemplateId = 0;
         return isSenderGood();
     }
 
@@ -191,7 +191,7 @@ public final class CommandValidator {
         return token != ABSENT && clientSeq > 0 && clientSeq <= MessageLimits.MAX_SEQUENCE && sessionId > 0;
     }
 
-    /** The message ends where its block, or else its group, ends. Only a request key may follow. */
+    /** The message ends where its block, or else its group, ends. Only a request key or a request number may follow. */
     private RejectReason checkLength(MessageLayout layout, int blockLength, int bodyLength) {
         int end = blockLength;
         groupCount = 0;
@@ -210,25 +210,31 @@ public final class CommandValidator {
             groupOffset = group + GROUP_HEADER_LENGTH;
             groupCount = count;
         }
-        boolean hasKey = bodyLength - end == KEY_LENGTH && layout.isSequenced() && isRequestKey(base + end);
+        boolean hasTrailer = layout.isSequenced() && isTrailer(base + end, bodyLength - end);
         // Only the entries of a group can make a message too long.
-        if (HEADER_LENGTH + (hasKey ? bodyLength : end) > MessageLimits.MAX_CLIENT_MESSAGE_LENGTH) {
+        if (HEADER_LENGTH + (hasTrailer ? bodyLength : end) > MessageLimits.MAX_CLIENT_MESSAGE_LENGTH) {
             return RejectReason.BAD_GROUP;
         }
-        if (hasKey) {
-            requestKeyOffset = base + end;
+        if (hasTrailer) {
+            trailerOffset = base + end;
+            trailerTemplateId = uint16(buffer, trailerOffset + MessageHeaderDecoder.templateIdEncodingOffset());
             return RejectReason.NONE;
         }
         return end < bodyLength ? RejectReason.TRAILING_BYTES : RejectReason.NONE;
     }
 
-    private boolean isRequestKey(int offset) {
-        return newestVersion > 0
-                && uint16(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset())
-                        == RequestKeyDecoder.BLOCK_LENGTH
-                && uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset())
-                        == RequestKeyDecoder.TEMPLATE_ID
-                && uint16(buffer, offset + MessageHeaderDecoder.schemaIdEncodingOffset()) == RequestKeyDecoder.SCHEMA_ID
+    private boolean isTrailer(int offset, int length) {
+        return newestVersion > 0 && is(RequestKeyDecoder.TEMPLATE_ID, RequestKeyDecoder.BLOCK_LENGTH, offset, length)
+                || newestVersion >= TaggedTerms.VERSION
+                        && is(RequestNumberDecoder.TEMPLATE_ID, RequestNumberDecoder.BLOCK_LENGTH, offset, length);
+    }
+
+    private boolean is(int template, int block, int offset, int length) {
+        return length == HEADER_LENGTH + block
+                && uint16(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset()) == block
+                && uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset()) == template
+                && uint16(buffer, offset + MessageHeaderDecoder.schemaIdEncodingOffset())
+                        == MessageHeaderDecoder.SCHEMA_ID
                 && uint16(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) <= newestVersion;
     }
 
@@ -288,7 +294,7 @@ public final class CommandValidator {
         isAccepted = false;
         isSequenced = false;
         version = 0;
-        requestKeyOffset = 0;
+        trailerTemplateId = 0;
         templateId = ABSENT_ID;
         sessionId = ABSENT_ID;
         token = ABSENT;
@@ -366,6 +372,11 @@ public final class CommandValidator {
 
     /** Where in the buffer the SBE header of the message's {@code RequestKey} is; 0 where none follows it. */
     public int requestKeyOffset() {
-        return requestKeyOffset;
+        return trailerTemplateId == RequestKeyDecoder.TEMPLATE_ID ? trailerOffset : 0;
+    }
+
+    /** The same for its {@code RequestNumber}. */
+    public int requestNumberOffset() {
+        return trailerTemplateId == RequestNumberDecoder.TEMPLATE_ID ? trailerOffset : 0;
     }
 }

@@ -169,5 +169,11 @@ public final class MessageLimits {
     /** Most positions of a derivative whose definition states no bound. */
     public static final int USUAL_MAX_POSITIONS = 131_072;
 
+    /** Most numbers that one {@code SessionNote} takes. */
+    public static final int MAX_NOTE_NUMBERS = 1_000_000;
+
+    /** Most bytes of the text of a {@code SessionNote} that has a {@code RequestNumber}. */
+    public static final int MAX_NOTE_LENGTH = 896;
+
     private MessageLimits() {}
 }

@@ -30,7 +30,9 @@ public record Rules(int version) {
         /** Limits, blocks, bands, schedules and mass quotes; the recent trades are kept for a bust. */
         CONTROLS(3),
         /** A message of the log may be a bundle of several. */
-        BUNDLES(3);
+        BUNDLES(3),
+        /** A session keeps the sequence numbers of a gateway. */
+        GATEWAY_NUMBERS(3);
 
         private final int since;
 

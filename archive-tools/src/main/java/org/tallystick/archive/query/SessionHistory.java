@@ -23,6 +23,7 @@ import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.NegotiateDecoder;
+import org.tallystick.codecs.entry.ReportNumberDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.schema.CommandView;
 import org.tallystick.codecs.schema.FieldKind;
@@ -195,6 +196,10 @@ public final class SessionHistory {
                 WireMessage message = ORDER_ENTRY.message(header.wrap(report, 0).templateId());
                 name = message.name();
                 text = replyLines.line(message, report, 0);
+                int end = message.length(report, 0);
+                if (end < report.capacity()) {
+                    text += ' ' + replyLines.line(ORDER_ENTRY.message(ReportNumberDecoder.TEMPLATE_ID), report, end);
+                }
             }
             String outcome = session().isAttached() ? "" : "kept: nobody is attached";
             found.add(line(SessionLine.Kind.REPORT, seq, null, name, text, outcome));

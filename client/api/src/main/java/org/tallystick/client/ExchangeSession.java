@@ -1,12 +1,16 @@
 package org.tallystick.client;
 
+import java.util.Arrays;
 import java.util.function.LongSupplier;
+import org.agrona.BitUtil;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RequestKeyEncoder;
+import org.tallystick.codecs.entry.RequestNumberEncoder;
+import org.tallystick.codecs.entry.SessionNoteEncoder;
 
 /**
  * A session of a participant, attached to an {@link ExchangeConnection}. Every method that sends a message returns its
@@ -41,7 +45,13 @@ public final class ExchangeSession extends ExchangeCommands {
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RequestKeyEncoder.BLOCK_LENGTH]);
     private final RequestKeyEncoder key =
             new RequestKeyEncoder().wrapAndApplyHeader(keyBytes, 0, new MessageHeaderEncoder());
-    private boolean isKeyed;
+    private final UnsafeBuffer numberBytes =
+            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RequestNumberEncoder.BLOCK_LENGTH]);
+    private final RequestNumberEncoder number =
+            new RequestNumberEncoder().wrapAndApplyHeader(numberBytes, 0, new MessageHeaderEncoder());
+
+    /** What follows the next message; null for nothing. */
+    private UnsafeBuffer trailer;
 
     ExchangeSession(Outbound connection, SessionConfig config, SessionListener listener) {
         this.config = config;
@@ -60,12 +70,57 @@ public final class ExchangeSession extends ExchangeCommands {
      */
     public long once(long keyHigh, long keyLow, long bodyHash, LongSupplier send) {
         key.keyHigh(keyHigh).keyLow(keyLow).bodyHash(bodyHash);
-        isKeyed = true;
+        return sendWith(keyBytes, send);
+    }
+
+    /**
+     * For gateways: sends a message with the sequence number that it has in the gateway's own protocol. The session keeps the
+     * last such number, once it has had a {@link #note}. It needs version 3 of the rules.
+     *
+     * @param requestNumber any number
+     * @param kind          0 to 255; the message's reports repeat it
+     * @param text          up to 36 ASCII characters; they repeat it too
+     * @param send          sends one message on this session, and does not poll
+     * @return what {@code send} returns; after a negative result, repeat the whole call
+     */
+    public long numbered(long requestNumber, int kind, CharSequence text, LongSupplier send) {
+        number.requestNumber(requestNumber).requestKind((short) kind).requestText(text);
+        return sendWith(numberBytes, send);
+    }
+
+    private long sendWith(UnsafeBuffer following, LongSupplier send) {
+        trailer = following;
         try {
             return send.getAsLong();
         } finally {
-            isKeyed = false;
+            trailer = null;
         }
+    }
+
+    /**
+     * For gateways: takes numbers in the order of the session's reports, for messages that the gateway makes itself. A
+     * {@code NoteReport} answers. It needs version 3 of the rules.
+     *
+     * @param numbers   how many, 0 to {@link MessageLimits#MAX_NOTE_NUMBERS}
+     * @param isRestart whether the numbers begin anew with this note
+     * @param mark      a number from 1 for the session to keep, or {@link #ABSENT}
+     * @param text      up to {@link MessageLimits#MAX_NOTE_LENGTH} bytes that the report repeats, padded with zero bytes
+     * @return clientSeq or a negative result
+     */
+    public long note(int numbers, boolean isRestart, long mark, byte[] text) {
+        if (text.length > MessageLimits.MAX_NOTE_LENGTH) {
+            throw new IllegalArgumentException("a note has " + MessageLimits.MAX_NOTE_LENGTH + " bytes at most");
+        }
+        SessionNoteEncoder note = new SessionNoteEncoder();
+        return send(note, () -> {
+            int partLength = SessionNoteEncoder.PartsEncoder.partLength();
+            byte[] padded = Arrays.copyOf(text, BitUtil.align(text.length, partLength));
+            note.mark(mark).numbers(numbers).restart((short) (isRestart ? 1 : 0));
+            SessionNoteEncoder.PartsEncoder parts = note.partsCount(padded.length / partLength);
+            for (int at = 0; at < padded.length; at += partLength) {
+                parts.next().putPart(padded, at);
+            }
+        });
     }
 
     /** Ends the attachment; the session, its orders and its numbers stay. */
@@ -144,13 +199,13 @@ public final class ExchangeSession extends ExchangeCommands {
 
     @Override
     protected long send(int offset, int length) {
-        return isKeyed ? sendWithKey(offset, length) : dialog.send(offset, length);
+        return trailer == null ? dialog.send(offset, length) : sendWithTrailer(offset, length);
     }
 
-    private long sendWithKey(int offset, int length) {
-        buffer().putBytes(offset + length, keyBytes, 0, keyBytes.capacity());
-        long result = dialog.send(offset, length + keyBytes.capacity());
-        isKeyed = result < 0;
+    private long sendWithTrailer(int offset, int length) {
+        buffer().putBytes(offset + length, trailer, 0, trailer.capacity());
+        long result = dialog.send(offset, length + trailer.capacity());
+        trailer = result < 0 ? trailer : null;
         return result;
     }
 }

@@ -23,6 +23,7 @@ import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
 import org.tallystick.codecs.entry.OrderReduceRequestDecoder;
 import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionDecoder;
+import org.tallystick.codecs.entry.SessionNoteDecoder;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
@@ -31,6 +32,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.alert.Alert;
 import org.tallystick.engine.alert.Alerts;
+import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.event.EventSink;
 import org.tallystick.engine.event.TermsCodec;
@@ -90,9 +92,14 @@ final class CommandDispatcher {
         this.events = events;
     }
 
+    /** A list tells the clock mode, so its sender cannot know it yet. A note has no effect on the market. */
+    static boolean needsNoTime(int templateId) {
+        return templateId == ListRequestDecoder.TEMPLATE_ID || templateId == SessionNoteDecoder.TEMPLATE_ID;
+    }
+
     /** Whether a message can stand for a row of a flow. A flow's runner sends the others when it needs them. */
     static boolean canBeFlowRow(int templateId) {
-        return templateId != ListRequestDecoder.TEMPLATE_ID
+        return !needsNoTime(templateId)
                 && templateId != HashRequestDecoder.TEMPLATE_ID
                 && templateId != ParticipantDefinitionDecoder.TEMPLATE_ID
                 && templateId != AccountDefinitionDecoder.TEMPLATE_ID;
@@ -361,6 +368,7 @@ final class CommandDispatcher {
         change.clOrdId = NewOrder.ABSENT;
         change.stopPrice = NewOrder.ABSENT;
         change.rejectField = null;
+        change.found = Orders.NONE;
         change.origText.clear();
         change.text.clear();
     }

@@ -10,9 +10,9 @@ import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
-import org.tallystick.codecs.entry.ListRequestDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
+import org.tallystick.codecs.entry.SessionNoteDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
@@ -59,6 +59,7 @@ public final class ExchangeEngine {
     private final SessionReplies replies;
     private final FrameEncoder events;
     private final Blocks blocks;
+    private final SessionNotes notes;
     private final EngineCounts counts = new EngineCounts();
 
     // Made anew by the genesis.
@@ -85,6 +86,7 @@ public final class ExchangeEngine {
         this.replies = new SessionReplies(egress);
         this.events = new FrameEncoder(frames, orders, new ReportEncoder(new Rings(), orders), this::onReject);
         this.blocks = new Blocks(events);
+        this.notes = new SessionNotes(events);
         open(Genesis.NOT_YET);
     }
 
@@ -232,6 +234,9 @@ public final class ExchangeEngine {
             return;
         }
         transaction.causedBy(sessionId, validator.clientSeq());
+        if (validator.requestNumberOffset() > 0) {
+            notes.onRequest(venue.sessions().get(sessionId), validator, buffer);
+        }
         RejectReason reason = advanceTime(validator.transactTime());
         if (reason == RejectReason.NONE) {
             reason = validator.validateFields();
@@ -250,7 +255,9 @@ public final class ExchangeEngine {
             reason = RejectReason.MISSING_ROLE;
         }
         if (reason == RejectReason.NONE) {
-            if (KeyedCommands.isKeyed(validator, buffer, offset)) {
+            if (templateId == SessionNoteDecoder.TEMPLATE_ID) {
+                notes.apply(session, buffer, offset);
+            } else if (KeyedCommands.isKeyed(validator, buffer, offset)) {
                 keyed.dispatch(session, validator, buffer, offset, engineTimeNs);
             } else {
                 dispatcher.dispatch(session, validator, buffer, offset);
@@ -263,8 +270,7 @@ public final class ExchangeEngine {
     private RejectReason advanceTime(long transactTimeNs) {
         if (venue.genesis().clockMode() == ClockMode.FLOW) {
             if (transactTimeNs == CommandValidator.ABSENT) {
-                // A list tells the clock mode, so its sender cannot know it yet.
-                return validator.templateId() == ListRequestDecoder.TEMPLATE_ID
+                return CommandDispatcher.needsNoTime(validator.templateId())
                         ? RejectReason.NONE
                         : RejectReason.MISSING_FIELD;
             }

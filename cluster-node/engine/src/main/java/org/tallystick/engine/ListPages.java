@@ -114,6 +114,7 @@ final class ListPages implements LedgerLists.Page {
         visitsLeft = MAX_VISITS;
         count = 0;
         Clearing clearing = venue.exchange().clearing();
+        pauseNumbers(true);
         end(
                 switch (message.list()) {
                     case INSTRUMENTS ->
@@ -137,7 +138,15 @@ final class ListPages implements LedgerLists.Page {
                     case POSITIONS -> listAll(cleared(clearing), ledgerLists::listPositions);
                     default -> true;
                 });
+        pauseNumbers(false);
         return RejectReason.NONE;
+    }
+
+    /** A gateway answers its client when it has all pages, and takes the numbers for that by a note. */
+    private void pauseNumbers(boolean isPaused) {
+        if (asker.gatewayNumbers() != null) {
+            asker.gatewayNumbers().isPaused = isPaused;
+        }
     }
 
     /** Like all methods that list, answers false where the page is full before it has finished. */

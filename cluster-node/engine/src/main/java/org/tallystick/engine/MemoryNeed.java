@@ -56,7 +56,7 @@ public final class MemoryNeed {
     /** With a pending mass cancel. */
     private static final long ACCOUNT_BYTES = 512;
     /** With the room behind its ring, and what the node keeps to deliver its reports. */
-    private static final long SESSION_BYTES = 6 << 10;
+    private static final long SESSION_BYTES = (6 << 10) + 320;
 
     private static final long CONNECTION_BYTES = 1 << 10;
     private static final long KEY_BYTES = 448;

@@ -5,7 +5,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
-import org.tallystick.codecs.entry.RequestKeyDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
 /** A message of a client, whatever its bytes are; they are checked as an exchange checks them. For one thread. */
@@ -61,9 +60,10 @@ public final class CommandView {
     public void append(ByteText out) {
         if (refused == RejectReason.NONE) {
             lines.append(out, message(), bytes, 0);
-            if (validator.requestKeyOffset() > 0) {
-                WireMessage key = WireSchema.orderEntry().message(RequestKeyDecoder.TEMPLATE_ID);
-                lines.append(out.put(' '), key, bytes, validator.requestKeyOffset());
+            int trailer = Math.max(validator.requestKeyOffset(), validator.requestNumberOffset());
+            if (trailer > 0) {
+                int templateId = header.wrap(bytes, trailer).templateId();
+                lines.append(out.put(' '), WireSchema.orderEntry().message(templateId), bytes, trailer);
             }
             return;
         }

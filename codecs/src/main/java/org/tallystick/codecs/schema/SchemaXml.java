@@ -81,6 +81,9 @@ final class SchemaXml {
     /** The version that brought each value or bit, by its type, a point and its name. */
     final Map<String, Integer> valueVersions = new HashMap<>();
 
+    /** What the schema says of each value, by the same key; empty where it says nothing. */
+    final Map<String, String> valueDescriptions = new HashMap<>();
+
     /** The very fields: one that is equal in all else may be required in another message. */
     final Set<WireField> optionalEnums = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -124,8 +127,10 @@ final class SchemaXml {
                 case "enum", "set" -> {
                     types.put(name, each);
                     names.put(name, names(each));
-                    children(each)
-                            .forEach(value -> valueVersions.put(name + '.' + value.getAttribute(NAME), since(value)));
+                    for (Element value : children(each)) {
+                        valueVersions.put(name + '.' + value.getAttribute(NAME), since(value));
+                        valueDescriptions.put(name + '.' + value.getAttribute(NAME), value.getAttribute("description"));
+                    }
                 }
                 default -> types.put(name, each);
             }

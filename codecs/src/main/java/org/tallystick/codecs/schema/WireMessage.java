@@ -115,6 +115,17 @@ public record WireMessage(String name, int templateId, List<WireField> fields, M
                 && end + GROUP_HEADER_LENGTH + (long) count * entryLength <= length;
     }
 
+    /** Length in bytes of a message that {@link #fits}, with its header and its group, and without what follows it. */
+    public int length(DirectBuffer buffer, int offset) {
+        int end = HEADER_LENGTH + blockLength(buffer, offset);
+        boolean hasGroup = group() != null
+                || uint16(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) >= TaggedTerms.VERSION
+                        && hasTaggedTerms();
+        return hasGroup
+                ? end + GROUP_HEADER_LENGTH + groupCount(buffer, offset + end) * groupEntryLength(buffer, offset + end)
+                : end;
+    }
+
     /** Length of a message's block in bytes, as its header says: fields beyond it are not there. */
     public static int blockLength(DirectBuffer buffer, int offset) {
         return uint16(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset());

@@ -158,6 +158,11 @@ public final class WireSchema {
         return values;
     }
 
+    /** What the schema says of a value of an enumeration; empty where it says nothing. */
+    public String meaningOf(String typeName, String valueName) {
+        return types.valueDescriptions.getOrDefault(typeName + '.' + valueName, "");
+    }
+
     /** Whether a field of one of its messages may be absent. */
     public boolean isOptional(WireField field) {
         return field.kind() == FieldKind.ENUM ? types.optionalEnums.contains(field) : field.hasAbsent();

@@ -23,6 +23,7 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.SpecialTerms;
 import org.tallystick.engine.request.LimitBreach;
 import org.tallystick.engine.request.NewOrder;
+import org.tallystick.engine.request.OrderChange;
 import org.tallystick.engine.session.ReportRing;
 
 /**
@@ -42,6 +43,7 @@ abstract class ExecutionReports implements EventSink {
 
     final ReportSink sink;
     Transaction transaction;
+    FrameWriter events;
 
     // Of the next trade.
     long buyFee;
@@ -274,6 +276,14 @@ abstract class ExecutionReports implements EventSink {
         sink.onReport(sessionId);
     }
 
+    /** Tells a gateway which live order a refused request has named. */
+    final void nameOrder(OrderChange request) {
+        ReportRing ring = ringOf(request.sessionId);
+        if (ring != null && ring.numbers() != null && request.found != Orders.NONE) {
+            ring.numbers().nameOrder(orders.orderId(request.found), OrdStatus.get(statusOf(request.found)));
+        }
+    }
+
     private byte statusOf(int order) {
         if (orders.leavesQty(order) == 0) {
             return OrdStatus.FILLED.value();
@@ -317,7 +327,8 @@ abstract class ExecutionReports implements EventSink {
         boolean hasGroup = version == TaggedTerms.VERSION;
         int blockLength = hasGroup ? ExecutionReportEncoder.BLOCK_LENGTH : version == 0 ? PLAIN_LENGTH : TERMS_LENGTH;
         long reportSeq = ring.nextSeq();
-        int at = ring.claim(HEADER_LENGTH + blockLength + (hasGroup ? TermsCodec.groupLength(of) : 0));
+        int length = HEADER_LENGTH + blockLength + (hasGroup ? TermsCodec.groupLength(of) : 0);
+        int at = ring.numbers() == null ? ring.claim(length) : claimNumbered(ring, sessionId, length, true);
         byte[] bytes = ring.bytes();
         putLong(
                 bytes,
@@ -334,6 +345,15 @@ abstract class ExecutionReports implements EventSink {
         putByte(bytes, block + ExecutionReportEncoder.cancelReasonEncodingOffset(), CancelReason.NULL_VAL.value());
         putByte(bytes, block + ExecutionReportEncoder.rejectReasonEncodingOffset(), RejectReason.NONE.value());
         return block;
+    }
+
+    /** Takes the place of a report and of the trailer behind it, and writes the trailer. */
+    final int claimNumbered(ReportRing ring, int sessionId, int length, boolean isExecutionReport) {
+        long clientSeq = sessionId == transaction.sessionId ? transaction.clientSeq : NO_LONG;
+        int trailerLength = ring.numbers().trailerLength(clientSeq, isExecutionReport);
+        int at = ring.claim(length + trailerLength);
+        ring.numbers().writeTrailer(ring.bytes(), at + length, trailerLength, events.eventSeq());
+        return at;
     }
 
     /** The first field of all reports. */

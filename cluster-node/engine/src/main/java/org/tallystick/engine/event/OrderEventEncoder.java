@@ -65,6 +65,7 @@ abstract class OrderEventEncoder implements EventSink {
         this.rejects = rejects;
         terms = new TermsCodec(orders);
         writer = new FrameWriter(sink);
+        reports.events = writer;
         buffer = writer.buffer();
         bytes = writer.bytes();
     }

@@ -86,6 +86,7 @@ public final class ReportEncoder extends ExecutionReports {
         } else {
             cancelReject.limit(state(0, OrderCancelRejectEncoder.origClOrdTextEncodingOffset()));
         }
+        nameOrder(request);
         append(request.sessionId, cancelReject);
     }
 
@@ -213,7 +214,9 @@ public final class ReportEncoder extends ExecutionReports {
         ReportRing ring = ringOf(sessionId);
         if (ring != null) {
             putReportHeader(buffer.byteArray(), BLOCK, sessionId, ring.nextSeq());
-            ring.append(buffer, 0, HEADER_LENGTH + report.encodedLength());
+            int length = HEADER_LENGTH + report.encodedLength();
+            int at = ring.numbers() == null ? ring.claim(length) : claimNumbered(ring, sessionId, length, false);
+            buffer.getBytes(0, ring.bytes(), at, length);
             sink.onReport(sessionId);
         }
     }

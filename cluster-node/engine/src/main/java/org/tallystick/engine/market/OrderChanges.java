@@ -175,6 +175,7 @@ final class OrderChanges {
         if (orders.accountId(order) != request.accountId) {
             return RejectReason.NOT_OWNER;
         }
+        request.found = order;
         return orders.instrumentId(order) != request.instrumentId ? RejectReason.INSTRUMENT_MISMATCH : NONE;
     }
 }

@@ -4,6 +4,7 @@ import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.book.OrderText;
+import org.tallystick.engine.book.Orders;
 
 /** A cancel, replace, reduce or status request as asked for; absent optional values are {@link NewOrder#ABSENT}. */
 public final class OrderChange {
@@ -39,6 +40,9 @@ public final class OrderChange {
 
     /** Meaningful after a refusal that {@linkplain LimitBreach#comesWith has one}. */
     public final LimitBreach breach = new LimitBreach();
+
+    /** The handle of the account's live order that it names, once that is found. */
+    public int found = Orders.NONE;
 
     /** Whether a replace states a price, and at most a quantity besides. */
     public boolean isMove() {

@@ -37,6 +37,8 @@ public final class ReportRing {
     private long oldestSeq = 1;
     private long nextSeq = 1;
 
+    GatewayNumbers numbers;
+
     /** A ring of no participant. */
     public ReportRing(RingBudget budget) {
         this(budget, 0);
@@ -51,6 +53,11 @@ public final class ReportRing {
     /** Gives its room back. The ring is not used again. */
     void release() {
         budget.resize(ownerId, capacity, 0);
+    }
+
+    /** What gives its reports a trailer; null where they have none. */
+    public GatewayNumbers numbers() {
+        return numbers;
     }
 
     public long nextSeq() {

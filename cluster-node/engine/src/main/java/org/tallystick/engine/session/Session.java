@@ -96,6 +96,16 @@ public final class Session {
         return reports.capacity();
     }
 
+    /** Null before its first {@code SessionNote}. */
+    public GatewayNumbers gatewayNumbers() {
+        return reports.numbers;
+    }
+
+    public GatewayNumbers beginGatewayNumbers() {
+        reports.numbers = new GatewayNumbers();
+        return reports.numbers;
+    }
+
     public long attachId() {
         return attachId;
     }

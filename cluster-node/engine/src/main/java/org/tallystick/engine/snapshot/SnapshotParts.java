@@ -29,7 +29,8 @@ final class SnapshotParts {
                 new ProtectionRecords(venue.exchange()),
                 new LimitRecords(venue, orders, market),
                 new TradeRecords(venue),
-                new LedgerRecords(venue));
+                new LedgerRecords(venue),
+                new GatewayNumbersRecords(venue));
     }
 
     /** Hands over a record whose header was written in front of it. */
