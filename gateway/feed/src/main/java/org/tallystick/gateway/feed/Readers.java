@@ -71,7 +71,9 @@ final class Readers implements AutoCloseable {
     /** Returns false where the holder of the key has too many connections, or all have. */
     synchronized boolean admit(ReaderSession session) {
         long own = admitted.stream()
-                .filter(each -> each.holderId() == session.holderId())
+                // A key with the role view may read for others, as a FIX gateway does.
+                .filter(each ->
+                        each.holderId() == session.holderId() && each.participantId() == session.participantId())
                 .count();
         // The second half is for first connections, so that a few participants cannot keep the others out.
         return own < MOST_OF_PARTICIPANT && admitted.size() < (own == 0 ? MOST : MOST / 2) && admitted.add(session);
