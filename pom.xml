@@ -44,6 +44,8 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
     <jetty.version>12.1.16</jetty.version>
+    <quickfixj.version>2.3.1</quickfixj.version>
+    <mina.version>2.1.13</mina.version>
     <zstd.version>1.5.7-28</zstd.version>
     <duckdb.version>1.4.4.0</duckdb.version>
     <postgresql.driver.version>42.7.15</postgresql.driver.version>
@@ -173,6 +175,16 @@
         <groupId>org.eclipse.jetty.websocket</groupId>
         <artifactId>jetty-websocket-core-server</artifactId>
         <version>${jetty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.quickfixj</groupId>
+        <artifactId>quickfixj-core</artifactId>
+        <version>${quickfixj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.mina</groupId>
+        <artifactId>mina-core</artifactId>
+        <version>${mina.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

@@ -16,6 +16,7 @@
 
   <modules>
     <module>feed</module>
+    <module>fix</module>
     <module>http</module>
   </modules>
 </project>

@@ -1,0 +1,68 @@
+package org.tallystick.gateway.fix;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.gateway.fix.session.Credential;
+
+/**
+ * How a FIX gateway runs.
+ *
+ * @param principal the participant of its connection, which represents those of its clients
+ * @param tokens finds the credential of a token; null for one that is unknown or revoked
+ * @param tls null for plain TCP
+ * @param allowsPlain whether it listens beyond loopback without TLS
+ * @param messageLog null for none
+ * @param log takes what an operator should know
+ */
+public record FixConfig(
+        ExchangeEndpoint exchange,
+        String principal,
+        Function<String, Credential> tokens,
+        InetSocketAddress address,
+        SSLContext tls,
+        boolean allowsPlain,
+        int maxSessions,
+        Path messageLog,
+        Consumer<String> log) {
+    public static final int PORT = 9878;
+    public static final int MAX_SESSIONS = 2048;
+
+    /** The files of the message log take this much together. */
+    static final long MESSAGE_LOG_BYTES = 512 << 20;
+
+    public FixConfig {
+        checked(address, tls != null || allowsPlain, maxSessions);
+    }
+
+    /** Answers the address, or tells what is wrong before an exchange is reached. */
+    public static InetSocketAddress checked(InetSocketAddress address, boolean mayLeaveLoopback, int maxSessions) {
+        if (address.isUnresolved()) {
+            throw new IllegalArgumentException("the host '" + address.getHostString() + "' is not known");
+        }
+        if (!mayLeaveLoopback && !address.getAddress().isLoopbackAddress()) {
+            throw new IllegalArgumentException("beyond loopback, tokens would cross the network in the clear:"
+                    + " give --tls-keystore, or --allow-plain behind a tunnel");
+        }
+        if (maxSessions < 1) {
+            throw new IllegalArgumentException("--max-sessions " + maxSessions + ": expected 1 or more");
+        }
+        return address;
+    }
+
+    /** On loopback, without TLS; port 0 is any free one. */
+    public static FixConfig of(
+            ExchangeEndpoint exchange,
+            String principal,
+            Function<String, Credential> tokens,
+            int port,
+            Path messageLog,
+            Consumer<String> log) {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        return new FixConfig(exchange, principal, tokens, address, null, false, MAX_SESSIONS, messageLog, log);
+    }
+}

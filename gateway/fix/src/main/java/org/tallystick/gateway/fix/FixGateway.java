@@ -1,0 +1,217 @@
+package org.tallystick.gateway.fix;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.SessionLease;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.gateway.fix.message.FixDictionary;
+import org.tallystick.gateway.fix.reader.DropCopyReaders;
+import org.tallystick.gateway.fix.reader.ExchangeLists;
+import org.tallystick.gateway.fix.reader.ParticipantViews;
+import org.tallystick.gateway.fix.reader.PublicMarket;
+import org.tallystick.gateway.fix.session.FixMetrics;
+import org.tallystick.gateway.fix.session.FixServices;
+import org.tallystick.gateway.fix.session.FixSessions;
+import org.tallystick.gateway.fix.socket.FixAcceptor;
+import org.tallystick.gateway.fix.socket.FixSocket;
+import org.tallystick.gateway.fix.socket.MessageLog;
+
+/** A FIX 4.4 gateway. One thread serves all its sessions, through one connection to the exchange. */
+public final class FixGateway implements AutoCloseable {
+    private static final long LEAST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    private static final long MOST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long EMPTY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long STOP_NS = TimeUnit.SECONDS.toNanos(6);
+    private static final int MOST_ACCEPTED = 64;
+
+    private final FixConfig config;
+    private final Thread thread = new Thread(this::run, "fix-gateway");
+    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Queue<CompletableFuture<String>> metricsWanted = new ConcurrentLinkedQueue<>();
+
+    private ExchangeConnection connection;
+    private ExchangeLists lists;
+    private PublicMarket market;
+    private FixAcceptor acceptor;
+    private InetSocketAddress address;
+    private FixSessions sessions;
+    private long workedNs = System.nanoTime();
+    private volatile boolean isRunning = true;
+
+    private FixGateway(FixConfig config) {
+        this.config = config;
+    }
+
+    /** Connects to the exchange, and listens. */
+    public static FixGateway launch(FixConfig config) throws IOException {
+        FixGateway gateway = new FixGateway(config);
+        boolean isOpen = false;
+        try {
+            gateway.open();
+            isOpen = true;
+        } finally {
+            if (!isOpen) {
+                gateway.closeParts();
+            }
+        }
+        gateway.thread.setDaemon(true);
+        gateway.thread.start();
+        return gateway;
+    }
+
+    private <T extends AutoCloseable> T own(T part) {
+        parts.push(part);
+        return part;
+    }
+
+    private void open() throws IOException {
+        ExchangeEndpoint exchange = config.exchange();
+        SessionLease lease = own(exchange.leaseSession("fixgw"));
+        connection = own(exchange.connect(config.principal(), new News()));
+        lists = new ExchangeLists(connection, config.principal(), lease.name());
+        CompletableFuture<ListEndDecoder> bounds = lists.readBounds();
+        IdleStrategy idle = exchange.idleStrategy();
+        while (!bounds.isDone()) {
+            idle.idle(connection.poll() + lists.work(System.nanoTime()));
+        }
+        if (bounds.isCompletedExceptionally()) {
+            throw new IllegalStateException(ParticipantViews.failureOf(bounds));
+        }
+        market = own(new PublicMarket(exchange));
+        FixServices services = new FixServices(
+                connection,
+                lists,
+                market,
+                own(new ParticipantViews(exchange)),
+                own(new DropCopyReaders(exchange)),
+                FixDictionary.load(),
+                config.tokens(),
+                bounds.join().ringBytesPerSession(),
+                own(new MessageLog(config.messageLog(), FixConfig.MESSAGE_LOG_BYTES, config.log())),
+                new FixMetrics(),
+                config.log());
+        acceptor = own(new FixAcceptor(config.address(), config.tls(), () -> LockSupport.unpark(thread)));
+        address = acceptor.address();
+        sessions = own(new FixSessions(services, config.maxSessions()));
+    }
+
+    private final class News implements ConnectionListener {
+        @Override
+        public void onNewLeader(int memberId) {
+            config.log().accept("node " + memberId + " leads now");
+        }
+
+        @Override
+        public void onDisconnected(String detail) {
+            config.log().accept("the exchange is away, so all sessions are closed: " + detail);
+        }
+
+        @Override
+        public void onReconnected(long connectionId) {
+            config.log().accept("the exchange is back");
+        }
+
+        @Override
+        public void onEnded(String detail) {
+            config.log().accept("the connection to the exchange has ended: " + detail);
+        }
+    }
+
+    @SuppressWarnings("PMD.AvoidCatchingGenericException")
+    private void run() {
+        RuntimeException failure = new IllegalStateException("the gateway's thread has ended with an error");
+        try {
+            while (isRunning) {
+                accept();
+                round();
+            }
+            sessions.logOutAll("the gateway stops; log on at another");
+            long beganNs = System.nanoTime();
+            while (!sessions.isEmpty() && System.nanoTime() - beganNs < STOP_NS) {
+                round();
+            }
+            failure = null;
+        } catch (RuntimeException e) {
+            failure = e;
+        } finally {
+            closeParts();
+            if (failure == null) {
+                ended.complete(null);
+            } else {
+                ended.completeExceptionally(failure);
+            }
+        }
+    }
+
+    private void accept() {
+        for (int i = 0; i < MOST_ACCEPTED; i++) {
+            FixSocket socket = acceptor.accept();
+            if (socket == null) {
+                return;
+            }
+            sessions.add(socket);
+            workedNs = System.nanoTime();
+        }
+    }
+
+    private void round() {
+        long nowNs = System.nanoTime();
+        int work = connection.poll() + lists.work(nowNs) + market.poll();
+        connection.beginBundle();
+        work += sessions.work(nowNs);
+        connection.endBundle();
+        while (!metricsWanted.isEmpty()) {
+            metricsWanted.remove().complete(sessions.metrics());
+        }
+        if (work > 0) {
+            workedNs = nowNs;
+            return;
+        }
+        // A client's bytes wake the thread, and the exchange's do not. It looks less often the longer nothing has come.
+        boolean isBusy = sessions.isBusy() || lists.isBusy();
+        long pauseNs = Math.max(LEAST_PAUSE_NS, (nowNs - workedNs) / (isBusy ? 64 : 8));
+        LockSupport.parkNanos(Math.min(pauseNs, sessions.isEmpty() ? EMPTY_PAUSE_NS : MOST_PAUSE_NS));
+    }
+
+    private void closeParts() {
+        parts.forEach(CloseHelper::quietClose);
+    }
+
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    /** In the text format of Prometheus. */
+    public String metrics() {
+        CompletableFuture<String> text = new CompletableFuture<>();
+        metricsWanted.add(text);
+        LockSupport.unpark(thread);
+        return text.completeOnTimeout("", STOP_NS, TimeUnit.NANOSECONDS).join();
+    }
+
+    /** Completes when it has stopped; exceptionally where it could not go on. */
+    public CompletableFuture<Void> ended() {
+        return ended;
+    }
+
+    /** Logs its sessions out, and stops. */
+    @Override
+    public void close() {
+        isRunning = false;
+        LockSupport.unpark(thread);
+        ended.exceptionally(failure -> null).join();
+    }
+}

@@ -1,0 +1,158 @@
+package org.tallystick.gateway.fix.message;
+
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.ReportHeaderDecoder;
+import org.tallystick.codecs.entry.ReportNumberDecoder;
+import org.tallystick.codecs.entry.RequestEchoDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.Side;
+
+/**
+ * A copy of a report, from a session or from a drop copy.
+ *
+ * <p>A report that tells an event has a <em>position</em>: twice the event's number, plus one for the sell side of a trade.
+ * Positions rise in every session and drop copy, and are the same in both.
+ */
+public final class ExchangeReport implements Outgoing {
+    private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int NUMBER_LENGTH = HEADER + ReportNumberDecoder.BLOCK_LENGTH;
+
+    /** The memory that a report takes beside its bytes, with what a session keeps for it. */
+    private static final int OVERHEAD_BYTES = 320;
+
+    private final UnsafeBuffer bytes;
+    private final int templateId;
+    private final long number;
+    private final long eventSeq;
+
+    /** 0 where there is none. */
+    private final int echoOffset;
+
+    private ExchangeReport(UnsafeBuffer bytes, long number, long eventSeq, int echoOffset) {
+        this.bytes = bytes;
+        this.templateId = new MessageHeaderDecoder().wrap(bytes, 0).templateId();
+        this.number = number;
+        this.eventSeq = eventSeq;
+        this.echoOffset = echoOffset;
+    }
+
+    /** Copies a report of a session, which fills its buffer. */
+    public static ExchangeReport ofSession(DirectBuffer report) {
+        UnsafeBuffer bytes = copy(report, 0, report.capacity());
+        WireMessage message = messageAt(bytes, 0);
+        int end = message == null ? bytes.capacity() : message.length(bytes, 0);
+        if (end == bytes.capacity()) {
+            return new ExchangeReport(bytes, 0, 0, 0);
+        }
+        ReportNumberDecoder trailer =
+                new ReportNumberDecoder().wrap(bytes, end + HEADER, ReportNumberDecoder.BLOCK_LENGTH, 0);
+        int echo = end + NUMBER_LENGTH < bytes.capacity() ? end + NUMBER_LENGTH + HEADER : 0;
+        return new ExchangeReport(bytes, trailer.number(), trailer.eventSeq(), echo);
+    }
+
+    /** Copies a report of a drop copy, which has its SBE header before it. */
+    public static ExchangeReport ofDropCopy(MessageDecoderFlyweight report, long eventSeq) {
+        int offset = report.offset() - HEADER;
+        int length = messageAt(report.buffer(), offset).length(report.buffer(), offset);
+        return new ExchangeReport(copy(report.buffer(), offset, length), 0, eventSeq, 0);
+    }
+
+    private static WireMessage messageAt(DirectBuffer buffer, int offset) {
+        return WireSchema.orderEntry()
+                .message(new MessageHeaderDecoder().wrap(buffer, offset).templateId());
+    }
+
+    private static UnsafeBuffer copy(DirectBuffer from, int offset, int length) {
+        byte[] copy = new byte[length];
+        from.getBytes(offset, copy);
+        return new UnsafeBuffer(copy);
+    }
+
+    /** The least position of the reports after an event. */
+    public static long positionAfter(long eventSeq) {
+        return 2 * (eventSeq + 1);
+    }
+
+    public static long eventSeqOf(long position) {
+        return position / 2;
+    }
+
+    public int templateId() {
+        return templateId;
+    }
+
+    /** Its MsgSeqNum(34); 0 where it takes none. */
+    public long number() {
+        return number;
+    }
+
+    /** Its event, or the last one before it. */
+    public long eventSeq() {
+        return eventSeq;
+    }
+
+    @Override
+    public int memoryBytes() {
+        return bytes.capacity() + OVERHEAD_BYTES;
+    }
+
+    /** Whether it tells an event, as a drop copy would. */
+    public boolean hasPosition() {
+        return switch (templateId) {
+            case ExecutionReportDecoder.TEMPLATE_ID -> execution().execType() != ExecType.ORDER_STATUS;
+            case OrderCancelRejectDecoder.TEMPLATE_ID,
+                    MassCancelReportDecoder.TEMPLATE_ID,
+                    TradeBustReportDecoder.TEMPLATE_ID -> true;
+            default -> false;
+        };
+    }
+
+    /** Its position; without one, the least that later reports can have. */
+    public long position() {
+        if (!hasPosition()) {
+            return positionAfter(eventSeq);
+        }
+        ExecutionReportDecoder order = execution();
+        boolean isSellSide = order == null
+                ? templateId == TradeBustReportDecoder.TEMPLATE_ID
+                        && as(new TradeBustReportDecoder()).side() == Side.SELL
+                : order.execType() == ExecType.TRADE && order.side() == Side.SELL;
+        return 2 * eventSeq + (isSellSide ? 1 : 0);
+    }
+
+    public ReportHeaderDecoder header() {
+        return new ReportHeaderDecoder().wrap(bytes, HEADER);
+    }
+
+    public long timeMs() {
+        return TimeUnit.NANOSECONDS.toMillis(header().transactTime());
+    }
+
+    /** Null for a report of another kind. */
+    public ExecutionReportDecoder execution() {
+        return templateId == ExecutionReportDecoder.TEMPLATE_ID ? as(new ExecutionReportDecoder()) : null;
+    }
+
+    public <D extends MessageDecoderFlyweight> D as(D decoder) {
+        MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(bytes, 0);
+        decoder.wrap(bytes, HEADER, header.blockLength(), header.version());
+        return decoder;
+    }
+
+    /** The request that caused it; null where it does not say. */
+    RequestEchoDecoder echo() {
+        return echoOffset == 0
+                ? null
+                : new RequestEchoDecoder().wrap(bytes, echoOffset, RequestEchoDecoder.BLOCK_LENGTH, 0);
+    }
+}

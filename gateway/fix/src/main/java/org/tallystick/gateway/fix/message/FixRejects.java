@@ -1,0 +1,244 @@
+package org.tallystick.gateway.fix.message;
+
+import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.OrdStatus;
+import org.tallystick.codecs.types.RejectReason;
+import quickfix.FieldMap;
+import quickfix.Message;
+import quickfix.field.Account;
+import quickfix.field.AvgPx;
+import quickfix.field.BusinessRejectReason;
+import quickfix.field.BusinessRejectRefID;
+import quickfix.field.CumQty;
+import quickfix.field.CxlRejReason;
+import quickfix.field.CxlRejResponseTo;
+import quickfix.field.ExecID;
+import quickfix.field.LeavesQty;
+import quickfix.field.ListID;
+import quickfix.field.MDReqID;
+import quickfix.field.MDReqRejReason;
+import quickfix.field.MassCancelRejectReason;
+import quickfix.field.MassCancelRequestType;
+import quickfix.field.MassCancelResponse;
+import quickfix.field.MassStatusReqID;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.OrdRejReason;
+import quickfix.field.OrderID;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.PosReqID;
+import quickfix.field.QuoteID;
+import quickfix.field.QuoteRejectReason;
+import quickfix.field.QuoteStatus;
+import quickfix.field.RefMsgType;
+import quickfix.field.RefSeqNum;
+import quickfix.field.SecurityReqID;
+import quickfix.field.SecurityStatusReqID;
+import quickfix.field.Text;
+import quickfix.field.TransactTime;
+
+/** The answers to refused requests, and the codes that FIX 4.4 has for the exchange's reasons. */
+public final class FixRejects {
+    /** Side(54) where it is not known. */
+    static final char UNDISCLOSED = '7';
+
+    private static final int OTHER = 99;
+    private static final int MAX_TEXT_LENGTH = 300;
+
+    private FixRejects() {}
+
+    /** OrdRejReason(103). */
+    static int ofOrder(RejectReason reason) {
+        return switch (reason) {
+            case BLOCKED, NOT_AUTHORIZED, MISSING_ROLE -> 0;
+            case UNKNOWN_INSTRUMENT -> 1;
+            case NOT_ALLOWED_IN_PHASE, EXPIRED -> 2;
+            case LIMIT_EXCEEDED, INSUFFICIENT_FUNDS, PRICE_COLLAR, BOUND_REACHED -> 3;
+            case EXPIRY_IN_PAST -> 4;
+            case UNKNOWN_ORDER -> 5;
+            case DUPLICATE_CL_ORD_ID -> 6;
+            case UNSUPPORTED, FIELD_NOT_ALLOWED, CANNOT_REST, ICEBERG_CANNOT_REST -> 11;
+            case QUANTITY_NOT_POSITIVE, QUANTITY_OFF_LOT, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> 13;
+            case UNKNOWN_ACCOUNT, NOT_OWNER -> 15;
+            default -> OTHER;
+        };
+    }
+
+    /** CxlRejReason(102). */
+    static int ofChange(RejectReason reason) {
+        return switch (reason) {
+            case UNKNOWN_ORDER -> 1;
+            case BLOCKED,
+                    NOT_AUTHORIZED,
+                    MISSING_ROLE,
+                    NOT_ALLOWED_IN_PHASE,
+                    LIMIT_EXCEEDED,
+                    INSUFFICIENT_FUNDS,
+                    PRICE_COLLAR -> 2;
+            case DUPLICATE_CL_ORD_ID -> 6;
+            default -> OTHER;
+        };
+    }
+
+    /** QuoteRejectReason(300). */
+    static int ofQuote(RejectReason reason) {
+        return switch (reason) {
+            case UNKNOWN_INSTRUMENT -> 1;
+            case NOT_ALLOWED_IN_PHASE, EXPIRED -> 2;
+            case LIMIT_EXCEEDED, INSUFFICIENT_FUNDS, BOUND_REACHED -> 3;
+            case QUOTE_CROSSED -> 7;
+            case PRICE_MISSING, PRICE_NOT_POSITIVE, PRICE_OFF_TICK, PRICE_COLLAR -> 8;
+            case BLOCKED, NOT_AUTHORIZED, MISSING_ROLE -> 9;
+            default -> OTHER;
+        };
+    }
+
+    /** BusinessRejectReason(380). */
+    static int ofMessage(RejectReason reason) {
+        return switch (reason) {
+            case UNKNOWN_ORDER, UNKNOWN_ACCOUNT -> 1;
+            case UNKNOWN_INSTRUMENT -> 2;
+            case UNKNOWN_TEMPLATE -> 3;
+            case HISTORY_LOST, WORK_PENDING -> 4;
+            case MISSING_FIELD -> 5;
+            case NOT_AUTHORIZED, MISSING_ROLE -> 6;
+            default -> 0;
+        };
+    }
+
+    /** A reason's name, and what the schema says of it. */
+    static String text(Enum<?> reason) {
+        String meaning =
+                WireSchema.orderEntry().meaningOf(reason.getDeclaringClass().getSimpleName(), reason.name());
+        return meaning.isEmpty() ? reason.name() : reason.name() + ": " + meaning;
+    }
+
+    /**
+     * The gateway's own answer. It fits into a note.
+     *
+     * @param execId for a rejected order; no other report has it
+     */
+    public static FixBody of(
+            Message request, RefusedRequestException refusal, RecentOrders recent, String execId, long nowMs) {
+        String type = FixFields.typeOf(request);
+        String text = refusal.getMessage()
+                .substring(0, Math.min(MAX_TEXT_LENGTH, refusal.getMessage().length()));
+        String id = echo(request, idTagOf(type));
+        return switch (type) {
+            case MsgType.ORDER_SINGLE ->
+                order(ExecType.REJECTED, execId, id, refusal.reason(), nowMs)
+                        .add(Account.FIELD, echo(request, Account.FIELD))
+                        .add(FixFields.SYMBOL, echo(request, FixFields.SYMBOL))
+                        .add(FixFields.SIDE, echo(request, FixFields.SIDE))
+                        .add(FixFields.ORDER_QTY, echo(request, FixFields.ORDER_QTY))
+                        .add(Text.FIELD, text);
+            case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> {
+                String named = FixFields.get(request, OrigClOrdID.FIELD);
+                ExchangeReport known = recent.find(named);
+                yield change(
+                                type,
+                                id,
+                                FixFields.echo(named),
+                                known == null
+                                        ? FixValues.ABSENT
+                                        : known.execution().orderId(),
+                                known == null
+                                        ? OrdStatus.REJECTED
+                                        : known.execution().ordStatus())
+                        .add(CxlRejReason.FIELD, ofChange(refusal.reason()))
+                        .add(Text.FIELD, text);
+            }
+            case MsgType.ORDER_MASS_CANCEL_REQUEST ->
+                massCancel(id, FixFields.get(request, MassCancelRequestType.FIELD), refusal.reason(), text);
+            case MsgType.MARKET_DATA_REQUEST ->
+                marketData(id, refusal.reason() == RejectReason.UNKNOWN_INSTRUMENT ? "0" : null, text);
+            default -> of(type, FixFields.number(request.getHeader(), MsgSeqNum.FIELD), id, refusal.reason(), text);
+        };
+    }
+
+    private static String echo(FieldMap request, int tag) {
+        return FixFields.echo(FixFields.get(request, tag));
+    }
+
+    private static int idTagOf(String type) {
+        return switch (type) {
+            case MsgType.ORDER_LIST -> ListID.FIELD;
+            case MsgType.MASS_QUOTE, MsgType.QUOTE_CANCEL -> QuoteID.FIELD;
+            case MsgType.ORDER_MASS_STATUS_REQUEST -> MassStatusReqID.FIELD;
+            case MsgType.MARKET_DATA_REQUEST -> MDReqID.FIELD;
+            case MsgType.SECURITY_LIST_REQUEST -> SecurityReqID.FIELD;
+            case MsgType.SECURITY_STATUS_REQUEST -> SecurityStatusReqID.FIELD;
+            case MsgType.REQUEST_FOR_POSITIONS -> PosReqID.FIELD;
+            default -> FixFields.CL_ORD_ID;
+        };
+    }
+
+    /** The answer where only a request's type, number and id are known. */
+    static FixBody of(String type, long number, String id, RejectReason reason, String text) {
+        return switch (type) {
+            case MsgType.ORDER_MASS_CANCEL_REQUEST -> massCancel(id, "7", reason, text);
+            case MsgType.MASS_QUOTE, MsgType.QUOTE_CANCEL ->
+                new FixBody(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT)
+                        .add(QuoteID.FIELD, id)
+                        .add(QuoteStatus.FIELD, QuoteStatus.REJECTED)
+                        .add(QuoteRejectReason.FIELD, ofQuote(reason))
+                        .add(Text.FIELD, text);
+            default ->
+                new FixBody(MsgType.BUSINESS_MESSAGE_REJECT)
+                        .add(RefSeqNum.FIELD, number > 0 ? Long.toString(number) : null)
+                        .add(RefMsgType.FIELD, type)
+                        .add(BusinessRejectRefID.FIELD, id)
+                        .add(BusinessRejectReason.FIELD, ofMessage(reason))
+                        .add(Text.FIELD, text);
+        };
+    }
+
+    /** An execution report about an order that does not exist, without instrument and side. */
+    static FixBody order(ExecType execType, String execId, String clOrdId, RejectReason reason, long timeMs) {
+        return new FixBody(MsgType.EXECUTION_REPORT)
+                .add(OrderID.FIELD, FixFields.NONE)
+                .add(FixFields.CL_ORD_ID, clOrdId)
+                .add(ExecID.FIELD, execId)
+                .add(FixFields.EXEC_TYPE, (char) execType.value())
+                .add(FixFields.ORD_STATUS, (char) OrdStatus.REJECTED.value())
+                .add(OrdRejReason.FIELD, ofOrder(reason))
+                .add(LeavesQty.FIELD, 0)
+                .add(CumQty.FIELD, 0)
+                .add(AvgPx.FIELD, 0)
+                .time(TransactTime.FIELD, timeMs);
+    }
+
+    /** An OrderCancelReject without its reason. */
+    static FixBody change(String type, String clOrdId, String origClOrdId, long orderId, OrdStatus status) {
+        return new FixBody(MsgType.ORDER_CANCEL_REJECT)
+                .add(OrderID.FIELD, orderId == FixValues.ABSENT ? FixFields.NONE : Long.toString(orderId))
+                .add(FixFields.CL_ORD_ID, clOrdId)
+                .add(OrigClOrdID.FIELD, origClOrdId)
+                .add(FixFields.ORD_STATUS, (char) status.value())
+                .add(CxlRejResponseTo.FIELD, MsgType.ORDER_CANCEL_REQUEST.equals(type) ? '1' : '2');
+    }
+
+    private static FixBody massCancel(String id, String requestType, RejectReason reason, String text) {
+        return new FixBody(MsgType.ORDER_MASS_CANCEL_REPORT)
+                .add(FixFields.CL_ORD_ID, id)
+                .add(OrderID.FIELD, FixFields.NONE)
+                .add(MassCancelRequestType.FIELD, requestType)
+                .add(MassCancelResponse.FIELD, 0)
+                // The stock dictionary gives the tag one character, so its value 99 would be rejected.
+                .add(
+                        MassCancelRejectReason.FIELD,
+                        reason == RejectReason.UNKNOWN_INSTRUMENT
+                                ? "1"
+                                : reason == RejectReason.UNSUPPORTED ? "0" : null)
+                .add(Text.FIELD, text);
+    }
+
+    /** A MarketDataRequestReject; its MDReqRejReason(281) may be null. */
+    public static FixBody marketData(String id, String code, String text) {
+        return new FixBody(MsgType.MARKET_DATA_REQUEST_REJECT)
+                .add(MDReqID.FIELD, id)
+                .add(MDReqRejReason.FIELD, code)
+                .add(Text.FIELD, text);
+    }
+}

@@ -1,0 +1,252 @@
+package org.tallystick.gateway.fix.message;
+
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.client.order.MassCancelBuilder;
+import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.order.QuoteBuilder;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.fix.message.ListedReference.Security;
+import quickfix.FieldMap;
+import quickfix.Group;
+import quickfix.Message;
+import quickfix.field.Account;
+import quickfix.field.BidPx;
+import quickfix.field.BidSize;
+import quickfix.field.DefBidSize;
+import quickfix.field.DefOfferSize;
+import quickfix.field.ListID;
+import quickfix.field.MassCancelRequestType;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.NoOrders;
+import quickfix.field.NoQuoteEntries;
+import quickfix.field.NoQuoteSets;
+import quickfix.field.OfferPx;
+import quickfix.field.OfferSize;
+import quickfix.field.OrdStatusReqID;
+import quickfix.field.OrderID;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.QuoteCancelType;
+import quickfix.field.QuoteID;
+import quickfix.field.TotNoOrders;
+
+/**
+ * Sends the one command that a request of order entry stands for, with the request's MsgSeqNum(34). Its methods return what
+ * the session does, and throw a {@link RefusedRequestException} before they send anything.
+ */
+public final class OrderCommands {
+    private static final int PAIR = 2;
+    private static final int BRACKET = 3;
+
+    /** What a replace may state again, but cannot change. */
+    private static final List<FixFields.PlainField> FIXED = FixFields.PLAIN.stream()
+            .filter(field -> field.isStated()
+                    && field.tag() != FixFields.PRICE
+                    && field.tag() != FixFields.STOP_PX
+                    && field.tag() != FixFields.ORDER_QTY)
+            .toList();
+
+    private final ExchangeSession session;
+    private final ListedReference reference;
+    private final RecentOrders recent;
+    private final int participantId;
+
+    public OrderCommands(ExchangeSession session, ListedReference reference, RecentOrders recent, int participantId) {
+        this.session = session;
+        this.reference = reference;
+        this.recent = recent;
+        this.participantId = participantId;
+    }
+
+    private long send(Message request, int idTag, LongSupplier command) {
+        return session.numbered(
+                FixFields.number(request.getHeader(), MsgSeqNum.FIELD),
+                FixFields.typeOf(request).charAt(0),
+                FixValues.id(request, idTag),
+                command);
+    }
+
+    private int account(FieldMap request) {
+        return reference.accountId(participantId, FixFields.get(request, Account.FIELD));
+    }
+
+    public long newOrder(Message request) {
+        Security security = reference.security(request);
+        OrderBuilder builder = session.order(security.id()).account(account(request));
+        NewOrders.read(request, security, builder);
+        return send(request, FixFields.CL_ORD_ID, builder::send);
+    }
+
+    /** Two orders are a pair, and three a bracket. */
+    public long newList(Message request) {
+        List<Group> orders = request.getGroups(NoOrders.FIELD);
+        if (orders.size() < PAIR
+                || orders.size() > BRACKET
+                || FixFields.number(request, TotNoOrders.FIELD) != orders.size()) {
+            throw new RefusedRequestException(
+                    RejectReason.BAD_GROUP, "a list has 2 orders (a pair) or 3 (a bracket), all in one message");
+        }
+        int account = account(orders.get(0));
+        OrderBuilder builder = null;
+        for (Group order : orders) {
+            if (order.isSetField(Account.FIELD) && account(order) != account) {
+                throw new RefusedRequestException(RejectReason.BAD_GROUP, "the orders of a list have one Account(1)");
+            }
+            Security security = reference.security(order);
+            builder = builder == null
+                    ? session.order(security.id()).account(account)
+                    : builder.linkedOrder(security.id());
+            inherit(orders.get(0), security, builder);
+            inherit(request, security, builder);
+            NewOrders.read(order, security, builder);
+        }
+        return send(request, ListID.FIELD, builder::send);
+    }
+
+    private static void inherit(FieldMap from, Security security, OrderBuilder builder) {
+        for (FixFields.PlainField field : FixFields.PLAIN) {
+            if (field.definition().role() == FieldDefinition.Role.INHERITED && from.isSetField(field.tag())) {
+                builder.set(field.definition(), FixValues.of(from, field, security));
+            }
+        }
+    }
+
+    public long cancel(Message request) {
+        return send(request, FixFields.CL_ORD_ID, name(request, OrigClOrdID.FIELD)::cancel);
+    }
+
+    public long status(Message request) {
+        return send(request, OrdStatusReqID.FIELD, name(request, FixFields.CL_ORD_ID)::status);
+    }
+
+    public long replace(Message request) {
+        Security security = reference.security(request);
+        ExecutionReportDecoder known = known(request, OrigClOrdID.FIELD);
+        long stop = FixValues.price(request, FixFields.STOP_PX, security);
+        if (known != null && known.leavesQty() > 0 && known.instrumentId() == security.id()) {
+            checkUnchanged(request, known, security);
+            // FIX states all terms again, and the exchange refuses a stop price for an order that was elected.
+            stop = known.terms() != null && known.terms().stopPx() == stop ? FixValues.ABSENT : stop;
+        }
+        ChangeBuilder change = name(request, OrigClOrdID.FIELD)
+                .newText(FixValues.id(request, FixFields.CL_ORD_ID))
+                .limit(FixValues.price(request, FixFields.PRICE, security))
+                .stop(stop)
+                .total(FixValues.quantity(request, FixFields.ORDER_QTY, security));
+        return send(request, FixFields.CL_ORD_ID, change::replace);
+    }
+
+    private static void checkUnchanged(Message request, ExecutionReportDecoder known, Security security) {
+        int changed = FixValues.side(request) == known.side() ? 0 : FixFields.SIDE;
+        String code = FixFields.get(request, FixFields.ORD_TYPE);
+        FixOrderType type = ReportWriter.typeOf(known);
+        if (FixOrderType.LIMIT == type && !type.code.equals(code) && !FixOrderType.LIMIT_ON_CLOSE.code.equals(code)) {
+            changed = FixFields.ORD_TYPE;
+        }
+        if (request.isSetField(FixFields.TIME_IN_FORCE)
+                && NewOrders.timeInForce(request, type) != known.timeInForce()) {
+            changed = FixFields.TIME_IN_FORCE;
+        }
+        TaggedTerms tagged = new TaggedTerms().read(known);
+        for (FixFields.PlainField field : FIXED) {
+            if (request.isSetField(field.tag())
+                    && FixValues.of(request, field, security)
+                            != field.definition().valueIn(known.terms(), tagged)) {
+                changed = field.tag();
+            }
+        }
+        if (changed != 0) {
+            throw new RefusedRequestException(
+                    RejectReason.FIELD_NOT_ALLOWED,
+                    "a replace changes OrderQty(38), Price(44) and StopPx(99), but not tag " + changed);
+        }
+    }
+
+    private ExecutionReportDecoder known(FieldMap request, int tag) {
+        ExchangeReport report = recent.find(FixFields.get(request, tag));
+        return report == null ? null : report.execution();
+    }
+
+    private ChangeBuilder name(Message request, int tag) {
+        ExecutionReportDecoder known = request.isSetField(Account.FIELD) ? null : known(request, tag);
+        ChangeBuilder change = session.change(reference.security(request).id())
+                .account(known == null ? account(request) : known.accountId());
+        long orderId = orderId(request, tag);
+        return orderId > 0 ? change.orderId(orderId) : change.text(FixValues.id(request, tag));
+    }
+
+    /** The OrderID(37) of a request that names its order by that; else not positive. */
+    public static long orderId(FieldMap request, int clOrdIdTag) {
+        return FixFields.NONE.equals(FixFields.get(request, clOrdIdTag)) ? FixFields.number(request, OrderID.FIELD) : 0;
+    }
+
+    public long massCancel(Message request) {
+        String type = FixFields.get(request, MassCancelRequestType.FIELD);
+        if (!"1".equals(type) && !"7".equals(type)) {
+            throw new RefusedRequestException(RejectReason.UNSUPPORTED, "MassCancelRequestType(530) must be 1 or 7");
+        }
+        long number = FixFields.number(request.getHeader(), MsgSeqNum.FIELD);
+        MassCancelBuilder cancel = session.cancelWhere().id(number).side(FixValues.side(request));
+        if ("1".equals(type) || FixFields.hasSymbol(request)) {
+            cancel.instrument(reference.security(request).id());
+        }
+        if (request.isSetField(Account.FIELD)) {
+            cancel.account(account(request));
+        }
+        recent.addMassCancel(number, FixValues.id(request, FixFields.CL_ORD_ID));
+        return send(request, FixFields.CL_ORD_ID, cancel::send);
+    }
+
+    public long massQuote(Message request) {
+        List<Group> entries = request.getGroups(NoQuoteSets.FIELD).stream()
+                .flatMap(set -> set.getGroups(NoQuoteEntries.FIELD).stream())
+                .toList();
+        return quote(request, entries);
+    }
+
+    /** A quote without sides takes the old one back. */
+    public long quoteCancel(Message request) {
+        if (FixFields.number(request, QuoteCancelType.FIELD) != 1) {
+            throw new RefusedRequestException(
+                    RejectReason.UNSUPPORTED,
+                    "QuoteCancelType(298) must be 1; a mass cancel ends all quotes and orders");
+        }
+        return quote(request, request.getGroups(NoQuoteEntries.FIELD));
+    }
+
+    private long quote(Message request, List<Group> entries) {
+        if (entries.isEmpty() || entries.size() > MessageLimits.MAX_QUOTES) {
+            throw new RefusedRequestException(
+                    RejectReason.BAD_GROUP, "a message has 1 to " + MessageLimits.MAX_QUOTES + " quote entries");
+        }
+        QuoteBuilder quote = null;
+        for (Group entry : entries) {
+            Security security = reference.security(entry);
+            quote = quote == null ? session.quote(security.id()).account(account(request)) : quote.and(security.id());
+            quote.bid(
+                    size(request, entry, BidPx.FIELD, BidSize.FIELD, DefBidSize.FIELD, security),
+                    FixValues.price(entry, BidPx.FIELD, security));
+            quote.ask(
+                    size(request, entry, OfferPx.FIELD, OfferSize.FIELD, DefOfferSize.FIELD, security),
+                    FixValues.price(entry, OfferPx.FIELD, security));
+        }
+        return send(request, QuoteID.FIELD, quote::send);
+    }
+
+    private static long size(
+            Message request, Group entry, int priceTag, int sizeTag, int defaultTag, Security security) {
+        if (entry.isSetField(sizeTag) || !entry.isSetField(priceTag)) {
+            return FixValues.quantity(entry, sizeTag, security);
+        }
+        if (!request.isSetField(defaultTag)) {
+            throw new RefusedRequestException(RejectReason.MISSING_FIELD, "tag " + priceTag + " needs tag " + sizeTag);
+        }
+        return FixValues.quantity(request, defaultTag, security);
+    }
+}

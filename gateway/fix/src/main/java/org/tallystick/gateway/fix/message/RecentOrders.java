@@ -1,0 +1,79 @@
+package org.tallystick.gateway.fix.message;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.RequestEchoDecoder;
+import org.tallystick.codecs.types.ExecType;
+import quickfix.field.MsgType;
+
+/** The last report of each order, and the requests of mass cancels, among the reports that a session still keeps. */
+public final class RecentOrders {
+    private final Map<String, ExchangeReport> byClOrdId = new HashMap<>();
+    private final Long2ObjectHashMap<ExchangeReport> byOrderId = new Long2ObjectHashMap<>();
+
+    /** By the MsgSeqNum(34) of the request. A long mass cancel ends without an echo of its ClOrdID(11). */
+    private final NavigableMap<Long, String> massCancels = new TreeMap<>();
+
+    /** An order without a text id goes by its number. */
+    static String clOrdIdOf(ExecutionReportDecoder order) {
+        String text = order.terms() == null ? "" : order.terms().clOrdText();
+        return text.isEmpty() ? Long.toString(order.clOrdId()) : text;
+    }
+
+    public void add(ExchangeReport report) {
+        ExecutionReportDecoder order = report.execution();
+        if (order != null && order.execType() == ExecType.REJECTED) {
+            // A duplicate must not hide the order that has the id.
+            byClOrdId.putIfAbsent(clOrdIdOf(order), report);
+        } else if (order != null) {
+            byClOrdId.put(clOrdIdOf(order), report);
+            byOrderId.put(order.orderId(), report);
+        }
+        RequestEchoDecoder echo = report.echo();
+        if (echo != null && echo.requestKind() == MsgType.ORDER_MASS_CANCEL_REQUEST.charAt(0)) {
+            addMassCancel(echo.requestNumber(), echo.requestText());
+        }
+    }
+
+    void addMassCancel(long requestNumber, String clOrdId) {
+        massCancels.put(requestNumber, clOrdId);
+        if (massCancels.size() > 2 * MessageLimits.MAX_PENDING_MASS_CANCELS) {
+            massCancels.pollFirstEntry();
+        }
+    }
+
+    public void remove(ExchangeReport report) {
+        ExecutionReportDecoder order = report.execution();
+        if (order != null) {
+            byClOrdId.remove(clOrdIdOf(order), report);
+            if (report.equals(byOrderId.get(order.orderId()))) {
+                byOrderId.remove(order.orderId());
+            }
+        }
+    }
+
+    /** The last report that has this ClOrdID(11); null where none is kept. */
+    public ExchangeReport find(String clOrdId) {
+        return byClOrdId.get(clOrdId);
+    }
+
+    /** The same by the exchange's id. */
+    public ExchangeReport find(long orderId) {
+        return byOrderId.get(orderId);
+    }
+
+    /** The newer of a listed order's report and the last one that the session got. */
+    public ExchangeReport newest(ExchangeReport listed) {
+        ExchangeReport known = find(listed.execution().orderId());
+        return known != null && known.header().logPosition() > listed.header().logPosition() ? known : listed;
+    }
+
+    String massCancel(long requestNumber) {
+        return massCancels.get(requestNumber);
+    }
+}

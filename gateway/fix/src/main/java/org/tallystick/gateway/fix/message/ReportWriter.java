@@ -1,0 +1,430 @@
+package org.tallystick.gateway.fix.message;
+
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.protection.Refusal;
+import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassQuoteReportDecoder;
+import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.RequestEchoDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.schema.FieldDefinition;
+import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.ExecType;
+import org.tallystick.codecs.types.OrdStatus;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderField;
+import org.tallystick.codecs.types.OrderFlagsDecoder;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.RefusalDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.gateway.fix.message.ListedReference.Security;
+import quickfix.field.Account;
+import quickfix.field.AvgPx;
+import quickfix.field.CumQty;
+import quickfix.field.CxlRejReason;
+import quickfix.field.ExecID;
+import quickfix.field.ExecRefID;
+import quickfix.field.ExecRestatementReason;
+import quickfix.field.LastLiquidityInd;
+import quickfix.field.LastPx;
+import quickfix.field.LastQty;
+import quickfix.field.LeavesQty;
+import quickfix.field.ListID;
+import quickfix.field.MassCancelRequestType;
+import quickfix.field.MassCancelResponse;
+import quickfix.field.MiscFeeAmt;
+import quickfix.field.MiscFeeCurr;
+import quickfix.field.MiscFeeType;
+import quickfix.field.MsgType;
+import quickfix.field.NoMiscFees;
+import quickfix.field.OrdRejReason;
+import quickfix.field.OrdStatusReqID;
+import quickfix.field.OrderID;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.PeggedPrice;
+import quickfix.field.QuoteID;
+import quickfix.field.QuoteRejectReason;
+import quickfix.field.QuoteStatus;
+import quickfix.field.SecondaryExecID;
+import quickfix.field.Text;
+import quickfix.field.TotalAffectedOrders;
+import quickfix.field.TransactTime;
+
+/** Writes the FIX message of an exchange's report. Every report is one message, and has the same ExecID(17) wherever it goes. */
+public final class ReportWriter {
+    private static final long ABSENT = FixValues.ABSENT;
+
+    /** The ExecID(17) of a status, as FIX prescribes. */
+    private static final String STATUS = "0";
+
+    private static final char TRADE_CANCEL = 'H';
+    private static final char CALCULATED = 'B';
+    private static final int CANCELED_FOR_SYMBOLS = 1;
+
+    private final ListedReference reference;
+    private final RecentOrders recent;
+    private final boolean sendsExtraTags;
+    private final TaggedTerms tagged = new TaggedTerms();
+
+    public ReportWriter(ListedReference reference, RecentOrders recent, boolean sendsExtraTags) {
+        this.reference = reference;
+        this.recent = recent;
+        this.sendsExtraTags = sendsExtraTags;
+    }
+
+    /** Null for a report that FIX has no message for. No request of this gateway causes one. */
+    public FixBody write(ExchangeReport report) {
+        RequestEchoDecoder echo = report.echo();
+        String cause = echo == null ? "" : String.valueOf((char) echo.requestKind());
+        String id = echo == null ? null : echo.requestText();
+        return switch (report.templateId()) {
+            case ExecutionReportDecoder.TEMPLATE_ID -> execution(report, cause, id);
+            case OrderCancelRejectDecoder.TEMPLATE_ID -> cancelReject(report, id);
+            case MassCancelReportDecoder.TEMPLATE_ID -> massCancel(report);
+            case MassQuoteReportDecoder.TEMPLATE_ID -> quote(report.as(new MassQuoteReportDecoder()), cause, id);
+            case TradeBustReportDecoder.TEMPLATE_ID -> bust(report);
+            case BusinessMessageRejectDecoder.TEMPLATE_ID -> {
+                RejectReason reason =
+                        report.as(new BusinessMessageRejectDecoder()).reason();
+                yield echo == null
+                        ? null
+                        : FixRejects.of(cause, echo.requestNumber(), id, reason, FixRejects.text(reason));
+            }
+            default -> null;
+        };
+    }
+
+    private FixBody execution(ExchangeReport report, String cause, String id) {
+        ExecutionReportDecoder order = report.execution();
+        if (order.execType() == ExecType.ORDER_STATUS) {
+            return status(report).add(OrdStatusReqID.FIELD, id);
+        }
+        String clOrdId = RecentOrders.clOrdIdOf(order);
+        String origClOrdId = null;
+        boolean isAskedFor = order.cancelReason() == CancelReason.REQUESTED
+                || order.cancelReason() == CancelReason.REPLACED_BELOW_FILLED;
+        if (isAskedFor && id != null) {
+            origClOrdId = clOrdId;
+            clOrdId = id;
+        } else if (order.execType() == ExecType.REPLACED) {
+            origClOrdId = order.origClOrdText();
+        }
+        String execId = order.execType() == ExecType.TRADE
+                ? fillId(order.tradeId(), order.side())
+                : Long.toString(report.eventSeq());
+        ExecType execType = order.execType() == ExecType.TRIGGERED ? ExecType.RESTATED : order.execType();
+        FixBody body = order(report, clOrdId, execId, execType).add(OrigClOrdID.FIELD, origClOrdId);
+        boolean isEntry = execType == ExecType.NEW || execType == ExecType.REJECTED;
+        body.add(ListID.FIELD, isEntry && MsgType.ORDER_LIST.equals(cause) ? id : null);
+        Security security = reference.security(order.instrumentId());
+        return switch (execType) {
+            case TRADE -> fill(body, order, security);
+            case CANCELED -> body.add(Text.FIELD, FixRejects.text(order.cancelReason()));
+            case RESTATED ->
+                body.add(ExecRestatementReason.FIELD, restatement(order.restateReason()))
+                        .add(
+                                Text.FIELD,
+                                order.restateReason() == RestateReason.NULL_VAL
+                                        ? null
+                                        : FixRejects.text(order.restateReason()));
+            case REJECTED ->
+                body.add(OrdRejReason.FIELD, FixRejects.ofOrder(order.rejectReason()))
+                        .add(Text.FIELD, why(order.rejectReason(), order.rejectField(), order.refusal(), security));
+            default -> body;
+        };
+    }
+
+    /** The state of an order as one of its reports has it. */
+    public FixBody status(ExchangeReport report) {
+        return order(report, RecentOrders.clOrdIdOf(report.execution()), STATUS, ExecType.ORDER_STATUS);
+    }
+
+    /** The status of no order; the instrument may be 0. */
+    public FixBody noOrder(String clOrdId, int instrumentId, RejectReason reason, long timeMs) {
+        return FixRejects.order(ExecType.ORDER_STATUS, STATUS, clOrdId, reason, timeMs)
+                .add(FixFields.SYMBOL, reference.security(instrumentId).symbol())
+                .add(FixFields.SIDE, FixRejects.UNDISCLOSED)
+                .add(Text.FIELD, FixRejects.text(reason));
+    }
+
+    /** A bust names the trade and not its event, so the trade's id is what its ExecRefID(19) can repeat. */
+    private static String fillId(long tradeId, Side side) {
+        return tradeId + (side == Side.BUY ? "B" : "S");
+    }
+
+    static FixOrderType typeOf(ExecutionReportDecoder order) {
+        return FixOrderType.of(
+                order.ordType(),
+                order.side(),
+                order.terms() == null ? null : order.terms().pegType());
+    }
+
+    private FixBody order(ExchangeReport report, String clOrdId, String execId, ExecType execType) {
+        ExecutionReportDecoder order = report.execution();
+        Security security = reference.security(order.instrumentId());
+        FixOrderType type = typeOf(order);
+        OrderTermsDecoder terms = order.terms();
+        boolean hasPegPrice = order.ordType() == OrdType.PEGGED && terms != null && order.orderId() != ABSENT;
+        FixBody body = new FixBody(MsgType.EXECUTION_REPORT)
+                .add(OrderID.FIELD, order.orderId() == ABSENT ? FixFields.NONE : Long.toString(order.orderId()))
+                .add(FixFields.CL_ORD_ID, clOrdId)
+                .add(ExecID.FIELD, execId)
+                .add(FixFields.EXEC_TYPE, (char) execType.value())
+                .add(FixFields.ORD_STATUS, (char) order.ordStatus().value())
+                .add(Account.FIELD, reference.accountName(order.accountId()))
+                .add(FixFields.SYMBOL, security.symbol())
+                .add(
+                        FixFields.SIDE,
+                        order.flags().shortSale()
+                                ? FixValues.SELL_SHORT.charAt(0)
+                                : (char) order.side().value())
+                .decimal(FixFields.ORDER_QTY, order.orderQty(), security.qtyDecimals())
+                .add(FixFields.ORD_TYPE, type.code)
+                .decimal(FixFields.PRICE, hasPegPrice ? terms.pegLimit() : order.price(), security.priceDecimals())
+                .decimal(PeggedPrice.FIELD, hasPegPrice ? order.price() : ABSENT, security.priceDecimals())
+                .add(FixFields.TIME_IN_FORCE, (char) order.timeInForce().value())
+                .add(FixFields.EXEC_INST, instructions(type, order.flags()))
+                .decimal(LeavesQty.FIELD, order.leavesQty(), security.qtyDecimals())
+                .decimal(CumQty.FIELD, order.cumQty(), security.qtyDecimals())
+                // The exchange keeps no average, and every gateway must write the same report.
+                .add(AvgPx.FIELD, 0)
+                .time(TransactTime.FIELD, report.timeMs());
+        return terms == null ? body : terms(body, order, security);
+    }
+
+    private static String instructions(FixOrderType type, OrderFlagsDecoder flags) {
+        if (!flags.postOnly() && !flags.reduceOnly()) {
+            return type.instruction;
+        }
+        return Stream.of(
+                        type.instruction,
+                        flags.postOnly() ? NewOrders.POST_ONLY : null,
+                        flags.reduceOnly() ? NewOrders.REDUCE_ONLY : null)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining(" "));
+    }
+
+    private FixBody terms(FixBody body, ExecutionReportDecoder order, Security security) {
+        OrderTermsDecoder terms = order.terms();
+        if (terms.trailOffset() != ABSENT) {
+            boolean isInTicks = terms.trailUnit() != TrailUnit.BASIS_POINTS;
+            body.add(FixFields.PEG_OFFSET, terms.trailOffset())
+                    .add(FixFields.PEG_OFFSET_TYPE, isInTicks ? NewOrders.IN_TICKS : NewOrders.IN_BASIS_POINTS);
+        } else if (terms.pegOffset() != ABSENT) {
+            body.add(FixFields.PEG_OFFSET, terms.pegOffset()).add(FixFields.PEG_OFFSET_TYPE, NewOrders.IN_TICKS);
+        }
+        Standing standing = terms.standing();
+        if (order.leavesQty() > 0 && standing != Standing.NULL_VAL) {
+            body.add(
+                    FixFields.WORKING,
+                    standing == Standing.ACTIVE || standing == Standing.ELECTED || standing == Standing.IN_AUCTION);
+        }
+        if (sendsExtraTags) {
+            tagged.read(order);
+        }
+        for (FixFields.PlainField field : FixFields.PLAIN) {
+            long value = field.isExtra() && !sendsExtraTags
+                    ? ABSENT
+                    : field.definition().valueIn(terms, tagged);
+            if (value != ABSENT) {
+                switch (field.definition().kind()) {
+                    case PRICE -> body.decimal(field.tag(), value, security.priceDecimals());
+                    case QUANTITY -> body.decimal(field.tag(), value, security.qtyDecimals());
+                    case TIME -> body.time(field.tag(), TimeUnit.NANOSECONDS.toMillis(value));
+                    default -> body.add(field.tag(), value);
+                }
+            }
+        }
+        return body;
+    }
+
+    private FixBody fill(FixBody body, ExecutionReportDecoder order, Security security) {
+        body.decimal(LastQty.FIELD, order.lastQty(), security.qtyDecimals())
+                .decimal(LastPx.FIELD, order.lastPx(), security.priceDecimals())
+                .add(SecondaryExecID.FIELD, order.tradeId());
+        if (order.aggressor() != AggressorSide.NONE) {
+            body.add(
+                    LastLiquidityInd.FIELD,
+                    order.aggressor().value() == order.side().value() ? 2 : 1);
+        }
+        Asset asset = reference.quoteAsset(security.id());
+        if (order.fee() != ABSENT && asset != null) {
+            body.add(NoMiscFees.FIELD, 1)
+                    .decimal(MiscFeeAmt.FIELD, order.fee(), asset.decimals())
+                    .add(MiscFeeCurr.FIELD, asset.symbol())
+                    .add(MiscFeeType.FIELD, MiscFeeType.EXCHANGE_FEES);
+        }
+        return body;
+    }
+
+    /** ExecRestatementReason(378): repricing, partial decline, or the market's option. */
+    static int restatement(RestateReason reason) {
+        return switch (reason) {
+            case REPEGGED, TRAILED -> 3;
+            case NULL_VAL, DECREMENTED, OTHER_FILLED -> 5;
+            default -> 8;
+        };
+    }
+
+    private String why(RejectReason reason, OrderField field, RefusalDecoder refused, Security security) {
+        Refusal refusal = refused == null || !Refusal.comesWith(reason) ? null : Refusal.of(refused);
+        String text = refusal == null
+                ? FixRejects.text(reason)
+                : reason + ": " + refusal.text(security.priceDecimals(), reference.asset(refusal.assetId()));
+        String bound = switch (reason) {
+            case PRICE_OFF_TICK -> ", " + DecimalText.toString(security.tick(), security.priceDecimals());
+            case QUANTITY_OFF_LOT -> ", " + DecimalText.toString(security.lot(), security.qtyDecimals());
+            case QUANTITY_BELOW_MINIMUM -> ": " + DecimalText.toString(security.minQty(), security.qtyDecimals());
+            case QUANTITY_ABOVE_MAXIMUM -> ": " + DecimalText.toString(security.maxQty(), security.qtyDecimals());
+            default -> "";
+        };
+        FieldDefinition named = DataDictionary.field(field);
+        return text + bound + (named == null || named.fix() == null ? "" : " (tag " + named.fix() + ")");
+    }
+
+    private FixBody cancelReject(ExchangeReport report, String id) {
+        OrderCancelRejectDecoder reject = report.as(new OrderCancelRejectDecoder());
+        String named = reject.origClOrdText().isEmpty() ? FixFields.NONE : reject.origClOrdText();
+        ExchangeReport ended = reject.reason() == RejectReason.UNKNOWN_ORDER ? ended(reject) : null;
+        if (reject.responseTo() == ChangeKind.STATUS) {
+            return (ended == null
+                            ? noOrder(named, reject.instrumentId(), reject.reason(), report.timeMs())
+                            : status(ended))
+                    .add(OrdStatusReqID.FIELD, id);
+        }
+        RequestEchoDecoder echo = report.echo();
+        long orderId = reject.orderId();
+        OrdStatus status = OrdStatus.REJECTED;
+        if (ended != null) {
+            orderId = ended.execution().orderId();
+            status = ended.execution().ordStatus();
+        } else if (echo != null && echo.orderId() != ABSENT) {
+            orderId = echo.orderId();
+            status = echo.ordStatus();
+        }
+        // The history has no id of a cancel.
+        String clOrdId = id != null ? id : reject.clOrdText().isEmpty() ? named : reject.clOrdText();
+        String type = reject.responseTo() == ChangeKind.CANCEL
+                ? MsgType.ORDER_CANCEL_REQUEST
+                : MsgType.ORDER_CANCEL_REPLACE_REQUEST;
+        return FixRejects.change(type, clOrdId, named, orderId, status)
+                .add(
+                        CxlRejReason.FIELD,
+                        ended == null ? FixRejects.ofChange(reject.reason()) : CxlRejReason.TOO_LATE_TO_CANCEL)
+                .time(TransactTime.FIELD, report.timeMs())
+                .add(
+                        Text.FIELD,
+                        ended == null
+                                ? why(
+                                        reject.reason(),
+                                        reject.rejectField(),
+                                        reject.refusal(),
+                                        reference.security(reject.instrumentId()))
+                                : reject.reason() + ": too late, the order is " + status);
+    }
+
+    /** The last report of the order that a request has named, if that order has ended. */
+    private ExchangeReport ended(OrderCancelRejectDecoder reject) {
+        ExchangeReport last =
+                reject.origClOrdText().isEmpty() ? recent.find(reject.orderId()) : recent.find(reject.origClOrdText());
+        if (last != null && last.execution().leavesQty() > 0) {
+            // A replace has given it another id since.
+            last = recent.find(last.execution().orderId());
+        }
+        return last != null
+                        && last.execution().leavesQty() == 0
+                        && last.execution().accountId() == reject.accountId()
+                ? last
+                : null;
+    }
+
+    private FixBody massCancel(ExchangeReport report) {
+        MassCancelReportDecoder done = report.as(new MassCancelReportDecoder());
+        RequestEchoDecoder echo = report.echo();
+        boolean isOfOne = done.instrumentId() != MassCancelReportDecoder.instrumentIdNullValue();
+        boolean isEchoed = echo != null && echo.requestNumber() == done.massCancelId();
+        return new FixBody(MsgType.ORDER_MASS_CANCEL_REPORT)
+                .add(FixFields.CL_ORD_ID, isEchoed ? echo.requestText() : recent.massCancel(done.massCancelId()))
+                .add(OrderID.FIELD, report.eventSeq())
+                .add(MassCancelRequestType.FIELD, isOfOne ? 1 : 7)
+                .add(MassCancelResponse.FIELD, isOfOne ? 1 : 7)
+                .add(TotalAffectedOrders.FIELD, done.cancelled())
+                .add(
+                        FixFields.SYMBOL,
+                        isOfOne ? reference.security(done.instrumentId()).symbol() : null)
+                .add(
+                        FixFields.SIDE,
+                        done.side() == Side.NULL_VAL
+                                ? null
+                                : String.valueOf((char) done.side().value()))
+                .time(TransactTime.FIELD, report.timeMs());
+    }
+
+    private FixBody quote(MassQuoteReportDecoder report, String cause, String id) {
+        StringJoiner refused = new StringJoiner("; ");
+        RejectReason first = RejectReason.NONE;
+        boolean hasSide = false;
+        for (MassQuoteReportDecoder.SidesDecoder side : report.sides()) {
+            hasSide |= side.reason() == RejectReason.NONE;
+            if (side.reason() != RejectReason.NONE) {
+                first = first == RejectReason.NONE ? side.reason() : first;
+                refused.add(reference.security(side.instrumentId()).symbol()
+                        + (side.side() == Side.BUY ? " bid " : " offer ")
+                        + side.reason());
+            }
+        }
+        int accepted = MsgType.QUOTE_CANCEL.equals(cause) ? CANCELED_FOR_SYMBOLS : QuoteStatus.ACCEPTED;
+        return new FixBody(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT)
+                .add(QuoteID.FIELD, id)
+                .add(QuoteStatus.FIELD, first == RejectReason.NONE || hasSide ? accepted : QuoteStatus.REJECTED)
+                .add(
+                        QuoteRejectReason.FIELD,
+                        first == RejectReason.NONE ? null : Integer.toString(FixRejects.ofQuote(first)))
+                .add(Account.FIELD, reference.accountName(report.accountId()))
+                .add(Text.FIELD, refused.toString());
+    }
+
+    /** A bust leaves the order as it is, and its report does not say how that is. */
+    private FixBody bust(ExchangeReport report) {
+        TradeBustReportDecoder bust = report.as(new TradeBustReportDecoder());
+        Security security = reference.security(bust.instrumentId());
+        String fill = fillId(bust.tradeId(), bust.side());
+        ExchangeReport last = recent.find(bust.orderId());
+        ExecutionReportDecoder order = last == null ? null : last.execution();
+        return new FixBody(MsgType.EXECUTION_REPORT)
+                .add(OrderID.FIELD, bust.orderId())
+                .add(FixFields.CL_ORD_ID, order == null ? null : RecentOrders.clOrdIdOf(order))
+                .add(ExecID.FIELD, "X" + fill)
+                .add(ExecRefID.FIELD, fill)
+                .add(FixFields.EXEC_TYPE, TRADE_CANCEL)
+                .add(
+                        FixFields.ORD_STATUS,
+                        order == null ? CALCULATED : (char) order.ordStatus().value())
+                .add(Account.FIELD, reference.accountName(bust.accountId()))
+                .add(FixFields.SYMBOL, security.symbol())
+                .add(FixFields.SIDE, (char) bust.side().value())
+                .decimal(LastQty.FIELD, bust.quantity(), security.qtyDecimals())
+                .decimal(LastPx.FIELD, bust.price(), security.priceDecimals())
+                .add(SecondaryExecID.FIELD, bust.tradeId())
+                .decimal(LeavesQty.FIELD, order == null ? 0 : order.leavesQty(), security.qtyDecimals())
+                .decimal(CumQty.FIELD, order == null ? 0 : order.cumQty(), security.qtyDecimals())
+                .add(AvgPx.FIELD, 0)
+                .time(TransactTime.FIELD, report.timeMs());
+    }
+}

@@ -1,0 +1,124 @@
+package org.tallystick.gateway.fix.reader;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.market.AccountPosition;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.OrderHistory;
+import org.tallystick.gateway.fix.message.ExchangeReport;
+
+/**
+ * Runs the jobs that read a participant's view at a feed process. They wait for the network, so they have threads of their
+ * own. A participant's jobs run one after the other, and so leave threads to the others.
+ */
+public final class ParticipantViews implements AutoCloseable {
+    /** An election and the return of a feed process take less. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
+
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long ASK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int THREADS = 4;
+
+    private final ExchangeEndpoint exchange;
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
+        Thread thread = new Thread(task, "fix-history");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final Map<Integer, CompletableFuture<Void>> lastJobs = new HashMap<>();
+
+    public ParticipantViews(ExchangeEndpoint exchange) {
+        this.exchange = exchange;
+    }
+
+    /** For the gateway's thread. A job that is cancelled before its turn does not run. */
+    public <T> CompletableFuture<T> submit(int participantId, Supplier<T> job) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Runnable run = () -> {
+            if (!result.isDone()) {
+                result.completeAsync(job, Runnable::run);
+            }
+        };
+        lastJobs.compute(
+                participantId,
+                (id, last) ->
+                        last == null ? CompletableFuture.runAsync(run, threads) : last.thenRunAsync(run, threads));
+        return result;
+    }
+
+    /** Why a job has failed. */
+    public static String failureOf(CompletableFuture<?> job) {
+        return job.handle((result, failure) -> (failure.getCause() == null ? failure : failure.getCause()).getMessage())
+                .join();
+    }
+
+    /** The last report of an order, named by its id if that is positive; null where there never was one. */
+    public ExchangeReport lastReport(int participantId, String clOrdId, long orderId, long includedSeq) {
+        List<ExchangeReport> last = new ArrayList<>();
+        try {
+            (orderId > 0 ? OrderHistory.byId(orderId) : OrderHistory.byText(clOrdId))
+                    .participant(participantId)
+                    .including(includedSeq)
+                    .read(config(), (id, report) -> {
+                        last.clear();
+                        last.add(ExchangeReport.ofDropCopy(report, 0));
+                    });
+        } catch (IOException e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+        return last.isEmpty() ? null : last.get(0);
+    }
+
+    /** The positions of a participant's accounts, after an event or later. */
+    public List<AccountPosition> positions(int participantId, long includedSeq) {
+        try (MarketFeed feed = new MarketFeed().viewOf(participantId).connect(config())) {
+            await(feed, () -> feed.isCaughtUp() && feed.seq() >= includedSeq, deadlineNs());
+            return List.copyOf(feed.positions().all());
+        }
+    }
+
+    EventStreamConfig config() {
+        return exchange.eventStreamConfig();
+    }
+
+    static long deadlineNs() {
+        return System.nanoTime() + PATIENCE_NS;
+    }
+
+    void await(MarketFeed feed, BooleanSupplier condition, long deadlineNs) {
+        long askedNs = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            long nowNs = System.nanoTime();
+            if (nowNs - deadlineNs >= 0 || Thread.currentThread().isInterrupted()) {
+                throw new IllegalStateException(
+                        Objects.requireNonNullElse(feed.obstacle(), "the feed process is too slow"));
+            }
+            if (feed.poll() > 0) {
+                askedNs = nowNs;
+            } else if (feed.isCaughtUp() && nowNs - askedNs >= ASK_AGAIN_NS) {
+                // A view does not hear of other participants' events, but a new state has the newest number.
+                feed.connect(config());
+            } else {
+                LockSupport.parkNanos(PAUSE_NS);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,52 @@
+package org.tallystick.gateway.fix.reader;
+
+import java.util.function.Consumer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.market.DropCopyListener;
+import org.tallystick.client.market.MarketFeed;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.gateway.fix.message.ExchangeReport;
+
+/** Turns what a participant's view tells into copies of the reports. */
+record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implements DropCopyListener {
+    /** Connects a new view that tells the reports from an event on. */
+    static MarketFeed open(EventStreamConfig config, int participantId, long fromSeq, Consumer<ExchangeReport> taker) {
+        MarketFeed feed = new MarketFeed().viewOf(participantId).startAt(fromSeq);
+        feed.dropCopy().subscribeAll(new ReportCollector(feed, taker));
+        return feed.connect(config);
+    }
+
+    /** Whether a drop copy session sends it. */
+    static boolean isCopied(ExchangeReport report) {
+        return report.templateId() == ExecutionReportDecoder.TEMPLATE_ID
+                || report.templateId() == TradeBustReportDecoder.TEMPLATE_ID;
+    }
+
+    private void take(MessageDecoderFlyweight report) {
+        taker.accept(ExchangeReport.ofDropCopy(report, feed.seq()));
+    }
+
+    @Override
+    public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
+        take(report);
+    }
+
+    @Override
+    public void onOrderCancelReject(int participantId, OrderCancelRejectDecoder reject) {
+        take(reject);
+    }
+
+    @Override
+    public void onMassCancelReport(int participantId, MassCancelReportDecoder report) {
+        take(report);
+    }
+
+    @Override
+    public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
+        take(report);
+    }
+}

@@ -1,0 +1,287 @@
+package org.tallystick.gateway.fix.reader;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.tallystick.client.market.MarketListener;
+import org.tallystick.client.market.ReplicaBook;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.FixRejects;
+import org.tallystick.gateway.fix.message.ListedReference;
+import org.tallystick.gateway.fix.message.ListedReference.Security;
+import org.tallystick.gateway.fix.message.RefusedRequestException;
+import quickfix.Message;
+import quickfix.field.AggregatedBook;
+import quickfix.field.LastPx;
+import quickfix.field.MDEntryType;
+import quickfix.field.MDReqID;
+import quickfix.field.MDUpdateType;
+import quickfix.field.MarketDepth;
+import quickfix.field.MsgType;
+import quickfix.field.NoMDEntryTypes;
+import quickfix.field.NoRelatedSym;
+import quickfix.field.SecurityStatusReqID;
+import quickfix.field.SecurityTradingStatus;
+import quickfix.field.SubscriptionRequestType;
+import quickfix.field.TradingSessionSubID;
+import quickfix.field.UnsolicitedIndicator;
+
+/** The market data and security status of one session, and the messages of them that wait for their numbers. */
+public final class Subscriptions {
+    /** Levels of one side that a request gets at most, and with MarketDepth(264) 0. */
+    static final int MOST_LEVELS = 1000;
+
+    /** Of all subscriptions of a session. A status counts as one instrument. */
+    static final int MOST_INSTRUMENTS = 1000;
+
+    private static final int MOST_KEPT_LEVELS = 100_000;
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LEAST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    /** A session's updates take one part in so many of the gateway's time, at most. */
+    private static final int PAUSES_PER_FLUSH = 20;
+
+    private static final String SUBSCRIBE = "1";
+    private static final String UNSUBSCRIBE = "2";
+    private static final String STALE = "the gateway has no public feed now; ask again later";
+    private static final Set<String> TYPES =
+            Set.of(BookSubscription.BID, BookSubscription.OFFER, BookSubscription.TRADE);
+
+    private final PublicMarket market;
+    private final ListedReference reference;
+    private final Map<String, List<BookSubscription>> books = new HashMap<>();
+    private final Map<String, StatusSubscription> statuses = new HashMap<>();
+    private final Set<BookSubscription> changed = new LinkedHashSet<>();
+    private List<FixBody> waiting = new ArrayList<>();
+    private long waitingBytes;
+    private long nextFlushNs = System.nanoTime();
+
+    public Subscriptions(PublicMarket market, ListedReference reference) {
+        this.market = market;
+        this.reference = reference;
+    }
+
+    private final class StatusSubscription implements MarketListener {
+        private final String id;
+        private final ReplicaBook book;
+
+        StatusSubscription(String id, ReplicaBook book) {
+            this.id = id;
+            this.book = book;
+        }
+
+        @Override
+        public void onPhase(ReplicaBook changedBook, TradingPhase previous) {
+            push(status(id, book).add(UnsolicitedIndicator.FIELD, true));
+        }
+    }
+
+    /** SecurityTradingStatus(326). */
+    public static int tradingStatus(TradingPhase phase) {
+        return switch (phase) {
+            case CONTINUOUS -> 17;
+            case HALTED -> 2;
+            case CLOSED -> 18;
+            case PRE_OPEN -> 21;
+            default -> 5;
+        };
+    }
+
+    private static FixBody status(String id, ReplicaBook book) {
+        return new FixBody(MsgType.SECURITY_STATUS)
+                .add(SecurityStatusReqID.FIELD, id)
+                .add(FixFields.SYMBOL, book.symbol())
+                .add(TradingSessionSubID.FIELD, book.phase().name())
+                .add(SecurityTradingStatus.FIELD, tradingStatus(book.phase()))
+                .decimal(LastPx.FIELD, book.lastPrice(), book.priceDecimals());
+    }
+
+    private List<Security> securities(Message request) {
+        if (UNSUBSCRIBE.equals(FixFields.get(request, SubscriptionRequestType.FIELD))) {
+            return List.of();
+        }
+        return request.isSetField(NoRelatedSym.FIELD)
+                ? request.getGroups(NoRelatedSym.FIELD).stream()
+                        .map(reference::security)
+                        .distinct()
+                        .toList()
+                : List.of(reference.security(request));
+    }
+
+    /** What tells whether a request can be answered: its books are there, or it has waited long enough for them. */
+    public BooleanSupplier readiness(Message request) {
+        List<Security> wanted = securities(request);
+        long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        return () -> haveBooks(wanted) || System.nanoTime() - deadlineNs >= 0;
+    }
+
+    private boolean haveBooks(List<Security> wanted) {
+        return wanted.stream().allMatch(security -> market.book(security.symbol()) != null);
+    }
+
+    /** Answers a MarketDataRequest. */
+    public void onBookRequest(Message message) {
+        String id = FixFields.echo(FixFields.get(message, MDReqID.FIELD));
+        String kind = FixFields.get(message, SubscriptionRequestType.FIELD);
+        if (UNSUBSCRIBE.equals(kind)) {
+            if (!endBooks(id)) {
+                push(FixRejects.marketData(id, null, "no subscription has this MDReqID(262)"));
+            }
+            return;
+        }
+        long depth = FixFields.number(message, MarketDepth.FIELD);
+        Set<String> types = message.getGroups(NoMDEntryTypes.FIELD).stream()
+                .map(entry -> FixFields.get(entry, MDEntryType.FIELD))
+                .collect(Collectors.toSet());
+        BookSubscription.Request request = new BookSubscription.Request(
+                id, types, depth == 0 ? MOST_LEVELS : (int) depth, FixFields.number(message, MDUpdateType.FIELD) != 0);
+        List<Security> wanted = securities(message);
+        FixBody refusal = depth < 0 || depth > MOST_LEVELS
+                ? FixRejects.marketData(id, "5", "MarketDepth(264) must be 0 to " + MOST_LEVELS)
+                : check(message, request, wanted);
+        if (refusal != null) {
+            push(refusal);
+            return;
+        }
+        for (Security security : wanted) {
+            BookSubscription subscription = new BookSubscription(request, market.book(security.symbol()), market, this);
+            push(subscription.snapshot());
+            if (SUBSCRIBE.equals(kind)) {
+                books.computeIfAbsent(id, same -> new ArrayList<>()).add(subscription);
+                market.follow(subscription.book, subscription);
+            }
+        }
+    }
+
+    private FixBody check(Message message, BookSubscription.Request request, List<Security> wanted) {
+        String id = request.id();
+        if (books.containsKey(id)) {
+            return FixRejects.marketData(id, "1", "a subscription has this MDReqID(262)");
+        }
+        if (request.types().isEmpty() || !TYPES.containsAll(request.types())) {
+            return FixRejects.marketData(id, "8", "MDEntryType(269) must be 0, 1 or 2");
+        }
+        if ("N".equals(FixFields.get(message, AggregatedBook.FIELD))) {
+            return FixRejects.marketData(id, "7", "the book comes by price level");
+        }
+        if (wanted.isEmpty()) {
+            return FixRejects.marketData(id, "0", "the request names no instrument");
+        }
+        int levels = books.values().stream()
+                .flatMap(List::stream)
+                .mapToInt(BookSubscription::size)
+                .sum();
+        if (instruments() + wanted.size() > MOST_INSTRUMENTS
+                || levels + 2L * request.depth() * wanted.size() > MOST_KEPT_LEVELS) {
+            return FixRejects.marketData(
+                    id,
+                    "2",
+                    "a session follows " + MOST_INSTRUMENTS + " instruments and " + MOST_KEPT_LEVELS
+                            + " levels at most; ask for a smaller MarketDepth(264)");
+        }
+        return haveBooks(wanted) ? null : FixRejects.marketData(id, null, STALE);
+    }
+
+    private int instruments() {
+        return statuses.size() + books.values().stream().mapToInt(List::size).sum();
+    }
+
+    /** Answers a SecurityStatusRequest. */
+    public void onStatusRequest(Message message) {
+        String id = FixFields.echo(FixFields.get(message, SecurityStatusReqID.FIELD));
+        String kind = FixFields.get(message, SubscriptionRequestType.FIELD);
+        endStatus(id);
+        if (UNSUBSCRIBE.equals(kind)) {
+            return;
+        }
+        ReplicaBook book = market.book(reference.security(message).symbol());
+        if (book == null) {
+            throw new RefusedRequestException(RejectReason.WORK_PENDING, STALE);
+        }
+        if (SUBSCRIBE.equals(kind)) {
+            if (instruments() >= MOST_INSTRUMENTS) {
+                throw new RefusedRequestException(
+                        RejectReason.BOUND_REACHED, "a session follows " + MOST_INSTRUMENTS + " instruments at most");
+            }
+            statuses.put(id, new StatusSubscription(id, book));
+            market.follow(book, statuses.get(id));
+        }
+        push(status(id, book));
+    }
+
+    private boolean endBooks(String id) {
+        List<BookSubscription> ended = Objects.requireNonNullElse(books.remove(id), List.of());
+        for (BookSubscription subscription : ended) {
+            market.leave(subscription.book, subscription);
+            changed.remove(subscription);
+        }
+        return !ended.isEmpty();
+    }
+
+    private void endStatus(String id) {
+        StatusSubscription ended = statuses.remove(id);
+        if (ended != null) {
+            market.leave(ended.book, ended);
+        }
+    }
+
+    void onChange(BookSubscription subscription) {
+        changed.add(subscription);
+    }
+
+    /** Adds a message that needs a number, and is not kept for a resend. */
+    public void push(FixBody message) {
+        waiting.add(message);
+        waitingBytes += message.length();
+    }
+
+    public long waitingBytes() {
+        return waitingBytes;
+    }
+
+    /** Adds the changes of the books, if their time has come. Old books are never sent as if they were new. */
+    public void collect(long nowNs) {
+        if (books.isEmpty() || nowNs - nextFlushNs < 0) {
+            return;
+        }
+        long staleForNs = market.staleForNs(nowNs);
+        if (staleForNs >= PATIENCE_NS) {
+            for (String id : List.copyOf(books.keySet())) {
+                endBooks(id);
+                push(FixRejects.marketData(id, null, "the subscription has ended: " + STALE));
+            }
+        } else if (staleForNs == 0 && !changed.isEmpty()) {
+            long beganNs = System.nanoTime();
+            changed.forEach(BookSubscription::flush);
+            changed.clear();
+            nextFlushNs = nowNs + Math.max(LEAST_PAUSE_NS, PAUSES_PER_FLUSH * (System.nanoTime() - beganNs));
+        }
+    }
+
+    public boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    /** Hands over the messages that wait. */
+    public List<FixBody> take() {
+        List<FixBody> taken = waiting;
+        waiting = new ArrayList<>();
+        waitingBytes = 0;
+        return taken;
+    }
+
+    public void endAll() {
+        List.copyOf(books.keySet()).forEach(this::endBooks);
+        List.copyOf(statuses.keySet()).forEach(this::endStatus);
+    }
+}

@@ -1,0 +1,364 @@
+package org.tallystick.gateway.fix.session;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.agrona.CloseHelper;
+import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.FixFields;
+import quickfix.ApplicationAdapter;
+import quickfix.ConfigError;
+import quickfix.DataDictionary;
+import quickfix.DefaultDataDictionaryProvider;
+import quickfix.DefaultSessionFactory;
+import quickfix.Field;
+import quickfix.FieldException;
+import quickfix.FieldNotFound;
+import quickfix.FixVersions;
+import quickfix.Group;
+import quickfix.IncorrectDataFormat;
+import quickfix.IncorrectTagValue;
+import quickfix.InvalidMessage;
+import quickfix.Log;
+import quickfix.MemoryStore;
+import quickfix.Message;
+import quickfix.MessageFactory;
+import quickfix.MessageUtils;
+import quickfix.RejectLogon;
+import quickfix.Responder;
+import quickfix.Session;
+import quickfix.SessionFactory;
+import quickfix.SessionID;
+import quickfix.SessionSettings;
+import quickfix.SessionStateListener;
+import quickfix.UnsupportedMessageType;
+import quickfix.field.BeginSeqNo;
+import quickfix.field.DeliverToCompID;
+import quickfix.field.DeliverToLocationID;
+import quickfix.field.DeliverToSubID;
+import quickfix.field.EndSeqNo;
+import quickfix.field.GapFillFlag;
+import quickfix.field.HeartBtInt;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.NewSeqNo;
+import quickfix.field.OnBehalfOfCompID;
+import quickfix.field.OnBehalfOfLocationID;
+import quickfix.field.OnBehalfOfSubID;
+import quickfix.field.ResetSeqNumFlag;
+import quickfix.field.TestReqID;
+
+/**
+ * The session protocol of QuickFIX/J for one connection. QuickFIX/J checks what arrives, and decides what to answer. It does
+ * not number or send those answers: their numbers come from the exchange's log.
+ */
+final class FixProtocol {
+    /** QuickFIX/J counts in 31 bits. */
+    static final int MOST_NUMBER = 2_000_000_000;
+
+    /** Of messages that come before their turn. Further ones are dropped, and the client sends them again. */
+    private static final int MOST_EARLY_BYTES = 256 << 10;
+
+    private static final String DISCONNECTING = "Disconnecting: ";
+    private static final int MOST_TEXT_LENGTH = 200;
+
+    /** What a Reject gives back of the way that its message came. */
+    private static final int[] ROUTE_TAGS = {
+        OnBehalfOfCompID.FIELD,
+        OnBehalfOfSubID.FIELD,
+        OnBehalfOfLocationID.FIELD,
+        DeliverToCompID.FIELD,
+        DeliverToSubID.FIELD,
+        DeliverToLocationID.FIELD
+    };
+
+    private final DataDictionary dictionary;
+    private final Listener listener;
+    private final MemoryStore numbers;
+    private final Session session;
+    private final NavigableMap<Long, String> early = new TreeMap<>();
+    private int earlyBytes;
+
+    /** Of the early messages that QuickFIX/J has got. It keeps for ever those that a gap fill passes over. */
+    private int queuedBytes;
+
+    /** The message for which the last ResendRequest was made. */
+    private long gapEnd;
+
+    private long present;
+    private int heartbeatSeconds;
+    private boolean isReset;
+    private boolean isLoggedOut;
+    private String lastError;
+
+    /** Hears what the protocol decides. */
+    interface Listener {
+        /** An application message has passed, in its turn. */
+        void onRequest(Message request);
+
+        /** The client is to get a message of the session layer. */
+        void onAnswer(FixBody answer, boolean isReset);
+
+        /** The client asks for messages again; the end is 0 for all. It may throw a {@link FieldException}. */
+        void onResendRequest(long begin, long end);
+
+        /** The connection is to end, with this text unless a Logout has been made. */
+        void onEnd(String why);
+
+        void onEvent(String text);
+    }
+
+    FixProtocol(DataDictionary dictionary, String compId, int nextIn, Listener listener) {
+        this.dictionary = dictionary;
+        this.listener = listener;
+        SessionID id = new SessionID(FixVersions.BEGINSTRING_FIX44, FixFields.COMP_ID, compId);
+        SessionSettings settings = new SessionSettings();
+        settings.setString(SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
+        settings.setBool(Session.SETTING_NON_STOP_SESSION, true);
+        settings.setBool(Session.SETTING_PERSIST_MESSAGES, false);
+        settings.setBool(Session.SETTING_SEND_REDUNDANT_RESEND_REQUEST, true);
+        settings.setString(id, SessionSettings.BEGINSTRING, id.getBeginString());
+        Callbacks callbacks = new Callbacks();
+        try {
+            numbers = new MemoryStore();
+            numbers.setNextTargetMsgSeqNum(nextIn);
+            session = new DefaultSessionFactory(callbacks, any -> numbers, any -> new Events(), new PlainMessages())
+                    .create(id, settings);
+        } catch (ConfigError | IOException e) {
+            throw new IllegalStateException(e);
+        }
+        DefaultDataDictionaryProvider dictionaries =
+                (DefaultDataDictionaryProvider) session.getDataDictionaryProvider();
+        dictionaries.addTransportDictionary(id.getBeginString(), dictionary);
+        dictionaries.addApplicationDictionary(MessageUtils.toApplVerID(id.getBeginString()), dictionary);
+        session.setResponder(callbacks);
+    }
+
+    /** The MsgSeqNum(34) that is expected. */
+    int nextIn() {
+        return session.getExpectedTargetNum();
+    }
+
+    private void skipTo(int number) {
+        try {
+            numbers.setNextTargetMsgSeqNum(Math.max(nextIn(), number));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    int heartbeatSeconds() {
+        return heartbeatSeconds;
+    }
+
+    /** Whether the client has sent a Logout of its own accord. */
+    boolean isLoggedOut() {
+        return isLoggedOut;
+    }
+
+    /** Takes a message whose length and checksum are right, and then the early ones whose turn has come. */
+    void onMessage(String text) throws InvalidMessage {
+        take(text);
+        while (!early.isEmpty() && session.hasResponder() && (early.firstKey() <= nextIn() || gapEnd < nextIn())) {
+            Map.Entry<Long, String> next = early.pollFirstEntry();
+            earlyBytes -= next.getValue().length();
+            if (next.getKey() >= nextIn()) {
+                take(next.getValue());
+            }
+        }
+    }
+
+    private void take(String text) throws InvalidMessage {
+        Message message = new Message();
+        message.fromString(text, dictionary, true, false);
+        long number = FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
+        if (number > nextIn() && number <= MOST_NUMBER && !isTakenOutOfTurn(message) && gapEnd >= nextIn()) {
+            if (earlyBytes + text.length() <= MOST_EARLY_BYTES && early.putIfAbsent(number, text) == null) {
+                earlyBytes += text.length();
+            }
+            return;
+        }
+        queuedBytes += number > nextIn() ? text.length() : 0;
+        if (queuedBytes > MOST_EARLY_BYTES) {
+            listener.onEnd("too many gaps in MsgSeqNum(34) on one connection; expecting " + nextIn());
+        } else if (MsgType.LOGON.equals(FixFields.typeOf(message))) {
+            onFurtherLogon(message);
+        } else {
+            next(message);
+        }
+    }
+
+    private static boolean isTakenOutOfTurn(Message message) {
+        return switch (FixFields.typeOf(message)) {
+            case MsgType.LOGON, MsgType.LOGOUT, MsgType.RESEND_REQUEST -> true;
+            case MsgType.SEQUENCE_RESET -> !FixFields.isYes(message, GapFillFlag.FIELD);
+            default -> false;
+        };
+    }
+
+    private void onFurtherLogon(Message message) {
+        try {
+            FixLogon.require(
+                    FixFields.isYes(message, ResetSeqNumFlag.FIELD),
+                    "the session is logged on; a further Logon needs ResetSeqNumFlag(141)");
+            FixLogon.checkTerms(message);
+            next(message);
+        } catch (IllegalArgumentException e) {
+            listener.onEnd(e.getMessage());
+        }
+    }
+
+    /** Hands a message to QuickFIX/J. */
+    void next(Message message) {
+        present = FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
+        if (Math.max(present, FixFields.number(message, NewSeqNo.FIELD)) > MOST_NUMBER) {
+            listener.onEnd("sequence numbers end at " + MOST_NUMBER + "; log on with ResetSeqNumFlag(141)");
+            return;
+        }
+        if (MsgType.LOGON.equals(FixFields.typeOf(message))) {
+            heartbeatSeconds = (int) FixFields.number(message, HeartBtInt.FIELD);
+            session.setHeartBeatInterval(heartbeatSeconds);
+        }
+        try {
+            session.next(message);
+        } catch (FieldNotFound
+                | RejectLogon
+                | IncorrectDataFormat
+                | IncorrectTagValue
+                | UnsupportedMessageType
+                | IOException
+                | InvalidMessage
+                | FieldException
+                | NumberFormatException e) {
+            listener.onEnd("the message cannot be answered: " + e.getMessage());
+        }
+    }
+
+    /** Lets QuickFIX/J watch the client's heartbeats. */
+    void onTimer() {
+        try {
+            session.next();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void close() {
+        CloseHelper.quietClose(session);
+    }
+
+    private static String shortened(String value) {
+        return value == null || value.length() <= MOST_TEXT_LENGTH ? value : value.substring(0, MOST_TEXT_LENGTH);
+    }
+
+    private final class Callbacks extends ApplicationAdapter implements Responder {
+        @Override
+        public void fromApp(Message message, SessionID id) {
+            listener.onRequest(message);
+        }
+
+        @Override
+        public void fromAdmin(Message message, SessionID id) throws FieldNotFound {
+            switch (FixFields.typeOf(message)) {
+                case MsgType.RESEND_REQUEST ->
+                    listener.onResendRequest(message.getInt(BeginSeqNo.FIELD), message.getInt(EndSeqNo.FIELD));
+                // Left to itself, QuickFIX/J would count from 1 up to the new number.
+                case MsgType.SEQUENCE_RESET -> skipTo(message.getInt(NewSeqNo.FIELD));
+                case MsgType.LOGOUT -> isLoggedOut = !session.sentLogout();
+                default -> {
+                    // QuickFIX/J does all that the others need.
+                }
+            }
+        }
+
+        @Override
+        public void toAdmin(Message message, SessionID id) {
+            String type = FixFields.typeOf(message);
+            // The gateway sends messages that QuickFIX/J does not see, so it fills gaps and times heartbeats itself.
+            if (MsgType.SEQUENCE_RESET.equals(type)
+                    || MsgType.HEARTBEAT.equals(type) && !message.isSetField(TestReqID.FIELD)) {
+                return;
+            }
+            gapEnd = MsgType.RESEND_REQUEST.equals(type) ? present : gapEnd;
+            toApp(message, id);
+        }
+
+        @Override
+        public void toApp(Message message, SessionID id) {
+            FixBody answer = new FixBody(FixFields.typeOf(message));
+            for (int tag : ROUTE_TAGS) {
+                answer.add(tag, FixFields.echo(FixFields.get(message.getHeader(), tag)));
+            }
+            for (Iterator<Field<?>> fields = message.iterator(); fields.hasNext(); ) {
+                Field<?> field = fields.next();
+                answer.add(field.getTag(), shortened(field.getObject().toString()));
+            }
+            listener.onAnswer(answer, isReset);
+            isReset = false;
+        }
+
+        @Override
+        public boolean send(String data) {
+            return true;
+        }
+
+        @Override
+        public void disconnect() {
+            listener.onEnd(shortened(Objects.requireNonNullElse(lastError, "the session has ended")));
+        }
+
+        @Override
+        public String getRemoteAddress() {
+            return "";
+        }
+    }
+
+    private final class Events implements Log, SessionStateListener {
+        @Override
+        public void onReset() {
+            isReset = true;
+            gapEnd = 0;
+            early.clear();
+            earlyBytes = 0;
+        }
+
+        @Override
+        public void onErrorEvent(String text) {
+            lastError = text.startsWith(DISCONNECTING) ? text.substring(DISCONNECTING.length()) : text;
+            listener.onEvent(text);
+        }
+
+        @Override
+        public void onEvent(String text) {
+            // These tell of numbers and messages that QuickFIX/J only believes to send.
+        }
+
+        @Override
+        public void clear() {}
+
+        @Override
+        public void onIncoming(String message) {}
+
+        @Override
+        public void onOutgoing(String message) {}
+    }
+
+    /** Spares the classes that QuickFIX/J has for each message of FIX 4.4. */
+    private static final class PlainMessages implements MessageFactory {
+        @Override
+        public Message create(String beginString, String type) {
+            Message message = new Message();
+            message.getHeader().setString(MsgType.FIELD, type);
+            return message;
+        }
+
+        @Override
+        public Group create(String beginString, String type, int countTag) {
+            throw new UnsupportedOperationException("the session layer makes no groups");
+        }
+    }
+}

@@ -1,0 +1,298 @@
+package org.tallystick.gateway.fix.session;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.market.AccountPosition;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.MassCancelRequestDecoder;
+import org.tallystick.codecs.entry.MassQuoteDecoder;
+import org.tallystick.codecs.entry.NewOrderExtendedDecoder;
+import org.tallystick.codecs.entry.NewOrderPairDecoder;
+import org.tallystick.codecs.entry.OrderCancelReplaceRequestDecoder;
+import org.tallystick.codecs.entry.OrderCancelRequestDecoder;
+import org.tallystick.codecs.entry.OrderStatusRequestDecoder;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.FixRejects;
+import org.tallystick.gateway.fix.message.FixValues;
+import org.tallystick.gateway.fix.message.ListAnswers;
+import org.tallystick.gateway.fix.message.ListedReference;
+import org.tallystick.gateway.fix.message.OrderCommands;
+import org.tallystick.gateway.fix.message.RecentOrders;
+import org.tallystick.gateway.fix.message.RefusedRequestException;
+import org.tallystick.gateway.fix.message.ReportWriter;
+import org.tallystick.gateway.fix.reader.ParticipantViews;
+import org.tallystick.gateway.fix.reader.SharedReading;
+import org.tallystick.gateway.fix.reader.Subscriptions;
+import org.tallystick.gateway.fix.session.RequestStep.Answers;
+import org.tallystick.gateway.fix.session.RequestStep.Command;
+import org.tallystick.gateway.fix.session.RequestStep.Later;
+import org.tallystick.gateway.fix.session.RequestStep.Reply;
+import quickfix.FieldMap;
+import quickfix.Message;
+import quickfix.field.Account;
+import quickfix.field.MassStatusReqID;
+import quickfix.field.MassStatusReqType;
+import quickfix.field.MsgType;
+import quickfix.field.NoOrders;
+import quickfix.field.OrdStatusReqID;
+import quickfix.field.PosReqType;
+import quickfix.field.PossResend;
+import quickfix.field.SubscriptionRequestType;
+
+/** Decides what each application message of a session leads to. */
+final class FixRequests {
+    private final FixServices services;
+    private final FixLogon logon;
+    private final ExchangeSession session;
+    private final RecentOrders recent;
+    private final ReportWriter reports;
+    private final Subscriptions subscriptions;
+    private final ListedReference reference;
+    private final OrderCommands commands;
+    private final int participantId;
+
+    /** The newest event that the session knows of. */
+    private long eventSeq;
+
+    /** Null unless one is being listed. */
+    private MassStatus massStatus;
+
+    /** The last job that reads the participant's view, or null. */
+    private CompletableFuture<?> job;
+
+    FixRequests(
+            FixServices services,
+            FixLogon logon,
+            ExchangeSession session,
+            RecentOrders recent,
+            ReportWriter reports,
+            Subscriptions subscriptions) {
+        this.services = services;
+        this.logon = logon;
+        this.session = session;
+        this.recent = recent;
+        this.reports = reports;
+        this.subscriptions = subscriptions;
+        reference = services.lists().reference;
+        participantId = reference.participantId(logon.credential().participant());
+        commands = new OrderCommands(session, reference, recent, participantId);
+    }
+
+    /** It and its steps may throw a {@link RefusedRequestException}. */
+    RequestStep stepOf(Message request) {
+        String type = FixFields.typeOf(request);
+        return switch (type) {
+            case MsgType.ORDER_SINGLE ->
+                once(request, request, command(NewOrderExtendedDecoder.TEMPLATE_ID, () -> commands.newOrder(request)));
+            case MsgType.ORDER_LIST ->
+                once(
+                        request,
+                        request.getGroups(NoOrders.FIELD).stream().findFirst().orElse(null),
+                        command(NewOrderPairDecoder.TEMPLATE_ID, () -> commands.newList(request)));
+            case MsgType.ORDER_CANCEL_REQUEST ->
+                command(OrderCancelRequestDecoder.TEMPLATE_ID, () -> commands.cancel(request));
+            case MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
+                command(OrderCancelReplaceRequestDecoder.TEMPLATE_ID, () -> commands.replace(request));
+            case MsgType.ORDER_STATUS_REQUEST ->
+                status(request, command(OrderStatusRequestDecoder.TEMPLATE_ID, () -> commands.status(request)));
+            case MsgType.ORDER_MASS_CANCEL_REQUEST ->
+                command(MassCancelRequestDecoder.TEMPLATE_ID, () -> commands.massCancel(request));
+            case MsgType.MASS_QUOTE -> command(MassQuoteDecoder.TEMPLATE_ID, () -> commands.massQuote(request));
+            case MsgType.QUOTE_CANCEL -> command(MassQuoteDecoder.TEMPLATE_ID, () -> commands.quoteCancel(request));
+            case MsgType.ORDER_MASS_STATUS_REQUEST -> massStatus(request);
+            case MsgType.REQUEST_FOR_POSITIONS -> positions(request);
+            case MsgType.SECURITY_LIST_REQUEST ->
+                withNewReference(
+                        () -> Answers.of(ListAnswers.securities(request, reference, logon.sendsExtraTags(), newId())));
+            case MsgType.MARKET_DATA_REQUEST -> subscribe(request, subscriptions::onBookRequest);
+            case MsgType.SECURITY_STATUS_REQUEST -> subscribe(request, subscriptions::onStatusRequest);
+            // To reject a reject could go on for ever.
+            case MsgType.BUSINESS_MESSAGE_REJECT -> Answers.of(List.of());
+            default ->
+                throw new RefusedRequestException(
+                        RejectReason.UNKNOWN_TEMPLATE, "the gateway does not take MsgType(35) " + type);
+        };
+    }
+
+    RequestStep refuse(Message request, RefusedRequestException refusal) {
+        services.metrics().count(FixMetrics.Counted.REQUESTS_REFUSED);
+        return new Reply(FixRejects.of(request, refusal, recent, "R" + newId(), System.currentTimeMillis()));
+    }
+
+    /** For an answer that the session's next command carries. */
+    private String newId() {
+        return session.sessionId() + "-" + session.nextClientSeq();
+    }
+
+    private void require(int templateId) {
+        if (!logon.credential().allows(templateId)) {
+            throw new RefusedRequestException(
+                    RejectReason.MISSING_ROLE,
+                    "this needs one of the roles "
+                            + KeyRole.of(DataDictionary.command(templateId).roles()));
+        }
+    }
+
+    private RequestStep command(int templateId, LongSupplier sender) {
+        if (logon.isDropCopy()) {
+            throw new RefusedRequestException(
+                    RejectReason.NOT_AUTHORIZED, "a drop copy session takes no requests about single orders or quotes");
+        }
+        require(templateId);
+        return new Command(sender);
+    }
+
+    /** An order with PossResend(97) is entered only if the participant never had one with its ClOrdID(11). */
+    private RequestStep once(Message request, FieldMap order, RequestStep entry) {
+        if (order == null || !FixFields.isYes(request.getHeader(), PossResend.FIELD)) {
+            return entry;
+        }
+        return lookUp(order, known -> known == null ? entry : new Reply(reports.status(known)), failure -> {
+            throw new RefusedRequestException(
+                    RejectReason.HISTORY_LOST, "the gateway cannot tell whether it has had this order: " + failure);
+        });
+    }
+
+    /** The exchange knows only live orders. */
+    private RequestStep status(Message request, RequestStep question) {
+        if (find(request) != null) {
+            return question;
+        }
+        String id = FixFields.echo(FixFields.get(request, OrdStatusReqID.FIELD));
+        return lookUp(
+                request,
+                known -> known == null || known.execution().leavesQty() > 0
+                        ? question
+                        : new Reply(reports.status(known).add(OrdStatusReqID.FIELD, id)),
+                failure -> question);
+    }
+
+    private ExchangeReport find(FieldMap order) {
+        long orderId = OrderCommands.orderId(order, FixFields.CL_ORD_ID);
+        return orderId > 0 ? recent.find(orderId) : recent.find(FixFields.get(order, FixFields.CL_ORD_ID));
+    }
+
+    /** Finds an order's last report, or null, once the session's earlier commands are answered. */
+    private RequestStep lookUp(
+            FieldMap order, Function<ExchangeReport, RequestStep> next, Function<String, RequestStep> onFailure) {
+        return new Later(() -> session.unacknowledged() == 0, () -> {
+            if (find(order) != null) {
+                return next.apply(find(order));
+            }
+            String clOrdId = FixFields.get(order, FixFields.CL_ORD_ID);
+            long orderId = OrderCommands.orderId(order, FixFields.CL_ORD_ID);
+            long includedSeq = eventSeq;
+            return read(
+                    () -> services.views().lastReport(participantId, clOrdId, orderId, includedSeq),
+                    known -> known == null || reference.covers(known)
+                            ? next.apply(known)
+                            : withNewReference(() -> next.apply(known)),
+                    onFailure);
+        });
+    }
+
+    private <T> RequestStep read(
+            Supplier<T> reader, Function<T, RequestStep> next, Function<String, RequestStep> onFailure) {
+        CompletableFuture<T> result = services.views().submit(participantId, reader);
+        job = result;
+        return new Later(
+                result::isDone,
+                () -> result.isCompletedExceptionally()
+                        ? onFailure.apply(ParticipantViews.failureOf(result))
+                        : next.apply(result.join()));
+    }
+
+    private RequestStep withNewReference(Supplier<RequestStep> next) {
+        SharedReading reading = services.lists().referenceReading;
+        long number = reading.next();
+        return new Later(() -> reading.has(number), next);
+    }
+
+    private RequestStep massStatus(Message request) {
+        require(OrderStatusRequestDecoder.TEMPLATE_ID);
+        long type = FixFields.number(request, MassStatusReqType.FIELD);
+        if (type != MassStatusReqType.STATUS_FOR_ORDERS_FOR_A_SECURITY
+                && type != MassStatusReqType.STATUS_FOR_ALL_ORDERS) {
+            throw new RefusedRequestException(RejectReason.UNSUPPORTED, "MassStatusReqType(585) must be 1 or 7");
+        }
+        Listing listing = session.listing().begin(ListKind.PARTICIPANT_ORDERS);
+        if (type == MassStatusReqType.STATUS_FOR_ORDERS_FOR_A_SECURITY || FixFields.hasSymbol(request)) {
+            listing.instrument(reference.security(request).id());
+        }
+        if (request.isSetField(Account.FIELD)) {
+            listing.account(reference.accountId(participantId, FixFields.get(request, Account.FIELD)));
+        }
+        MassStatus status = new MassStatus(session, listing, FixValues.side(request));
+        massStatus = status;
+        return new Later(status::isComplete, () -> {
+            massStatus = null;
+            String id = FixFields.echo(FixFields.get(request, MassStatusReqID.FIELD));
+            return withNewReference(() -> status.answer(id, recent, reports));
+        });
+    }
+
+    private RequestStep positions(Message request) {
+        require(OrderStatusRequestDecoder.TEMPLATE_ID);
+        if (FixFields.number(request, PosReqType.FIELD) != PosReqType.POSITIONS
+                || FixFields.number(request, SubscriptionRequestType.FIELD) > 0) {
+            throw new RefusedRequestException(
+                    RejectReason.UNSUPPORTED, "PosReqType(724) must be 0, and positions have no subscription");
+        }
+        String name = FixFields.get(request, Account.FIELD);
+        int accountId = ListAnswers.ALL_ACCOUNTS.equals(name) ? 0 : reference.accountId(participantId, name);
+        int instrumentId =
+                FixFields.hasSymbol(request) ? reference.security(request).id() : 0;
+        Function<List<AccountPosition>, RequestStep> answer =
+                all -> withNewReference(() -> Answers.of(ListAnswers.positions(
+                        request,
+                        all.stream()
+                                .filter(each -> (accountId == 0 || each.accountId() == accountId)
+                                        && (instrumentId == 0 || each.book().instrumentId() == instrumentId))
+                                .toList(),
+                        reference,
+                        logon.credential().participant(),
+                        newId())));
+        return new Later(() -> session.unacknowledged() == 0, () -> {
+            long includedSeq = eventSeq;
+            return read(() -> services.views().positions(participantId, includedSeq), answer, failure -> {
+                throw new RefusedRequestException(RejectReason.WORK_PENDING, failure);
+            });
+        });
+    }
+
+    private RequestStep subscribe(Message request, Consumer<Message> handler) {
+        return new Later(subscriptions.readiness(request), () -> {
+            handler.accept(request);
+            return Answers.of(subscriptions.take());
+        });
+    }
+
+    void onReport(ExchangeReport report) {
+        eventSeq = Math.max(eventSeq, report.eventSeq());
+        if (report.number() == 0 && massStatus != null) {
+            massStatus.onListed(report);
+        }
+    }
+
+    void onReportsLost() {
+        if (massStatus != null) {
+            massStatus.onReportsLost();
+        }
+    }
+
+    void close() {
+        if (job != null) {
+            job.cancel(false);
+        }
+    }
+}

@@ -1,0 +1,455 @@
+package org.tallystick.gateway.fix.session;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.entry.NoteReportDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TerminationReason;
+import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.FixFrames;
+import org.tallystick.gateway.fix.message.ListedReference;
+import org.tallystick.gateway.fix.message.Outgoing;
+import org.tallystick.gateway.fix.message.ReportWriter;
+import org.tallystick.gateway.fix.reader.MissedReports;
+import org.tallystick.gateway.fix.reader.Subscriptions;
+import org.tallystick.gateway.fix.session.RequestStep.Answers;
+import org.tallystick.gateway.fix.session.RequestStep.Reply;
+import org.tallystick.gateway.fix.socket.FixSocket;
+import org.tallystick.gateway.fix.socket.MessageLog;
+import quickfix.FieldException;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.field.MsgType;
+import quickfix.field.Text;
+
+/** One FIX session, from a proved Logon until the exchange knows that its connection has ended. */
+final class FixSession {
+    /** Messages that are read in a round of the gateway. */
+    private static final int TURN = 128;
+
+    /** While so much waits for the client, nothing is read from it, and its market data is merged. */
+    private static final long PAUSE_BYTES = 4 << 20;
+
+    private static final long MOST_BACKLOG_BYTES = 32 << 20;
+    private static final int MOST_GARBLED = 100;
+    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long CLOSING_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CREDENTIAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private enum State {
+        /** It reads the ring, up to the report of a first note. That tells the numbers. */
+        ATTACHING,
+        /** The answer to the Logon waits for its number. */
+        LOGGING_ON,
+        ACTIVE,
+        /** Nothing is read any more. The last messages wait for their numbers. */
+        CLOSING,
+        DETACHING
+    }
+
+    final FixLogon logon;
+
+    private final FixServices services;
+    private final FixSocket socket;
+    private final int participantId;
+    private final ExchangeAttachment attachment;
+    private final KeptMessages kept = new KeptMessages();
+    private final Subscriptions subscriptions;
+    private final FixRequests requests;
+    private final RequestLine line;
+    private final FixOutbox outbox;
+    private final OutgoingSequence sequence;
+
+    private State state = State.ATTACHING;
+    private long stateNs = System.nanoTime();
+    private boolean hasAsked;
+
+    /** The report of the first note; null before it. */
+    private ExchangeReport numbers;
+
+    private FixProtocol protocol;
+    private DropCopySender dropCopy;
+
+    /** Market data that the exchange has not taken a note for yet. */
+    private List<FixBody> pushed = List.of();
+
+    /** Why the session is to end, or null. */
+    private String ending;
+
+    private boolean hasLogout;
+    private boolean hasReadAll;
+    private int garbled;
+    private long mostKeptBytes = Long.MAX_VALUE;
+    private long heardSeq;
+    private long heardNs = stateNs;
+    private long takenBytes;
+    private long takenNs = stateNs;
+    private long checkedNs = stateNs;
+
+    FixSession(FixServices services, FixSocket socket, FixLogon logon) {
+        this.services = services;
+        this.socket = socket;
+        this.logon = logon;
+        ListedReference reference = services.lists().reference;
+        participantId = reference.participantId(logon.credential().participant());
+        subscriptions = new Subscriptions(services.market(), reference);
+        attachment = new ExchangeAttachment(services.connection(), logon, this::onReport, this::onReportsLost);
+        ReportWriter reports = new ReportWriter(reference, kept.recent, logon.sendsExtraTags());
+        requests = new FixRequests(services, logon, attachment.session, kept.recent, reports, subscriptions);
+        line = new RequestLine(attachment.session, requests, services.lists().referenceReading);
+        outbox = new FixOutbox(services, socket, logon, reports, this::search, this::onHistoryLost);
+        sequence = new OutgoingSequence(kept, outbox, logon.isDropCopy());
+        event("logs on from " + socket + " with " + logon.credential().name());
+    }
+
+    private void event(String text) {
+        services.log().add(logon.compId(), MessageLog.EVENT, text);
+    }
+
+    private void onReport(ExchangeReport report) {
+        requests.onReport(report);
+        if (report.templateId() == NoteReportDecoder.TEMPLATE_ID) {
+            List<? extends Outgoing> own = line.takeNote(report.header().clientSeq());
+            numbers = numbers == null && own != null ? report : numbers;
+            sequence.onNote(report, own);
+        } else if (report.number() > 0) {
+            sequence.onReport(report);
+        }
+        kept.trim(Math.min(mostKeptBytes, 2 * services.ringBytes()));
+    }
+
+    private void onReportsLost() {
+        requests.onReportsLost();
+    }
+
+    private CompletableFuture<String> search(List<MissedReports.Gap> gaps) {
+        int sessionId = logon.isDropCopy() ? 0 : attachment.session.sessionId();
+        return services.views()
+                .submit(participantId, () -> new MissedReports(participantId, sessionId, gaps).read(services.views()));
+    }
+
+    private void onHistoryLost(String text) {
+        services.metrics().count(FixMetrics.Counted.RECOVERIES_FAILED);
+        services.warnings().accept(logon.compId() + ": " + text);
+        line.add(new Reply(FixBody.news("Reports may be missing", text)));
+    }
+
+    int work(long nowNs) {
+        if (state != State.DETACHING && (attachment.session.isEnded() || line.hasLostNote())) {
+            onExchangeLost();
+        }
+        int work = switch (state) {
+            case ATTACHING -> attach();
+            case LOGGING_ON -> logOn();
+            case ACTIVE -> read() + push(nowNs);
+            default -> 0;
+        };
+        if (ending != null && !isEnding()) {
+            close();
+        }
+        if (state != State.DETACHING) {
+            work += line.work(nowNs);
+        }
+        if (state == State.CLOSING && line.isIdle() && (outbox.isEmpty() || socket.isClosed())) {
+            detach();
+        }
+        if (state == State.DETACHING) {
+            socket.closeWhenQuiet(nowNs);
+        } else if (!socket.isClosed()) {
+            work += outbox.write(nowNs);
+        }
+        return work;
+    }
+
+    private void onExchangeLost() {
+        Enum<?> reason = attachment.session.endReason();
+        if (reason instanceof RejectReason && reason != RejectReason.STALE_ATTACH_ID) {
+            PendingLogon.tell(logon.compId(), "the exchange refuses the session: " + reason, socket, services);
+            detach();
+        } else if (reason == TerminationReason.SUPERSEDED || reason == RejectReason.STALE_ATTACH_ID) {
+            abort("another connection has the session");
+        } else {
+            abort(reason == null ? "the gateway has fallen behind the ring" : "the gateway has lost the exchange");
+        }
+    }
+
+    private int attach() {
+        if (numbers == null) {
+            hasAsked = hasAsked || line.push(List.of(), ExchangeSession.ABSENT);
+            return 0;
+        }
+        NoteReportDecoder note = numbers.as(new NoteReportDecoder());
+        enter(State.LOGGING_ON);
+        line.onProcessed(note.requestNumber());
+        int nextIn = (int) Math.min(FixProtocol.MOST_NUMBER, note.requestNumber()) + 1;
+        protocol = new FixProtocol(services.dictionary(), logon.compId(), nextIn, new Decisions());
+        if (logon.isDropCopy()) {
+            dropCopy = new DropCopySender(services, participantId, line, note.mark(), numbers.eventSeq());
+        }
+        if (logon.nextExpected() > kept.next()) {
+            end("NextExpectedMsgSeqNum(789) is too high; the next message has " + kept.next());
+        } else {
+            protocol.next(logon.message());
+            line.onProcessed(protocol.nextIn() - 1L);
+        }
+        return 1;
+    }
+
+    private int logOn() {
+        if (outbox.lastNumber() == 0) {
+            if (socket.isClosed()) {
+                end("the client has gone");
+            }
+            return 0;
+        }
+        enter(State.ACTIVE);
+        services.metrics().count(FixMetrics.Counted.LOGONS);
+        if (logon.nextExpected() > 0 && logon.nextExpected() < sequence.firstNumber()) {
+            sequence.resend(logon.nextExpected(), sequence.firstNumber());
+        }
+        return 1;
+    }
+
+    private int read() {
+        boolean isClosed = socket.isClosed();
+        int count = 0;
+        hasReadAll = false;
+        while (count < TURN && ending == null && line.hasRoom() && isKeepingUp() && outbox.takesResend()) {
+            try {
+                String text = socket.read();
+                if (text == null) {
+                    hasReadAll = true;
+                    break;
+                }
+                services.metrics().count(FixMetrics.Counted.MESSAGES_RECEIVED);
+                services.log().add(logon.compId(), MessageLog.IN, text);
+                protocol.onMessage(text);
+                line.onProcessed(protocol.nextIn() - 1L);
+                garbled = 0;
+            } catch (FixFrames.GarbledException e) {
+                onGarbled(e.getMessage(), e.isTooLong());
+            } catch (InvalidMessage | FieldException e) {
+                onGarbled("it begins with tags 8, 9 and 35, and has only tag=value fields", false);
+            }
+            count++;
+        }
+        // What it sent before it went still counts, unless that would delay the cancel of its orders.
+        if (isClosed && (hasReadAll || line.isWaiting() || !isKeepingUp() || !outbox.takesResend())) {
+            end("the client has gone");
+        }
+        return count;
+    }
+
+    /** FIX passes over a garbled message. The next one shows the gap. */
+    private void onGarbled(String why, boolean isTooLong) {
+        services.metrics().count(FixMetrics.Counted.MESSAGES_GARBLED);
+        event("passes over a garbled message: " + why);
+        garbled++;
+        if (isTooLong) {
+            end(why);
+        } else if (garbled >= MOST_GARBLED) {
+            end(MOST_GARBLED + " garbled messages in a row; the last: " + why);
+        }
+    }
+
+    private boolean isKeepingUp() {
+        return outbox.newBytes() < PAUSE_BYTES;
+    }
+
+    private int push(long nowNs) {
+        if (!isKeepingUp() || !line.takesPush()) {
+            return 0;
+        }
+        if (pushed.isEmpty()) {
+            subscriptions.collect(nowNs);
+            pushed = subscriptions.hasWaiting() ? subscriptions.take() : pushed;
+        }
+        if (!pushed.isEmpty() && line.push(pushed, ExchangeSession.ABSENT)) {
+            pushed = List.of();
+            return 1;
+        }
+        return dropCopy == null ? 0 : dropCopy.work();
+    }
+
+    /** Called about ten times a second. */
+    void onTimer(long nowNs) {
+        if (line.isIdle() && state != State.ATTACHING || heardSeq != attachment.session.nextReportSeq()) {
+            heardSeq = attachment.session.nextReportSeq();
+            heardNs = nowNs;
+        }
+        if (socket.hasRoom() || takenBytes != socket.writtenBytes()) {
+            takenBytes = socket.writtenBytes();
+            takenNs = nowNs;
+        }
+        if (state == State.CLOSING && nowNs - stateNs >= CLOSING_NS) {
+            abort("its last messages were not written in time");
+        } else if (nowNs - heardNs >= SILENCE_NS && (!line.isWaiting() || attachment.session.unacknowledged() > 0)) {
+            abort("the exchange does not answer");
+        } else if (nowNs - takenNs >= SLOW_NS
+                || outbox.newBytes() + subscriptions.waitingBytes() > MOST_BACKLOG_BYTES) {
+            closeSlow();
+        } else if (state == State.ACTIVE) {
+            watch(nowNs);
+        }
+    }
+
+    private void watch(long nowNs) {
+        if (hasReadAll) {
+            protocol.onTimer();
+        }
+        long heartbeatNs = TimeUnit.SECONDS.toNanos(protocol.heartbeatSeconds());
+        // Early by one tick, so that the client does not wait longer than the interval.
+        if (heartbeatNs > 0 && nowNs - outbox.writtenNs() >= heartbeatNs - FixSessions.TICK_NS && socket.hasRoom()) {
+            line.push(List.of(new FixBody(MsgType.HEARTBEAT)), ExchangeSession.ABSENT);
+        }
+        if (nowNs - checkedNs >= CREDENTIAL_NS) {
+            checkedNs = nowNs;
+            if (!logon.credential().holds().getAsBoolean()) {
+                line.dropUnsent();
+                end("the " + logon.credential().name() + " is revoked");
+            }
+        }
+        if (dropCopy != null && dropCopy.failure() != null) {
+            end("the drop copy cannot be read: " + dropCopy.failure());
+        }
+        if (kept.next() > FixProtocol.MOST_NUMBER) {
+            end("sequence numbers end at " + FixProtocol.MOST_NUMBER + "; log on with ResetSeqNumFlag(141)");
+        }
+    }
+
+    /** Ends with a Logout that has this text. */
+    void end(String why) {
+        ending = ending == null ? why : ending;
+    }
+
+    private void close() {
+        event("ends: " + (isLoggedOut() ? "the client has logged out" : ending));
+        if (protocol == null) {
+            socket.close();
+            detach();
+            return;
+        }
+        enter(State.CLOSING);
+        socket.discardInput();
+        if (line.isWaiting() && !isLoggedOut()) {
+            line.dropUnsent();
+            hasLogout = false;
+        }
+        boolean needsLogout = !hasLogout && !socket.isClosed();
+        line.add(Answers.of(needsLogout ? List.of(new FixBody(MsgType.LOGOUT).add(Text.FIELD, ending)) : List.of()));
+    }
+
+    /** A Logout would not reach it. It finds the reason among the messages that it asks for at its next logon. */
+    void closeSlow() {
+        if (state == State.ACTIVE && ending == null) {
+            String why = "the client did not read its messages fast enough";
+            services.metrics().count(FixMetrics.Counted.SLOW_CLIENTS);
+            services.warnings().accept(logon.compId() + " is closed: " + why);
+            socket.close();
+            line.dropUnsent();
+            line.add(new Reply(FixBody.news("The connection was closed", why)));
+            end(why);
+        }
+    }
+
+    /** Closes without a Logout, for which there is no number. */
+    void abort(String why) {
+        if (state != State.DETACHING) {
+            event("is closed: " + why);
+            socket.close();
+            detach();
+        }
+    }
+
+    private void detach() {
+        enter(State.DETACHING);
+        attachment.end(isLoggedOut());
+        subscriptions.endAll();
+        requests.close();
+        outbox.close();
+        if (dropCopy != null) {
+            dropCopy.close();
+        }
+        if (protocol != null) {
+            protocol.close();
+        }
+    }
+
+    private boolean isLoggedOut() {
+        return protocol != null && protocol.isLoggedOut();
+    }
+
+    private void enter(State next) {
+        state = next;
+        stateNs = System.nanoTime();
+    }
+
+    private final class Decisions implements FixProtocol.Listener {
+        @Override
+        public void onRequest(Message request) {
+            line.add(request);
+        }
+
+        @Override
+        public void onAnswer(FixBody answer, boolean isReset) {
+            boolean isKept =
+                    MsgType.REJECT.equals(answer.type()) || MsgType.BUSINESS_MESSAGE_REJECT.equals(answer.type());
+            hasLogout |= MsgType.LOGOUT.equals(answer.type());
+            line.add(isKept ? new Reply(answer) : new Answers(1, () -> List.of(answer), isReset));
+            line.onProcessed(protocol.nextIn() - 1L);
+        }
+
+        @Override
+        public void onResendRequest(long begin, long last) {
+            sequence.resend(begin, last);
+        }
+
+        @Override
+        public void onEnd(String why) {
+            end(why);
+        }
+
+        @Override
+        public void onEvent(String text) {
+            event(text);
+        }
+    }
+
+    boolean isEnding() {
+        return state == State.CLOSING || state == State.DETACHING;
+    }
+
+    boolean isOver(long nowNs) {
+        return state == State.DETACHING && socket.isClosed() && (attachment.isOver() || nowNs - stateNs >= CLOSING_NS);
+    }
+
+    /** Whether something is under way that does not wake the gateway. */
+    boolean isBusy() {
+        return state != State.ACTIVE || !line.isIdle();
+    }
+
+    long nextIn() {
+        return protocol == null ? 0 : protocol.nextIn();
+    }
+
+    long nextOut() {
+        return kept.next();
+    }
+
+    long backlogBytes() {
+        return isEnding() ? 0 : outbox.allBytes() + subscriptions.waitingBytes();
+    }
+
+    boolean isConnected() {
+        return !socket.isClosed();
+    }
+
+    void keepAtMost(long bytes) {
+        mostKeptBytes = bytes;
+        kept.trim(bytes);
+    }
+}

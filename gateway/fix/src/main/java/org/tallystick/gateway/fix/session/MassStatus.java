@@ -1,0 +1,96 @@
+package org.tallystick.gateway.fix.session;
+
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
+import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.RecentOrders;
+import org.tallystick.gateway.fix.message.RefusedRequestException;
+import org.tallystick.gateway.fix.message.ReportWriter;
+import quickfix.field.LastRptRequested;
+import quickfix.field.MassStatusReqID;
+import quickfix.field.TotNumReports;
+
+/** Lists the live orders of a participant for an OrderMassStatusRequest, through the session itself. */
+final class MassStatus {
+    /** Most orders of an answer. */
+    static final int MOST = 20_000;
+
+    private final ExchangeSession session;
+    private final Listing listing;
+    private final Side side;
+    private final NavigableMap<Long, ExchangeReport> orders = new TreeMap<>();
+
+    /** Of the page that is on its way; not positive where none is. */
+    private long clientSeq;
+
+    private boolean hasLoss;
+
+    /** The side may be null. */
+    MassStatus(ExchangeSession session, Listing listing, Side side) {
+        this.session = session;
+        this.listing = listing;
+        this.side = side;
+    }
+
+    /** Asks for the next page if that is due, and answers whether there is none. */
+    boolean isComplete() {
+        if (listing.isComplete() || orders.size() > MOST) {
+            return true;
+        }
+        if (clientSeq <= 0 || hasLoss && session.unacknowledged() == 0) {
+            hasLoss = false;
+            clientSeq = listing.requestPage();
+        }
+        return false;
+    }
+
+    void onReportsLost() {
+        hasLoss = true;
+    }
+
+    void onListed(ExchangeReport report) {
+        ExecutionReportDecoder order = report.execution();
+        if (order != null && (side == null || side == order.side())) {
+            orders.put(order.orderId(), report);
+        } else if (report.templateId() == ListEndDecoder.TEMPLATE_ID
+                && !hasLoss
+                && listing.advance(report.as(new ListEndDecoder()))) {
+            clientSeq = 0;
+        }
+    }
+
+    /** The messages are made late, so that none is older than a report which the client gets before it. */
+    RequestStep answer(String id, RecentOrders recent, ReportWriter writer) {
+        if (orders.size() > MOST) {
+            throw new RefusedRequestException(
+                    RejectReason.BOUND_REACHED,
+                    "more than " + MOST + " orders; ask by Symbol(55), Account(1) or Side(54)");
+        }
+        return new RequestStep.Answers(
+                Math.max(1, orders.size()),
+                () -> {
+                    List<FixBody> messages = orders.isEmpty()
+                            ? List.of(writer.noOrder(null, 0, RejectReason.UNKNOWN_ORDER, System.currentTimeMillis()))
+                            : orders.values().stream()
+                                    .map(recent::newest)
+                                    .map(writer::status)
+                                    .toList();
+                    for (int i = 0; i < messages.size(); i++) {
+                        messages.get(i)
+                                .add(MassStatusReqID.FIELD, id)
+                                .add(TotNumReports.FIELD, orders.size())
+                                .add(LastRptRequested.FIELD, i == messages.size() - 1);
+                    }
+                    return messages;
+                },
+                false);
+    }
+}

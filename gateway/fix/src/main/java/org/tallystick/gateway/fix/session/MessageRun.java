@@ -1,0 +1,50 @@
+package org.tallystick.gateway.fix.session;
+
+import java.util.List;
+import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.Outgoing;
+
+/**
+ * Consecutive outgoing numbers, and their messages. With fewer messages than numbers, the first numbers are a gap.
+ *
+ * @param messages null where they are reports that the history has
+ * @param fromPosition earlier reports have lower {@linkplain ExchangeReport positions}
+ * @param toPosition later reports have this one or higher ones
+ * @param isExact false where the messages may include reports that had earlier numbers
+ */
+record MessageRun(
+        long first,
+        long count,
+        List<? extends Outgoing> messages,
+        long fromPosition,
+        long toPosition,
+        boolean isExact,
+        long timeMs) {
+    private static final int OVERHEAD_BYTES = 96;
+
+    long end() {
+        return first + count;
+    }
+
+    /** Null for a number of a gap. */
+    Outgoing at(long number) {
+        long index = number - firstMessage();
+        return index < 0 ? null : messages.get((int) index);
+    }
+
+    long firstMessage() {
+        return end() - messages.size();
+    }
+
+    MessageRun with(List<? extends Outgoing> others) {
+        return new MessageRun(first, count, others, fromPosition, toPosition, isExact, timeMs);
+    }
+
+    long memoryBytes() {
+        long bytes = OVERHEAD_BYTES;
+        for (int i = 0; messages != null && i < messages.size(); i++) {
+            bytes += messages.get(i).memoryBytes();
+        }
+        return bytes;
+    }
+}

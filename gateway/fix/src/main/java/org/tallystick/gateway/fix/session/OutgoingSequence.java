@@ -1,0 +1,118 @@
+package org.tallystick.gateway.fix.session;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.tallystick.codecs.entry.NoteReportDecoder;
+import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.Outgoing;
+import quickfix.FieldException;
+import quickfix.field.BeginSeqNo;
+import quickfix.field.EndSeqNo;
+import quickfix.field.MsgType;
+import quickfix.field.SessionRejectReason;
+
+/** Follows the numbers that the exchange gives to a session's reports and notes. It keeps their messages, and has them written. */
+final class OutgoingSequence {
+    private final KeptMessages kept;
+    private final FixOutbox outbox;
+    private final boolean isDropCopy;
+
+    private long mark;
+
+    /** The first message of this connection; 0 before it has its number. Earlier ones wait for a ResendRequest. */
+    private long firstNumber;
+
+    private boolean isLoggedOut;
+
+    OutgoingSequence(KeptMessages kept, FixOutbox outbox, boolean isDropCopy) {
+        this.kept = kept;
+        this.outbox = outbox;
+        this.isDropCopy = isDropCopy;
+    }
+
+    long firstNumber() {
+        return firstNumber;
+    }
+
+    void onReport(ExchangeReport report) {
+        long from = isDropCopy ? mark : report.position();
+        long to = from + (!isDropCopy && report.hasPosition() ? 1 : 0);
+        MessageRun run = new MessageRun(report.number(), 1, List.of(report), from, to, true, 0);
+        keep(run);
+        write(run);
+    }
+
+    /** {@code own} are the messages that wait for the note; null for a note of an earlier connection. */
+    void onNote(ExchangeReport report, List<? extends Outgoing> own) {
+        NoteReportDecoder note = report.as(new NoteReportDecoder());
+        if (note.restart() == 1) {
+            kept.restart();
+            outbox.cancelResends();
+        }
+        kept.firstPosition(isDropCopy ? 0 : ExchangeReport.positionAfter(note.restartEventSeq()));
+        mark = note.mark();
+        // A drop copy's mark moves with each batch of reports, so the history can tell what the batch was.
+        boolean isBatch = note.numbers() > 0 && mark != note.previousMark();
+        MessageRun run = new MessageRun(
+                report.number(),
+                note.numbers(),
+                isBatch ? own : textOf(note),
+                isDropCopy ? note.previousMark() : report.position(),
+                isDropCopy ? mark : report.position(),
+                true,
+                report.timeMs());
+        keep(run);
+        if (own == null) {
+            write(run);
+        } else if (!own.isEmpty()) {
+            firstNumber = firstNumber == 0 ? run.first() : firstNumber;
+            write(run.with(own));
+            isLoggedOut |= own.get(0) instanceof FixBody body && MsgType.LOGOUT.equals(body.type());
+        }
+    }
+
+    private static List<FixBody> textOf(NoteReportDecoder note) {
+        NoteReportDecoder.PartsDecoder parts = note.parts();
+        int length = NoteReportDecoder.PartsDecoder.partLength();
+        byte[] text = new byte[parts.count() * length];
+        for (int at = 0; parts.hasNext(); at += length) {
+            parts.next().getPart(text, at);
+        }
+        FixBody body = FixBody.ofNote(new String(text, StandardCharsets.ISO_8859_1));
+        return body == null || note.numbers() != 1 ? List.of() : List.of(body);
+    }
+
+    private void keep(MessageRun run) {
+        MessageRun lost = kept.lostBefore(run);
+        if (lost != null) {
+            kept.add(lost);
+            write(lost);
+        }
+        kept.add(run);
+    }
+
+    private void write(MessageRun run) {
+        if (firstNumber > 0 && !isLoggedOut) {
+            outbox.add(run);
+        }
+    }
+
+    /** Takes a ResendRequest, whose end is 0 for all. */
+    void resend(long begin, long end) {
+        long last = outbox.lastNumber();
+        if (begin < 1 || begin > last) {
+            throw new FieldException(
+                    SessionRejectReason.VALUE_IS_INCORRECT,
+                    "BeginSeqNo(7) must be 1 to " + last + ", the last number sent",
+                    BeginSeqNo.FIELD);
+        }
+        if (end != 0 && end < begin) {
+            throw new FieldException(
+                    SessionRejectReason.VALUE_IS_INCORRECT,
+                    "EndSeqNo(16) must be 0, or at least BeginSeqNo(7)",
+                    EndSeqNo.FIELD);
+        }
+        outbox.resend(kept, begin, end == 0 ? last : Math.min(end, last));
+    }
+}

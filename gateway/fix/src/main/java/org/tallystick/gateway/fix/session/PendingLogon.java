@@ -1,0 +1,261 @@
+package org.tallystick.gateway.fix.session;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.access.KeyTable;
+import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.FixFrames;
+import org.tallystick.gateway.fix.reader.SharedReading;
+import org.tallystick.gateway.fix.socket.FixSocket;
+import org.tallystick.gateway.fix.socket.MessageLog;
+import quickfix.FieldException;
+import quickfix.FieldNotFound;
+import quickfix.IncorrectDataFormat;
+import quickfix.IncorrectTagValue;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.field.BeginString;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.Password;
+import quickfix.field.RawData;
+import quickfix.field.ResetSeqNumFlag;
+import quickfix.field.SenderCompID;
+import quickfix.field.SendingTime;
+import quickfix.field.TargetCompID;
+import quickfix.field.Text;
+import quickfix.field.Username;
+
+/** A connection until it has a session: it reads the Logon, and proves its credential. */
+final class PendingLogon {
+    static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long SIGNATURE_WINDOW_MS = 30_000;
+    private static final int MOST_CLOCK_ERROR_SECONDS = 120;
+
+    final FixSocket socket;
+    final String origin;
+
+    private final FixServices services;
+    private final Executor verifier;
+    private Message message;
+    private FixLogon logon;
+    private boolean isRefused;
+
+    /** What it waits for, and does then; null once the logon is proved. */
+    private Runnable step = this::read;
+
+    PendingLogon(FixSocket socket, FixServices services, Executor verifier) {
+        this.socket = socket;
+        this.origin = socket.origin();
+        this.services = services;
+        this.verifier = verifier;
+    }
+
+    /** Answers the logon once it is proved; else null. */
+    FixLogon work(long nowNs) {
+        if (isRefused) {
+            socket.closeWhenQuiet(nowNs);
+            return null;
+        }
+        try {
+            if (step != null) {
+                step.run();
+            }
+            if (nowNs - socket.openedNs() >= TIMEOUT_NS) {
+                FixLogon.require(
+                        message != null, "no Logon has come in " + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS) + " s");
+                drop("the exchange did not answer in time, or the session's last connection did not end");
+            }
+        } catch (IllegalArgumentException e) {
+            refuse(e.getMessage());
+        }
+        return step == null && !isRefused ? logon : null;
+    }
+
+    private void await(BooleanSupplier condition, Runnable next) {
+        step = () -> {
+            if (condition.getAsBoolean()) {
+                next.run();
+            }
+        };
+    }
+
+    private void read() {
+        String text;
+        try {
+            text = socket.read();
+            if (text == null) {
+                return;
+            }
+            services.log().add(socket.toString(), MessageLog.IN, text);
+            message = new Message();
+            message.fromString(text, services.dictionary(), true, false);
+        } catch (FixFrames.GarbledException e) {
+            throw new IllegalArgumentException("the first message is garbled: " + e.getMessage(), e);
+        } catch (InvalidMessage | FieldException e) {
+            throw new IllegalArgumentException(
+                    "the first message is garbled: it begins with tags 8, 9 and 35, and has only tag=value fields", e);
+        }
+        check();
+        String password = FixFields.get(message, Password.FIELD);
+        if (password == null && message.isSetField(RawData.FIELD)) {
+            long reading = services.lists().keyReading.next();
+            await(() -> services.lists().keyReading.has(reading), this::verify);
+            return;
+        }
+        FixLogon.require(password != null, "a Logon needs a token in Password(554), or a signature in RawData(96)");
+        Credential credential = services.tokens().apply(password);
+        FixLogon.require(credential != null, "the token in Password(554) is unknown or revoked");
+        admit(credential);
+    }
+
+    private void check() {
+        Message.Header header = message.getHeader();
+        FixLogon.require("FIX.4.4".equals(FixFields.get(header, BeginString.FIELD)), "BeginString(8) must be FIX.4.4");
+        FixLogon.require(MsgType.LOGON.equals(FixFields.typeOf(message)), "the first message must be a Logon");
+        FixLogon.require(
+                FixFields.COMP_ID.equals(FixFields.get(header, TargetCompID.FIELD)),
+                "TargetCompID(56) must be " + FixFields.COMP_ID);
+        try {
+            services.dictionary().validate(message);
+        } catch (IncorrectTagValue | FieldNotFound | IncorrectDataFormat | FieldException e) {
+            throw new IllegalArgumentException("the Logon is invalid: " + e.getMessage(), e);
+        }
+        FixLogon.require(
+                clockErrorMs() <= TimeUnit.SECONDS.toMillis(MOST_CLOCK_ERROR_SECONDS),
+                "SendingTime(52) must be within " + MOST_CLOCK_ERROR_SECONDS + " s of " + Instant.now());
+    }
+
+    private long clockErrorMs() {
+        try {
+            long sentMs = message.getHeader()
+                    .getUtcTimeStamp(SendingTime.FIELD)
+                    .toInstant(ZoneOffset.UTC)
+                    .toEpochMilli();
+            return Math.abs(System.currentTimeMillis() - sentMs);
+        } catch (FieldNotFound e) {
+            return Long.MAX_VALUE;
+        }
+    }
+
+    private void verify() {
+        KeyTable keys = services.lists().keys;
+        String name = FixFields.get(message, Username.FIELD, "");
+        KeyTable.Entry key = keys.find(name);
+        FixLogon.require(key != null && !key.isRevoked(), "Username(553) is not the fingerprint of a live key");
+        FixLogon.require(
+                clockErrorMs() <= SIGNATURE_WINDOW_MS,
+                "SendingTime(52) of a signed Logon must be within " + SIGNATURE_WINDOW_MS / 1000 + " s of "
+                        + Instant.now());
+        byte[] signature = signature();
+        Message.Header header = message.getHeader();
+        String text = String.join(
+                "\n",
+                "tallystick-fix-1",
+                FixFields.get(header, SendingTime.FIELD),
+                FixFields.get(header, MsgSeqNum.FIELD),
+                FixFields.get(header, SenderCompID.FIELD),
+                FixFields.get(message, ResetSeqNumFlag.FIELD, "N"));
+        // To verify takes a millisecond, which the sessions need not wait for.
+        CompletableFuture<Boolean> isRight = CompletableFuture.supplyAsync(
+                () -> !socket.isClosed()
+                        && key.publicKey().verify(text.getBytes(StandardCharsets.ISO_8859_1), signature),
+                verifier);
+        await(isRight::isDone, () -> {
+            FixLogon.require(
+                    isRight.join(), "RawData(96) is not this key's signature of: " + text.replace("\n", "\\n"));
+            CompletableFuture<RequestOutcome.Status> use = services.lists().use(signature);
+            await(use::isDone, () -> {
+                FixLogon.require(
+                        use.join() != RequestOutcome.Status.REPEATED,
+                        "this signature was used before; sign a new SendingTime(52)");
+                if (use.join() == RequestOutcome.Status.APPLIED) {
+                    admit(new Credential(
+                            key.participant(),
+                            key.roles(),
+                            "key " + key.publicKey().fingerprint(),
+                            () -> {
+                                SharedReading reading = services.lists().keyReading;
+                                reading.has(reading.next());
+                                return !keys.find(name).isRevoked();
+                            }));
+                }
+            });
+        });
+    }
+
+    private byte[] signature() {
+        String text = FixFields.get(message, RawData.FIELD);
+        FixLogon.require(
+                text.matches("[A-Za-z0-9+/]{86}==|[0-9a-fA-F]{128}"), "RawData(96) must be 64 bytes in Base64 or hex");
+        return text.endsWith("=")
+                ? Base64.getDecoder().decode(text)
+                : HexFormat.of().parseHex(text);
+    }
+
+    private void admit(Credential credential) {
+        logon = FixLogon.of(message, credential);
+        // The reports in the session's ring may be of instruments that are new to this gateway.
+        long reading = services.lists().referenceReading.next();
+        await(() -> services.lists().referenceReading.has(reading), () -> {
+            FixLogon.require(
+                    services.lists().reference.participantId(credential.participant()) > 0,
+                    "the exchange has no participant " + credential.participant() + " that this gateway represents");
+            step = null;
+        });
+    }
+
+    void refuse(String why) {
+        tell(message == null ? "" : FixFields.get(message.getHeader(), SenderCompID.FIELD, ""), why, socket, services);
+        isRefused = true;
+    }
+
+    /** Tells the client why. The Logout is no part of any session, and has the number 1, which only a Logon can have there. */
+    static void tell(String compId, String why, FixSocket socket, FixServices services) {
+        byte[] logout = new FixBody(MsgType.LOGOUT)
+                .add(Text.FIELD, why)
+                .frame(new FixBody("")
+                        .add(SenderCompID.FIELD, FixFields.COMP_ID)
+                        .add(TargetCompID.FIELD, compId.isEmpty() ? "UNKNOWN" : FixFields.echo(compId))
+                        .add(MsgSeqNum.FIELD, 1)
+                        .time(SendingTime.FIELD, System.currentTimeMillis()));
+        services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
+        services.log().add(socket.toString(), MessageLog.OUT, new String(logout, StandardCharsets.ISO_8859_1));
+        socket.write(logout);
+        socket.flush();
+        socket.discardInput();
+    }
+
+    /** Closes without a Logout, which some engines would count as a message of the session, and then miss a report. */
+    void drop(String why) {
+        services.metrics().count(FixMetrics.Counted.LOGONS_REFUSED);
+        services.log().add(socket.toString(), MessageLog.EVENT, "closed before its logon: " + why);
+        isRefused = true;
+        socket.close();
+    }
+
+    void onClosed() {
+        if (!isRefused) {
+            drop("the client has gone");
+        }
+    }
+
+    boolean hasLogon() {
+        return message != null && !isRefused;
+    }
+
+    /** Whether it waits for the gateway, and not for the client. */
+    boolean isBusy() {
+        return message != null || isRefused;
+    }
+}

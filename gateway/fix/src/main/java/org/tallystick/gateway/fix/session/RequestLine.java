@@ -1,0 +1,203 @@
+package org.tallystick.gateway.fix.session;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.Outgoing;
+import org.tallystick.gateway.fix.message.RefusedRequestException;
+import org.tallystick.gateway.fix.reader.SharedReading;
+import org.tallystick.gateway.fix.session.RequestStep.Answers;
+import org.tallystick.gateway.fix.session.RequestStep.Command;
+import org.tallystick.gateway.fix.session.RequestStep.Later;
+import org.tallystick.gateway.fix.session.RequestStep.Reply;
+import quickfix.Message;
+import quickfix.field.MsgSeqNum;
+
+/**
+ * Sends what a client's messages lead to, in their order. Each command or note carries the number of its message, so the
+ * exchange always knows up to which number all are applied.
+ */
+final class RequestLine {
+    /** While so many wait, the session's input does. */
+    private static final int MOST = 256;
+
+    private static final long NO_NUMBER = -1;
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(90);
+    private static final byte[] NO_TEXT = {};
+
+    private final ExchangeSession session;
+    private final FixRequests requests;
+    private final SharedReading reference;
+    private final Deque<Entry> entries = new ArrayDeque<>();
+    private final Deque<Note> notes = new ArrayDeque<>();
+
+    /** All messages up to this one are sent, wait here, or need nothing. */
+    private long processed = NO_NUMBER;
+
+    private long movedNs;
+
+    private static final class Entry {
+        /** Null for what the session layer has decided. */
+        private Message request;
+
+        private RequestStep step;
+        private long number;
+        private long mark = ExchangeSession.ABSENT;
+
+        /** The reading of reference data that shows all that the client could know. */
+        private long reading;
+    }
+
+    /** A note on its way, and the messages that wait for its numbers. */
+    private record Note(long clientSeq, Supplier<? extends List<? extends Outgoing>> messages) {}
+
+    RequestLine(ExchangeSession session, FixRequests requests, SharedReading reference) {
+        this.session = session;
+        this.requests = requests;
+        this.reference = reference;
+    }
+
+    void add(Message request) {
+        Entry entry = add(null, FixFields.number(request.getHeader(), MsgSeqNum.FIELD));
+        entry.request = request;
+        entry.reading = reference.next();
+    }
+
+    /** Adds a step of the session layer. */
+    void add(RequestStep step) {
+        add(step, processed);
+    }
+
+    private Entry add(RequestStep step, long number) {
+        Entry entry = new Entry();
+        entry.step = step;
+        entry.number = number;
+        entries.add(entry);
+        return entry;
+    }
+
+    /** Adds a note that takes no numbers, and sets the session's mark. */
+    void addMark(long mark) {
+        add(Answers.of(List.of()), processed).mark = mark;
+    }
+
+    /** The session layer has handled all messages up to this one. */
+    void onProcessed(long number) {
+        processed = number;
+        Entry last = entries.peekLast();
+        if (last != null && last.request == null) {
+            last.number = number;
+        }
+    }
+
+    /** Forgets what is not sent. The next logon asks the client for it again. */
+    void dropUnsent() {
+        if (!entries.isEmpty()) {
+            entries.clear();
+            processed = NO_NUMBER;
+        }
+    }
+
+    int work(long nowNs) {
+        int sent = 0;
+        while (!entries.isEmpty() && advance(entries.peek(), nowNs)) {
+            entries.remove();
+            sent++;
+        }
+        movedNs = sent > 0 || entries.isEmpty() ? nowNs : movedNs;
+        return sent;
+    }
+
+    private boolean advance(Entry entry, long nowNs) {
+        try {
+            entry.step = entry.step == null ? requests.stepOf(entry.request) : entry.step;
+            while (entry.step instanceof Later later && later.isReady().getAsBoolean()) {
+                entry.step = later.next().get();
+            }
+            if (entry.step instanceof Later && nowNs - movedNs >= PATIENCE_NS) {
+                throw new RefusedRequestException(RejectReason.WORK_PENDING, "no answer was found in time; ask again");
+            }
+            return send(entry);
+        } catch (RefusedRequestException refusal) {
+            boolean mayBeNew = refusal.reason() == RejectReason.UNKNOWN_INSTRUMENT
+                    || refusal.reason() == RejectReason.UNKNOWN_ACCOUNT;
+            entry.step = mayBeNew && !reference.has(entry.reading)
+                    ? new Later(() -> reference.has(entry.reading), () -> requests.stepOf(entry.request))
+                    : requests.refuse(entry.request, refusal);
+            return advance(entry, nowNs);
+        }
+    }
+
+    private boolean send(Entry entry) {
+        // The library halves its window once a session has orders with terms.
+        if (session.unacknowledged() >= session.config().maxUnacknowledged() / 2) {
+            return false;
+        }
+        if (entry.step instanceof Command command) {
+            return command.sender().getAsLong() > 0;
+        }
+        if (entry.step instanceof Reply reply) {
+            byte[] text = reply.message().toNote();
+            byte[] kept = text.length <= MessageLimits.MAX_NOTE_LENGTH ? text : NO_TEXT;
+            return note(entry.number, () -> session.note(1, false, entry.mark, kept), () -> List.of(reply.message()));
+        }
+        // One at a time, because a short request can have a long answer.
+        return entry.step instanceof Answers answers
+                && notes.isEmpty()
+                && note(
+                        entry.number,
+                        () -> session.note(answers.count(), answers.isReset(), entry.mark, NO_TEXT),
+                        answers.messages());
+    }
+
+    /** Whether {@link #push} may pass what waits. Market data must not pass its snapshot. */
+    boolean takesPush() {
+        return notes.isEmpty() && (entries.isEmpty() || !(entries.peek().step instanceof Answers));
+    }
+
+    /** Asks for numbers for messages that answer no request; false where it must be tried again. */
+    boolean push(List<? extends Outgoing> messages, long mark) {
+        return takesPush()
+                && note(
+                        entries.isEmpty() ? processed : NO_NUMBER,
+                        () -> session.note(messages.size(), false, mark, NO_TEXT),
+                        () -> messages);
+    }
+
+    private boolean note(long number, LongSupplier sender, Supplier<? extends List<? extends Outgoing>> messages) {
+        long clientSeq = number == NO_NUMBER ? sender.getAsLong() : session.numbered(number, 0, "", sender);
+        return clientSeq > 0 && notes.add(new Note(clientSeq, messages));
+    }
+
+    /** The messages that wait for the report of this note; null for a note of an earlier connection. */
+    List<? extends Outgoing> takeNote(long clientSeq) {
+        return !notes.isEmpty() && notes.peek().clientSeq == clientSeq
+                ? notes.remove().messages.get()
+                : null;
+    }
+
+    /** Whether a note is applied, and the ring has dropped its report. */
+    boolean hasLostNote() {
+        return !notes.isEmpty() && notes.peek().clientSeq < session.nextClientSeq() - session.unacknowledged();
+    }
+
+    boolean hasRoom() {
+        return entries.size() < MOST;
+    }
+
+    /** Whether the first message waits for something other than the exchange's window. */
+    boolean isWaiting() {
+        return !entries.isEmpty() && entries.peek().step instanceof Later;
+    }
+
+    boolean isIdle() {
+        return entries.isEmpty() && session.unacknowledged() == 0;
+    }
+}

@@ -1,0 +1,30 @@
+package org.tallystick.gateway.fix.session;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.tallystick.gateway.fix.message.FixBody;
+
+/** What the gateway does next for a message of a client. */
+sealed interface RequestStep {
+    /** Sends one command to the exchange, and returns what the session does. Its reports answer. */
+    record Command(LongSupplier sender) implements RequestStep {}
+
+    /** Answers with a message that the log keeps, so that any gateway can send it again. */
+    record Reply(FixBody message) implements RequestStep {}
+
+    /** Answers with so many messages, made when they have their numbers. A resend has a gap in their place. */
+    record Answers(int count, Supplier<List<FixBody>> messages, boolean isReset) implements RequestStep {
+        static Answers of(List<FixBody> messages) {
+            return new Answers(messages.size(), () -> messages, false);
+        }
+    }
+
+    /** Decides later. The session's further messages wait too, so that they keep their order. */
+    record Later(BooleanSupplier isReady, Supplier<RequestStep> next) implements RequestStep {
+        static Later now(Supplier<RequestStep> next) {
+            return new Later(() -> true, next);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package org.tallystick.gateway.fix.socket;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.net.ssl.SSLContext;
+import org.apache.mina.core.buffer.IoBuffer;
+import org.apache.mina.core.service.IoHandlerAdapter;
+import org.apache.mina.core.session.IoSession;
+import org.apache.mina.filter.ssl.SslFilter;
+import org.apache.mina.transport.socket.nio.NioSocketAcceptor;
+
+/** Listens for clients. MINA's threads only move bytes and do TLS. */
+public final class FixAcceptor implements AutoCloseable {
+    private static final int BACKLOG = 1024;
+    private static final int MOST_READ_BYTES = 32 << 10;
+
+    private final NioSocketAcceptor acceptor;
+    private final Queue<FixSocket> accepted = new ConcurrentLinkedQueue<>();
+
+    /** TLS may be null. {@code wake} is called after anything has happened. */
+    public FixAcceptor(InetSocketAddress address, SSLContext tls, Runnable wake) throws IOException {
+        acceptor = new NioSocketAcceptor(Math.max(1, Runtime.getRuntime().availableProcessors() / 4));
+        acceptor.setReuseAddress(true);
+        acceptor.setBacklog(BACKLOG);
+        acceptor.getSessionConfig().setTcpNoDelay(true);
+        acceptor.getSessionConfig().setKeepAlive(true);
+        acceptor.getSessionConfig().setMaxReadBufferSize(MOST_READ_BYTES);
+        if (tls != null) {
+            acceptor.getFilterChain().addLast("tls", new SslFilter(tls));
+        }
+        acceptor.setHandler(new Handler(wake));
+        try {
+            acceptor.bind(address);
+        } catch (IOException e) {
+            acceptor.dispose();
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new IOException(
+                    "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + cause.getMessage(),
+                    e);
+        }
+    }
+
+    private final class Handler extends IoHandlerAdapter {
+        private final Runnable wake;
+
+        Handler(Runnable wake) {
+            this.wake = wake;
+        }
+
+        private static FixSocket socketOf(IoSession io) {
+            return (FixSocket) io.getAttribute(FixSocket.class);
+        }
+
+        @Override
+        public void sessionCreated(IoSession io) {
+            FixSocket socket = new FixSocket(io);
+            io.setAttribute(FixSocket.class, socket);
+            accepted.add(socket);
+            wake.run();
+        }
+
+        @Override
+        public void messageReceived(IoSession io, Object message) {
+            socketOf(io).onReceived((IoBuffer) message);
+            wake.run();
+        }
+
+        @Override
+        public void messageSent(IoSession io, Object message) {
+            socketOf(io).onSent();
+        }
+
+        @Override
+        public void sessionClosed(IoSession io) {
+            socketOf(io).onClosed();
+            wake.run();
+        }
+
+        @Override
+        public void exceptionCaught(IoSession io, Throwable cause) {
+            io.closeNow();
+        }
+    }
+
+    public InetSocketAddress address() {
+        return acceptor.getLocalAddress();
+    }
+
+    /** A new connection, or null. */
+    public FixSocket accept() {
+        return accepted.poll();
+    }
+
+    @Override
+    public void close() {
+        acceptor.dispose(true);
+    }
+}

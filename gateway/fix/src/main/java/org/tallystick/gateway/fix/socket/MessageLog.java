@@ -1,0 +1,150 @@
+package org.tallystick.gateway.fix.socket;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
+import org.tallystick.gateway.fix.message.FixBody;
+
+/**
+ * Every message and every event of the sessions, a line each, without passwords. A full file is renamed, and only the newest
+ * are kept. A disk that fails stops the log and not the gateway.
+ */
+public final class MessageLog implements AutoCloseable {
+    public static final char IN = '<';
+    public static final char OUT = '>';
+    public static final char EVENT = '*';
+
+    static final int FILES = 8;
+
+    private static final int BUFFER_BYTES = 256 << 10;
+    private static final int MOST_LINE_BYTES = 32 << 10;
+    private static final long RETRY_MS = 10_000;
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z '").withZone(ZoneOffset.UTC);
+
+    /** Password(554), NewPassword(925), RawData(96), and a token in any other place. */
+    private static final Pattern SECRET = Pattern.compile("(?<=\\x01(?:554|925|96)=)[^\\x01]*|tally_[0-9a-f]{8,}");
+
+    private final Path file;
+    private final long fileBytes;
+    private final Consumer<String> warnings;
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private int length;
+    private OutputStream out;
+    private long written;
+    private long retryMs;
+    private long stampMs;
+    private String stamp;
+
+    /** A file that is null takes nothing. The files together take about {@code mostBytes}. */
+    public MessageLog(Path file, long mostBytes, Consumer<String> warnings) throws IOException {
+        this.file = file;
+        this.fileBytes = mostBytes / FILES;
+        this.warnings = warnings;
+        if (file != null) {
+            open();
+        }
+    }
+
+    private void open() throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        if (!Files.exists(file)) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        written = Files.size(file);
+        out = Files.newOutputStream(file, StandardOpenOption.APPEND);
+    }
+
+    /** A text of a client or about one. */
+    public void add(String session, char kind, String text) {
+        if (file != null) {
+            boolean mayHaveSecret =
+                    text.contains("554=") || text.contains("925=") || text.contains("96=") || text.contains("tally_");
+            add(
+                    session,
+                    kind,
+                    (mayHaveSecret ? SECRET.matcher(text).replaceAll("***") : text)
+                            .getBytes(StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    /** A message of the gateway. */
+    public void add(String session, char kind, byte[] text) {
+        if (file == null) {
+            return;
+        }
+        if (length + 2 * MOST_LINE_BYTES > buffer.length) {
+            flush();
+        }
+        long nowMs = System.currentTimeMillis();
+        if (nowMs != stampMs) {
+            stampMs = nowMs;
+            stamp = TIME.format(Instant.ofEpochMilli(nowMs));
+        }
+        put((stamp + session + ' ' + kind + ' ').getBytes(StandardCharsets.ISO_8859_1));
+        put(text);
+        buffer[length++] = '\n';
+    }
+
+    /** A client cannot begin a line of its own, nor steer a terminal. */
+    private void put(byte[] text) {
+        int count = Math.min(text.length, MOST_LINE_BYTES);
+        for (int i = 0; i < count; i++) {
+            byte next = text[i];
+            buffer[length + i] = next >= ' ' && next <= '~' ? next : (byte) (next == FixBody.SOH ? '|' : '?');
+        }
+        length += count;
+    }
+
+    public void flush() {
+        try {
+            if (length > 0 && System.currentTimeMillis() >= retryMs) {
+                write();
+            }
+        } catch (IOException e) {
+            warnings.accept("the message log " + file + " loses lines: " + e.getMessage());
+            retryMs = System.currentTimeMillis() + RETRY_MS;
+            CloseHelper.quietClose(out);
+            out = null;
+        }
+        length = 0;
+    }
+
+    private void write() throws IOException {
+        if (out != null && written >= fileBytes) {
+            out.close();
+            out = null;
+            for (int age = FILES - 1; age > 0; age--) {
+                if (Files.exists(older(age - 1))) {
+                    Files.move(older(age - 1), older(age), StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
+        if (out == null) {
+            open();
+        }
+        out.write(buffer, 0, length);
+        written += length;
+    }
+
+    private Path older(int age) {
+        return age == 0 ? file : file.resolveSibling(file.getFileName() + "." + age);
+    }
+
+    @Override
+    public void close() {
+        flush();
+        CloseHelper.quietClose(out);
+    }
+}

@@ -1,0 +1,108 @@
+package org.tallystick.gateway.fix;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.agrona.CloseHelper;
+import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.gateway.fix.session.Credential;
+import org.tallystick.node.Durability;
+import org.tallystick.node.local.TestPorts;
+
+/** An embedded exchange with the instrument ABC and the participants ALICE and BOB, and any number of FIX gateways. */
+public final class FixFixture implements AutoCloseable {
+    public static final String OPERATOR = "OPERATOR";
+
+    /** What the gateways have told their operator. */
+    public final List<String> warnings = new CopyOnWriteArrayList<>();
+
+    private final EmbeddedExchange exchange =
+            EmbeddedExchange.launch(EmbeddedConfig.defaults().durability(Durability.MEMORY));
+    private final List<FixGateway> gateways = new CopyOnWriteArrayList<>();
+    private final Map<String, Credential> tokens = new ConcurrentHashMap<>();
+    private final AtomicInteger tokenCount = new AtomicInteger();
+
+    public FixFixture() {
+        this(UnaryOperator.identity());
+    }
+
+    public FixFixture(UnaryOperator<GenesisParameters> changes) {
+        GenesisParameters genesis = GenesisParameters.of(System.nanoTime(), ClockMode.LOG, OPERATOR);
+        try (MarketSetup market = MarketSetup.on(admin(), changes.apply(genesis))) {
+            market.instrument("ABC").participant("ALICE").participant("BOB");
+        }
+    }
+
+    public EmbeddedExchange exchange() {
+        return exchange;
+    }
+
+    public ExchangeEndpoint admin() {
+        return exchange.withKey(exchange.developmentKey());
+    }
+
+    /** Defines more, or trades, through the binary protocol. */
+    public void setUp(Consumer<MarketSetup> work) {
+        try (MarketSetup market = MarketSetup.on(admin())) {
+            work.accept(market);
+        }
+    }
+
+    public Path messageLog(int port) {
+        return exchange.folder().resolve("messages-" + port + ".log");
+    }
+
+    public FixGateway start() {
+        return start(UnaryOperator.identity());
+    }
+
+    public FixGateway start(UnaryOperator<FixConfig> changes) {
+        int port = TestPorts.free();
+        try {
+            FixGateway gateway = FixGateway.launch(
+                    changes.apply(FixConfig.of(admin(), OPERATOR, tokens::get, port, messageLog(port), warnings::add)));
+            gateways.add(gateway);
+            return gateway;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A new token; without roles, one to trade. */
+    public String token(String participant, KeyRole... roles) {
+        String token = "tally_%016x".formatted(tokenCount.incrementAndGet());
+        Set<KeyRole> granted = roles.length == 0 ? Set.of(KeyRole.TRADE) : Set.of(roles);
+        tokens.put(token, new Credential(participant, granted, "token", () -> tokens.containsKey(token)));
+        return token;
+    }
+
+    public void revoke(String token) {
+        tokens.remove(token);
+    }
+
+    /** A client for {@code PARTICIPANT} or {@code PARTICIPANT.name} that has not connected yet. */
+    public RawFixClient client(String compId) {
+        return new RawFixClient(compId, token(compId.split("\\.")[0]));
+    }
+
+    @Override
+    public void close() {
+        try (exchange) {
+            CloseHelper.closeAll(gateways);
+        }
+    }
+}
