@@ -44,6 +44,7 @@ import org.tallystick.terminal.seal.SealCommand;
 import org.tallystick.terminal.shell.ShellCommand;
 import org.tallystick.terminal.view.BookCommand;
 import org.tallystick.terminal.view.WatchCommand;
+import org.tallystick.terminal.web.FixCommand;
 import org.tallystick.terminal.web.GatewayCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -68,6 +69,7 @@ import picocli.CommandLine.TypeConversionException;
             ClusterCommand.class,
             DemoCommand.class,
             FeedProcessCommand.class,
+            FixCommand.class,
             FlowCommand.class,
             GatewayCommand.class,
             InstrumentCommand.class,

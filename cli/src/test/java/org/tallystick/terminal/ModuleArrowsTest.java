@@ -51,18 +51,19 @@ class ModuleArrowsTest {
                     "codecs engine node client-api embedded store",
                     "io.aeron" + JACKSON),
             new Arrows("gateway/feed", "feed", "codecs client-api", ""),
+            new Arrows("gateway/fix", "fix", "codecs client-api", "quickfix org.apache.mina"),
             new Arrows("gateway/http", "gateway", "codecs client-api store", "org.eclipse.jetty" + JACKSON),
             new Arrows(
                     "perf",
                     "perf",
-                    "codecs engine node client-api embedded flow store archive-tools feed gateway",
+                    "codecs engine node client-api embedded flow store archive-tools feed gateway fix",
                     "io.aeron org.HdrHistogram com.sun.management com.sun.tools.attach org.openjdk.jmh exchange.core2"
-                            + " org.eclipse.collections net.openhft"
+                            + " org.eclipse.collections net.openhft quickfix"
                             + JACKSON),
             new Arrows(
                     "cli",
                     "terminal",
-                    "codecs engine node client-api embedded flow connector store archive-tools feed gateway perf",
+                    "codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf",
                     "org.HdrHistogram picocli org.jline" + JACKSON));
 
     private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";

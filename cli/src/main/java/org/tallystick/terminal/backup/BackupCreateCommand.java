@@ -22,6 +22,7 @@ import org.tallystick.node.metrics.PageServer;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Interval;
+import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -110,7 +111,7 @@ final class BackupCreateCommand extends TallyCommand {
     public Integer call() throws Exception {
         check(follows || interval == null && metrics == null, "--interval and --metrics need --follow");
         InetSocketAddress metricsAddress =
-                metrics == null ? null : checked("--metrics ", () -> BackupMetrics.address(metrics, isOpenNetwork));
+                metrics == null ? null : checked("--metrics ", () -> MetricsPages.address(metrics, isOpenNetwork));
         try (BackupSources sources = sources();
                 RetentionOptions purges = retention;
                 BackupWriter writer = BackupWriter.open(to);
@@ -137,7 +138,7 @@ final class BackupCreateCommand extends TallyCommand {
             job.once();
             return;
         }
-        try (PageServer server = metricsAddress == null ? null : BackupMetrics.serve(metricsAddress, job)) {
+        try (PageServer server = MetricsPages.serve(metricsAddress, () -> BackupMetrics.of(job.status()))) {
             if (server != null) {
                 say("metrics at http://%s:%d/metrics", metricsAddress.getHostString(), server.port());
             }

@@ -1,12 +1,8 @@
 package org.tallystick.terminal.backup;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Instant;
 import org.tallystick.archive.backup.BackupJob;
 import org.tallystick.archive.backup.Manifest;
-import org.tallystick.node.metrics.MetricsServer;
-import org.tallystick.node.metrics.PageServer;
 import org.tallystick.node.metrics.PrometheusText;
 
 /** A backup's age and size in Prometheus' text format. */
@@ -14,35 +10,6 @@ final class BackupMetrics {
     private static final int MILLIS = 3;
 
     private BackupMetrics() {}
-
-    /** Reads {@code host:port}; an {@link IllegalArgumentException} says what was expected. */
-    static InetSocketAddress address(String text, boolean isOpenNetwork) {
-        InetSocketAddress address;
-        try {
-            address = MetricsServer.socketAddress(text, true);
-        } catch (IllegalStateException e) {
-            throw new IllegalArgumentException(e.getMessage().replaceFirst("^metrics=", ""), e);
-        }
-        if (!isOpenNetwork && !address.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException(
-                    text
-                            + " is no loopback address: whoever reaches it can read it. On a private network, add --open-network");
-        }
-        return address;
-    }
-
-    static PageServer serve(InetSocketAddress address, BackupJob job) {
-        try {
-            return new PageServer(address, "backup-metrics")
-                    .metrics(() -> of(job.status()))
-                    .start();
-        } catch (IOException e) {
-            throw new IllegalStateException(
-                    "--metrics cannot bind " + address.getHostString() + ":" + address.getPort() + ": "
-                            + e.getMessage(),
-                    e);
-        }
-    }
 
     static String of(Manifest newest) {
         return backup(newest).toString();

@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
         })
 public final class GatewayCommand extends TallyCommand {
     static final String FOLDER = "gateway";
-    private static final String PASSWORD = "TALLY_TLS_PASSWORD";
+    static final String PASSWORD = "TALLY_TLS_PASSWORD";
 
     @Mixin
     private ConnectionOptions connection;

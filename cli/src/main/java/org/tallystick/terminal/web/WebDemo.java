@@ -21,6 +21,8 @@ import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.fix.FixConfig;
+import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.node.Durability;
 import org.tallystick.terminal.console.ExitCodes;
 
@@ -40,10 +42,12 @@ public final class WebDemo implements Callable<Integer> {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final long maxEvents;
     private int port;
+    private int fixPort;
 
     /** Without a port, it takes the usual one, or else any. */
     public WebDemo(Integer port, long seed, Consumer<List<String>> out, Consumer<String> log) {
-        this(port == null ? freePort() : port, seed, MAX_EVENTS, out, log);
+        this(port == null ? freePort(USUAL_PORT) : port, seed, MAX_EVENTS, out, log);
+        fixPort = port == null ? freePort(FixConfig.PORT) : 0;
     }
 
     WebDemo(int port, long seed, long maxEvents, Consumer<List<String>> out, Consumer<String> log) {
@@ -54,8 +58,8 @@ public final class WebDemo implements Callable<Integer> {
         this.log = log;
     }
 
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(USUAL_PORT, 1, InetAddress.getLoopbackAddress())) {
+    private static int freePort(int usual) {
+        try (ServerSocket socket = new ServerSocket(usual, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException e) {
             return 0;
@@ -92,6 +96,13 @@ public final class WebDemo implements Callable<Integer> {
         return ExitCodes.DONE;
     }
 
+    private void tellOfFix(FixGateway fix, String token, Path folder) throws IOException {
+        List<String> settings = FixCommand.settings(fix.address(), "ALICE", token, folder);
+        Path file = Files.write(folder.resolve("quickfix.cfg"), settings);
+        out.accept(List.of("", "FIX 4.4 as ALICE. These settings for QuickFIX are also in " + file, ""));
+        out.accept(settings);
+    }
+
     private void run(Path folder, String token) throws IOException, InterruptedException {
         Map<String, List<String>> users =
                 new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, DemoCrowd.OPERATOR, ApiTokens.ROLES));
@@ -105,8 +116,11 @@ public final class WebDemo implements Callable<Integer> {
                             .demoUsers(users)
                             .seal(seal.folder())
                             .log(this::tell)
-                            .build())) {
+                            .build());
+                    FixGateway fix = FixGateway.launch(FixConfig.of(
+                            admin, DemoCrowd.OPERATOR, FixCommand.tokensOf(folder), fixPort, null, this::tell))) {
                 port = gateway.address().getPort();
+                fixPort = fix.address().getPort();
                 out.accept(List.of(
                         "Trading page  " + gateway.address() + "/",
                         "",
@@ -127,10 +141,12 @@ public final class WebDemo implements Callable<Integer> {
                         "ETH-USD and the perpetual ETH-PERP move money. Each user has 10,000 USD and 5 ETH, and OPERATOR can deposit more.",
                         "The record is sealed every second. 'Why' beside a fill offers its proof.",
                         "Ctrl-C ends the demo."));
+                tellOfFix(fix, token, folder);
                 CompletableFuture<Void> ended = gateway.ended();
                 while (!stopped.await(STEP_MS, TimeUnit.MILLISECONDS)) {
                     // Throws what has stopped the gateway.
                     ended.getNow(null);
+                    fix.ended().getNow(null);
                     crowd.step();
                     if (crowd.events() >= maxEvents) {
                         out.accept(List.of(

@@ -82,13 +82,14 @@ public final class ApiTokens {
     }
 
     /** {@return null where the token is unknown or revoked} */
-    Grant find(String token) {
+    public Grant find(String token) {
         String hash = Secrets.hash(token, 32);
         Grant grant = byId(hash.substring(0, 2 * ID_BYTES));
         return grant != null && Secrets.areEqual(grant.sha256(), hash) ? grant : null;
     }
 
-    Grant byId(String id) {
+    /** {@return null where there is no such token any more} */
+    public Grant byId(String id) {
         File file = folder.resolve(id).toFile();
         if (!file.exists()) {
             known.remove(id);

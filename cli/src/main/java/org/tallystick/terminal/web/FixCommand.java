@@ -1,0 +1,215 @@
+package org.tallystick.terminal.web;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.door.Secrets;
+import org.tallystick.gateway.fix.FixConfig;
+import org.tallystick.gateway.fix.FixGateway;
+import org.tallystick.gateway.fix.message.FixDictionary;
+import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.session.Credential;
+import org.tallystick.node.metrics.PageServer;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.MetricsPages;
+import org.tallystick.terminal.console.TallyCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tally fix}: runs one FIX gateway until Ctrl-C. */
+@Command(
+        name = "fix",
+        subcommands = FixCommand.DictionaryCommand.class,
+        description = {
+            "Serves FIX 4.4: orders, market data and drop copies. docs/fix.md has the rules of engagement.",
+            "Any gateway takes over any session with its sequence numbers, so each may be killed at any moment."
+        },
+        footer = {"  tally fix --cluster target/c3 --port 9878", "  tally gateway token new ALICE --cluster target/c3"},
+        exitCodeList = {
+            "1:it could not start, or could not go on",
+            "3:it ran out of its heap, by default 1 GB; -J-Xmx gives it more",
+            "130:stopped by Ctrl-C"
+        })
+public final class FixCommand extends TallyCommand {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+
+    @Mixin
+    private ConnectionOptions connection;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The tokens, as for 'tally gateway'; default: 'gateway' in the cluster's folder."
+                    + " Without a folder, only signatures log on.")
+    private Path data;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "0 for any free one; default: ${DEFAULT-VALUE}.")
+    private int port = FixConfig.PORT;
+
+    @Option(names = "--bind", paramLabel = "HOST", description = "Address to listen on; default: ${DEFAULT-VALUE}.")
+    private String host = "127.0.0.1";
+
+    @Option(
+            names = "--tls-keystore",
+            paramLabel = "FILE",
+            description = "Key and certificate as PKCS #12; the password is in " + GatewayCommand.PASSWORD + ".")
+    private Path keyStore;
+
+    @Option(names = "--allow-plain", description = "Listen beyond loopback without TLS, as behind a tunnel.")
+    private boolean allowsPlain;
+
+    @Option(
+            names = "--max-sessions",
+            paramLabel = "N",
+            description = "Further logons are refused; default: ${DEFAULT-VALUE}.")
+    private int maxSessions = FixConfig.MAX_SESSIONS;
+
+    @Option(
+            names = "--message-log",
+            paramLabel = "FILE",
+            description =
+                    "Every message, without passwords; 'none' for no log. Default: fix/messages-PORT.log in --data.")
+    private Path messageLog;
+
+    @Option(names = "--metrics", paramLabel = "HOST:PORT", description = "Serve /metrics, for Prometheus.")
+    private String metrics;
+
+    @Option(names = "--open-network", description = "Lets --metrics listen beyond loopback.")
+    private boolean isOpenNetwork;
+
+    private final CompletableFuture<Void> stop = new CompletableFuture<>();
+
+    /** {@code tally fix dictionary}. */
+    @Command(
+            name = "dictionary",
+            description = "Prints the gateway's dictionary in the form of QuickFIX: FIX44.xml, with the extra tags.",
+            footer = "  tally fix dictionary > TALLYSTICK44.xml")
+    static final class DictionaryCommand extends TallyCommand {
+        @Override
+        public Integer call() {
+            say("%s", FixDictionary.xml().stripTrailing());
+            return ExitCodes.DONE;
+        }
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        check(port >= 0 && port <= 65_535, "--port " + port + ": expected 0 to 65535");
+        SSLContext tls = keyStore == null
+                ? null
+                : Secrets.readKeyStore(keyStore, System.getenv().getOrDefault(GatewayCommand.PASSWORD, ""));
+        InetSocketAddress address = checked(
+                "",
+                () -> FixConfig.checked(new InetSocketAddress(host, port), tls != null || allowsPlain, maxSessions));
+        InetSocketAddress metricsAddress =
+                metrics == null ? null : checked("--metrics ", () -> MetricsPages.address(metrics, isOpenNetwork));
+        return untilCtrlC(() -> stop.complete(null), STOP_TIMEOUT, () -> serve(address, tls, metricsAddress));
+    }
+
+    private int serve(InetSocketAddress address, SSLContext tls, InetSocketAddress metricsAddress) throws IOException {
+        RemoteExchange.Builder way = connection.builder();
+        Path folder = data != null || connection.folder() == null
+                ? data
+                : connection.folder().resolve(GatewayCommand.FOLDER);
+        Path logFile = logFile(folder);
+        try (RemoteExchange exchange = way.open()) {
+            connection.ensureGenesis(exchange);
+            FixConfig config = new FixConfig(
+                    exchange,
+                    connection.participant(exchange),
+                    folder == null ? token -> null : tokensOf(folder),
+                    address,
+                    tls,
+                    allowsPlain,
+                    maxSessions,
+                    logFile,
+                    news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news));
+            try (FixGateway gateway = FixGateway.launch(config);
+                    PageServer page = MetricsPages.serve(metricsAddress, gateway::metrics)) {
+                say("FIX 4.4      %s:%d%s", host, gateway.address().getPort(), tls == null ? "" : " with TLS");
+                say(
+                        "Log on       to %s, with a signature%s",
+                        FixFields.COMP_ID,
+                        folder == null ? "" : " or a token from: tally gateway token new PARTICIPANT --data " + folder);
+                say("Message log  %s", logFile == null ? "none" : logFile);
+                if (page != null) {
+                    say("Metrics      http://%s:%d/metrics", metricsAddress.getHostString(), page.port());
+                }
+                say("Ctrl-C stops the gateway.");
+                CompletableFuture.anyOf(stop, gateway.ended()).join();
+            }
+        } catch (CompletionException e) {
+            throw new IllegalStateException(e.getCause().getMessage(), e);
+        }
+        say("The gateway has stopped. Its sessions can go on at any other.");
+        return ExitCodes.DONE;
+    }
+
+    private Path logFile(Path folder) {
+        if (messageLog != null) {
+            return "none".equals(messageLog.toString()) ? null : messageLog;
+        }
+        // Gateways that share a folder must not share a file.
+        String name = port == 0 ? "process-" + ProcessHandle.current().pid() : Integer.toString(port);
+        return folder == null ? null : folder.resolve("fix").resolve("messages-" + name + ".log");
+    }
+
+    /** The tokens of the HTTP gateway hold here too. */
+    static Function<String, Credential> tokensOf(Path folder) {
+        ApiTokens tokens = new ApiTokens(folder);
+        return token -> {
+            ApiTokens.Grant grant = tokens.find(token);
+            return grant == null
+                    ? null
+                    : new Credential(
+                            grant.participant(),
+                            Arrays.stream(KeyRole.values())
+                                    .filter(role ->
+                                            grant.roles().contains(role.name().toLowerCase(Locale.ROOT)))
+                                    .collect(Collectors.toUnmodifiableSet()),
+                            "token " + grant.id(),
+                            () -> tokens.byId(grant.id()) != null);
+        };
+    }
+
+    /** A settings file for QuickFIX and QuickFIX/J. They send no password by themselves, except QuickFIX/J with LogonTag. */
+    static List<String> settings(InetSocketAddress address, String participant, String token, Path folder)
+            throws IOException {
+        Path dictionary = Files.writeString(folder.resolve("TALLYSTICK44.xml"), FixDictionary.xml());
+        return List.of(
+                "[DEFAULT]",
+                "ConnectionType=initiator",
+                "SocketConnectHost=" + address.getAddress().getHostAddress(),
+                "SocketConnectPort=" + address.getPort(),
+                "HeartBtInt=30",
+                "ReconnectInterval=1",
+                "StartTime=00:00:00",
+                "EndTime=00:00:00",
+                "NonStopSession=Y",
+                "FileStorePath=" + folder.resolve("quickfix"),
+                "DataDictionary=" + dictionary,
+                "[SESSION]",
+                "BeginString=FIX.4.4",
+                "SenderCompID=" + participant,
+                "TargetCompID=" + FixFields.COMP_ID,
+                "# QuickFIX/J sends this tag by itself. In other engines, set Password(554) in toAdmin.",
+                "LogonTag=554=" + token);
+    }
+}
