@@ -109,6 +109,7 @@ final class CoinbaseMessage {
     /** Fields of the compact messages in their order. */
     private final Map<Type, List<String>> schema = new EnumMap<>(Type.class);
 
+    private Type type = Type.OTHER;
     private boolean hasSides;
     private String minute = "";
     private long minuteNs;
@@ -134,6 +135,8 @@ final class CoinbaseMessage {
         book.clear();
         hasSides = false;
         readFrom(json, 1);
+        Type stated = Type.of(text(Field.TYPE));
+        type = stated == Type.OTHER && hasSides && has(Field.SEQUENCE) ? Type.FULL_SNAPSHOT : stated;
     }
 
     private void readFrom(JsonParser json, int outerDepth) throws IOException {
@@ -175,7 +178,7 @@ final class CoinbaseMessage {
     CoinbaseMessage copy() {
         CoinbaseMessage copy = new CoinbaseMessage(file);
         copy.row = row;
-        copy.hasSides = hasSides;
+        copy.type = type;
         copy.schema.clear();
         System.arraycopy(values, 0, copy.values, 0, values.length);
         copy.book.addAll(book);
@@ -233,8 +236,7 @@ final class CoinbaseMessage {
     }
 
     Type type() {
-        Type type = Type.of(values[Field.TYPE.ordinal()]);
-        return type == Type.OTHER && hasSides && has(Field.SEQUENCE) ? Type.FULL_SNAPSHOT : type;
+        return type;
     }
 
     /** Whether the book has orders, and not the price levels that the REST interface gives by default. */

@@ -85,7 +85,9 @@ public final class CryptoImporter extends Importer {
         boolean isWhole = needs.values().stream().allMatch(need -> need.qty == 0);
         if (format == CryptoFormat.BITSTAMP && qtyUnit == null && isWhole && !isLog(file)) {
             qtyShift = SATOSHI_DECIMALS;
-            needs.values().forEach(need -> need.qty = SATOSHI_DECIMALS);
+            for (Decimals need : needs.values()) {
+                need.qty = SATOSHI_DECIMALS;
+            }
             market.counts.remarks.add(
                     "volumes are whole numbers, read as units of 0.00000001; --qty-unit says otherwise");
         }
