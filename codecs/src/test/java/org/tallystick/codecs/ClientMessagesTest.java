@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.entry.RequestKeyDecoder;
+import org.tallystick.codecs.entry.SessionNoteEncoder;
 
 /** The layouts say what the schema says. */
 final class ClientMessagesTest {
@@ -79,7 +80,10 @@ final class ClientMessagesTest {
             assertEquals(field.offset(), rule.offset, name);
             assertEquals(field.length(), rule.length, name);
             assertEquals(field.since(), rule.sinceVersion, name);
-            assertEquals(field.optional() || MAY_BE_EMPTY.contains(name), rule.optional, name);
+            assertEquals(
+                    field.optional() || MAY_BE_EMPTY.contains(name) || "part".equals(field.name()),
+                    rule.optional,
+                    name);
             assertEquals(kind(field), rule.kind, name);
         }
     }
@@ -104,6 +108,7 @@ final class ClientMessagesTest {
                 int entries = switch (layout.group.name) {
                     case "taggedTerms" -> 3 * MessageLimits.MAX_TAGGED_TERMS;
                     case "quotes" -> MessageLimits.MAX_QUOTES;
+                    case "parts" -> MessageLimits.MAX_NOTE_LENGTH / SessionNoteEncoder.PartsEncoder.partLength();
                     case "tiers" -> MessageLimits.MAX_TIERS;
                     case "steps" -> MessageLimits.MAX_STEPS_PER_MESSAGE;
                     default -> MessageLimits.MAX_GROUP_ENTRIES;

@@ -40,9 +40,11 @@ import org.tallystick.codecs.entry.OrderReduceRequestEncoder;
 import org.tallystick.codecs.entry.OrderStatusRequestEncoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
 import org.tallystick.codecs.entry.RequestKeyEncoder;
+import org.tallystick.codecs.entry.RequestNumberEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
+import org.tallystick.codecs.entry.SessionNoteEncoder;
 import org.tallystick.codecs.entry.SessionRemovalRequestEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
@@ -108,6 +110,8 @@ final class EngineFixture {
     private final ClockMode clockMode;
     private Sender sender = operator;
     private long[] nextKey;
+    private long nextNumber;
+    private String nextNumberText;
     private long[] nextTerms;
     int sessions;
     long position;
@@ -360,6 +364,20 @@ final class EngineFixture {
     EngineFixture keyed(long keyHigh, long key, long bodyHash) {
         nextKey = new long[] {key, bodyHash, keyHigh};
         return this;
+    }
+
+    /** Gives the next message this request number. */
+    EngineFixture numbered(long number, String text) {
+        nextNumber = number;
+        nextNumberText = text;
+        return this;
+    }
+
+    EngineFixture note(int numbers, boolean isRestart, long mark) {
+        SessionNoteEncoder message = new SessionNoteEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        message.mark(mark).numbers(numbers).restart((short) (isRestart ? 1 : 0)).partsCount(0);
+        return send(message.encodedLength());
     }
 
     EngineFixture phase(int instrument, TradingPhase phase) {
@@ -669,6 +687,16 @@ final class EngineFixture {
             }
             nextTerms = null;
             return send(message.encodedLength());
+        }
+        if (nextNumberText != null) {
+            int end = new RequestNumberEncoder()
+                    .wrapAndApplyHeader(buffer, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength, header)
+                    .requestNumber(nextNumber)
+                    .requestKind((short) 0)
+                    .requestText(nextNumberText)
+                    .limit();
+            nextNumberText = null;
+            return send(end - MessageHeaderEncoder.ENCODED_LENGTH);
         }
         if (nextKey != null) {
             int end = new RequestKeyEncoder()

@@ -91,7 +91,7 @@ class OrderEntryTest {
                 'market_to_limit' | status averagePrice | FILLED 10.00
                 'limit','price':9,'postOnly':true,'displayQty':10,'timeInForce':'GTC' | postOnly displayQty timeInForce | true 10 GTC
                 'limit','limit':9,'minQty':10 | timeInForce reason | IOC MIN_QTY_NOT_FILLABLE
-                'limit','limit':9,'expireTime':'2200-01-01T01:00:00+01:00' | timeInForce expireTime | GTD 2200-01-01T00:00:00.000000000Z
+                'limit','limit':9,'expireTime':'2200-01-01T01:00:00+01:00' | timeInForce expireTime | GTD 2200-01-01T00:00:00.000000Z
                 'limit','limit':9,'time_in_force':'at_the_close' | standing | AWAITING_AUCTION
                 'limit','limit':9,'selfTradePrevention':'decrement','selfTradeGroup':7 | selfTradePrevention selfTradeGroup | DECREMENT 7
                 'stop','stopPrice':11 | type standing | STOP SLEEPING

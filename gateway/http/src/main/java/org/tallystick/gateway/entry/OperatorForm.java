@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
@@ -144,7 +145,7 @@ final class OperatorForm {
     private void readPlain(CommandParameter parameter, String text) {
         boolean isTime = parameter.kind() == FieldKind.TIME;
         String plain = switch (parameter.kind()) {
-            case TIME -> ApiText.time(ApiText.timeNs(parameter.http(), text));
+            case TIME -> EngineTime.text(ApiText.timeNs(parameter.http(), text));
             case TEXT, ENUM, SET -> text;
             default -> ApiText.number(text).replaceFirst("\\.0+$", "");
         };

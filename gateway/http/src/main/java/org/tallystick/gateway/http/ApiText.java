@@ -19,6 +19,7 @@ import org.tallystick.codecs.EngineTime;
 public final class ApiText {
     private static final int MAX_EXPONENT = 100;
     private static final int NS_DIGITS = 9;
+    private static final int WRITTEN_DIGITS = 6;
 
     /** A + that was not escaped in a query arrives as a blank. */
     private static final Pattern SCIENTIFIC = Pattern.compile("(-?\\d{1,100}(?:\\.\\d{0,100})?)[eE]([-+ ]?\\d{1,3})");
@@ -33,7 +34,7 @@ public final class ApiText {
     private static final BigDecimal MOST_SECONDS = BigDecimal.TEN.pow(11);
 
     private static final DateTimeFormatter TIME =
-            new DateTimeFormatterBuilder().appendInstant(NS_DIGITS).toFormatter(Locale.ROOT);
+            new DateTimeFormatterBuilder().appendInstant(WRITTEN_DIGITS).toFormatter(Locale.ROOT);
 
     private ApiText() {}
 
@@ -100,7 +101,7 @@ public final class ApiText {
                         : ZoneOffset.of(parts.group(3).replace(' ', '+')));
     }
 
-    /** {@return a time in UTC with nine decimals, so that a column has one format and sorts as text} */
+    /** {@return a time in UTC with six decimals, so that a column has one format and sorts as text} */
     public static String time(long timeNs) {
         return TIME.format(Instant.EPOCH.plusNanos(timeNs));
     }

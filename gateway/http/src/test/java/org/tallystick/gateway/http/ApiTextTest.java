@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.EngineTime;
 
 class ApiTextTest {
     @ParameterizedTest
@@ -44,7 +45,10 @@ class ApiTextTest {
             1706702400123456789                        | 12:00:00.123456789
             """)
     void shouldReadEachFormOfATimeAndWriteOne(String text, String clock) {
-        assertEquals("2024-01-31T" + clock + "Z", ApiText.time(ApiText.timeNs("from", text)));
+        long timeNs = ApiText.timeNs("from", text);
+
+        assertEquals(EngineTime.parse("2024-01-31T" + clock + "Z"), timeNs);
+        assertEquals("2024-01-31T" + clock.substring(0, "12:00:00.123456".length()) + "Z", ApiText.time(timeNs));
     }
 
     @ParameterizedTest
