@@ -28,6 +28,7 @@ import picocli.CommandLine.Command;
             ClusterBenchCommands.SlowClient.class,
             ClusterBenchCommands.Flood.class,
             ClusterBenchCommands.GatewayLoad.class,
+            FixBenchCommand.class,
             ReaderBenchCommands.Feed.class,
             ReaderBenchCommands.Age.class,
             SuiteCommands.Report.class,

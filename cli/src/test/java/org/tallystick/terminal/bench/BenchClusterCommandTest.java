@@ -193,6 +193,39 @@ final class BenchClusterCommandTest {
     }
 
     @Test
+    @Tag("process")
+    @Tag("campaign")
+    void shouldAnswerEveryOrderByFixBesideABareAcceptorAndWithManySessions() throws Exception {
+        // On a busy machine a round may miss its rate, so the exit code says nothing here.
+        tally(
+                "bench",
+                "fix",
+                "--rate=100",
+                "--rounds=1",
+                "--seconds=1",
+                "--warm-up=4",
+                "--heartbeat=2s",
+                "--out=" + dir.resolve("run"));
+
+        assertSaid("throughput of tallystick by FIX to QuickFIX/J");
+        BenchRun run = BenchRun.read(dir.resolve("run"));
+        assertEquals(
+                List.of(100L, 100L, 100L, 100L),
+                run.series().stream()
+                        .filter(each -> each.ratePerSecond() > 0)
+                        .map(BenchRun.Series::answered)
+                        .toList());
+        assertTrue(run.failures().stream().allMatch(failure -> failure.endsWith("messages a second")), out::toString);
+        assertTrue(out.toString().matches("(?s).*sessions with fills in a round +500 sessions.*"), out::toString);
+    }
+
+    @Test
+    void shouldCallMoreFixSessionsThanAParticipantMayHaveWrongUsage() {
+        assertEquals(ExitCodes.WRONG_USAGE, tally("bench", "fix", "--sessions", "1001"));
+        assertTrue(err.toString().contains("--sessions must be 1 to 1000"), err::toString);
+    }
+
+    @Test
     void shouldCallASnapshotOfTwoNodesWrongUsage() {
         assertEquals(ExitCodes.WRONG_USAGE, tally("bench", "snapshot", "--nodes", "1,2"));
         assertTrue(err.toString().contains("embedded, 1, 3, 5"), err::toString);

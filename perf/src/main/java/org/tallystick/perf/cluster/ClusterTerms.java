@@ -17,7 +17,7 @@ public record ClusterTerms(
         return new ClusterTerms(topology, durability, ratePerSecond, count, heartbeatTimeout);
     }
 
-    LocalClusterConfig.Builder config(Path folder) {
+    public LocalClusterConfig.Builder config(Path folder) {
         return LocalClusterConfig.builder(folder)
                 .nodes(topology.nodes())
                 .durability(durability)
@@ -31,7 +31,7 @@ public record ClusterTerms(
         describe(notes, cluster, Threading.LOCAL);
     }
 
-    void describe(BenchNotes notes, LocalCluster cluster, Threading profile) {
+    public void describe(BenchNotes notes, LocalCluster cluster, Threading profile) {
         String timeout = heartbeatTimeout.isEmpty() ? "the default" : heartbeatTimeout;
         String conditions = String.format(
                 Locale.ROOT,

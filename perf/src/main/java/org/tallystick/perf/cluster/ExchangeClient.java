@@ -26,7 +26,7 @@ import org.tallystick.perf.rig.PeerLostException;
 import org.tallystick.perf.rig.WallClock;
 
 /** A client of the exchange, whose sessions send in turn; the first report to the sender answers a message. */
-final class ExchangeClient implements Peer {
+public final class ExchangeClient implements Peer {
     private final Market market;
     private final Lane[] lanes;
     private final MarketClient client;
@@ -83,7 +83,12 @@ final class ExchangeClient implements Peer {
     }
 
     static ExchangeClient open(ClusterAccess access, Mix mix) throws IOException {
-        return new ExchangeClient(new MarketClient(access), access.idleStrategy(), new Market(mix, 1), 1);
+        return open(access, mix, 1);
+    }
+
+    /** The same in a market that has room for the rings of so many sessions. */
+    public static ExchangeClient open(ClusterAccess access, Mix mix, int allSessions) throws IOException {
+        return new ExchangeClient(new MarketClient(access), access.idleStrategy(), new Market(mix, allSessions), 1);
     }
 
     /** Says whether messages that are due together leave in a bundle, where the exchange takes those. They do at first. */

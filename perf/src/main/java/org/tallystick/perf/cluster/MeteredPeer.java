@@ -7,14 +7,14 @@ import java.util.List;
 import org.tallystick.perf.rig.Peer;
 
 /** The client of one round, which counts its messages and reads the processor time of nodes and client. */
-final class MeteredPeer implements Peer {
+public final class MeteredPeer implements Peer {
     private final Peer peer;
     private final List<Long> processes;
     private long sent;
     private long processorAtBeginNs;
     private long steadyProcessorNs;
 
-    MeteredPeer(Peer peer, List<Long> nodes) {
+    public MeteredPeer(Peer peer, List<Long> nodes) {
         this.peer = peer;
         processes = new ArrayList<>(nodes);
         processes.add(ProcessHandle.current().pid());
@@ -28,7 +28,7 @@ final class MeteredPeer implements Peer {
     }
 
     /** Processor time of the measured part for each of its messages; null where the round did not get so far. */
-    Double processorNsEach(long messages) {
+    public Double processorNsEach(long messages) {
         return messages == 0 || steadyProcessorNs == 0 ? null : Double.valueOf((double) steadyProcessorNs / messages);
     }
 

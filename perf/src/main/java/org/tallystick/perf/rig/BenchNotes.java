@@ -193,7 +193,14 @@ public final class BenchNotes {
 
     /** Notes how a percentile of one participant compares with that of another, as far as rounds of both count. */
     public void percentileRatio(String of, String to, String percentile) {
-        ratio(of, to, "p" + percentile, each -> each.percentilesNs().get(percentile));
+        // At full load, a round trip only tells how many messages are under way.
+        ratio(
+                of,
+                to,
+                "p" + percentile,
+                each -> each.ratePerSecond() == 0
+                        ? Double.NaN
+                        : each.percentilesNs().get(percentile));
     }
 
     public void throughputRatio(String of, String to) {

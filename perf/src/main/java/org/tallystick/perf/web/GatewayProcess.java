@@ -14,31 +14,49 @@ import java.util.regex.Pattern;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.node.local.ProcessUse;
 
-/** {@code tally gateway} as a process with a fixed heap, which ends if that is not enough. */
+/** {@code tally gateway} or a FIX acceptor as a process with a fixed heap, which ends if that is not enough. */
 public final class GatewayProcess implements AutoCloseable {
     public static final List<String> FLAGS =
             List.of("-Xms512m", "-Xmx512m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
 
-    private static final Pattern ADDRESS = Pattern.compile("http://[\\d.]+:\\d+/");
+    private static final Pattern ADDRESS = Pattern.compile("(?:http://|FIX 4\\.4 +)([\\d.]+:\\d+)[/\\n]");
     private static final long TIMEOUT_S = 60;
 
     private final Process process;
     private final Thread hook;
     private final Path log;
+    private final String scheme;
 
     /** Starts it for the cluster in a folder; the main class is that of {@code tally}. */
     public GatewayProcess(String mainClass, Path cluster, Path data) throws IOException {
-        log = data.resolve("gateway.log");
-        List<String> arguments = List.of(
-                "gateway",
-                "--cluster=" + cluster,
-                "--data=" + data,
-                "--port=0",
-                "--rate-limit=1000000",
-                "--answer-timeout=30s");
+        this(
+                "http",
+                mainClass,
+                List.of(
+                        "gateway",
+                        "--cluster=" + cluster,
+                        "--data=" + data,
+                        "--port=0",
+                        "--rate-limit=1000000",
+                        "--answer-timeout=30s"),
+                data.resolve("gateway.log"));
+    }
+
+    private GatewayProcess(String scheme, String mainClass, List<String> arguments, Path log) throws IOException {
+        this.scheme = scheme;
+        this.log = log;
         process = TallyProcess.of(mainClass, FLAGS, arguments, log).start();
         hook = new Thread(process::destroy, "end of the gateway");
         Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    /** Starts a program that tells its address as {@code tally fix} does. */
+    public static GatewayProcess ofFix(String mainClass, List<String> arguments, Path log) throws IOException {
+        return new GatewayProcess("tcp", mainClass, arguments, log);
+    }
+
+    public long pid() {
+        return process.pid();
     }
 
     /** Waits until it takes requests. */
@@ -47,7 +65,7 @@ public final class GatewayProcess implements AutoCloseable {
         while (process.isAlive() && System.nanoTime() - deadlineNs < 0) {
             Matcher said = ADDRESS.matcher(Files.readString(log));
             if (said.find()) {
-                return URI.create(said.group());
+                return URI.create(scheme + "://" + said.group(1) + "/");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }
