@@ -25,6 +25,9 @@ public final class FixFrames {
     /** Whether it passes over the rest of something that was told as garbled. */
     private boolean isSeeking;
 
+    /** Since it last told of garbled bytes. It tells again after a while, so that an endless run is noticed. */
+    private int passedOver;
+
     /** Bytes that are no message. Reading may go on behind them, unless they are too long. */
     public static final class GarbledException extends Exception {
         private static final long serialVersionUID = 1;
@@ -63,6 +66,10 @@ public final class FixFrames {
                 throw garbled("a message begins with 8=FIX.4.4");
             }
             start++;
+            passedOver++;
+            if (passedOver > MAX_BODY_LENGTH) {
+                throw garbled("a message begins with 8=FIX.4.4");
+            }
         }
         return null;
     }
@@ -131,6 +138,7 @@ public final class FixFrames {
     private GarbledException garbled(String why) {
         start++;
         isSeeking = true;
+        passedOver = 0;
         return new GarbledException(why, false);
     }
 

@@ -18,6 +18,10 @@ import org.tallystick.gateway.fix.message.ExchangeReport;
  */
 final class ExchangeAttachment implements SessionListener {
     private static final int WINDOW = 512;
+
+    /** A participant's messages wait in one queue of the throttle. Those who only read must not fill it before its orders. */
+    private static final int READING_WINDOW = 8;
+
     private static final int BUFFER_BYTES = 512 << 10;
 
     final ExchangeSession session;
@@ -52,7 +56,7 @@ final class ExchangeAttachment implements SessionListener {
                 fromReportSeq,
                 cancels ? mode : CancelOnDisconnect.NEVER,
                 cancels ? logon.cancelWindow() : Duration.ZERO,
-                WINDOW,
+                logon.mayTrade() ? WINDOW : READING_WINDOW,
                 BUFFER_BYTES,
                 usual.retryAfter(),
                 usual.idleInterval(),

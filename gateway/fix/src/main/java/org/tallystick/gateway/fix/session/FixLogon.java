@@ -98,7 +98,7 @@ record FixLogon(
         return name.startsWith(DROP_COPY);
     }
 
-    private boolean mayTrade() {
+    boolean mayTrade() {
         return !isDropCopy() && credential.roles().contains(KeyRole.TRADE);
     }
 

@@ -7,35 +7,29 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import quickfix.ApplicationAdapter;
-import quickfix.ConfigError;
 import quickfix.DataDictionary;
-import quickfix.DefaultDataDictionaryProvider;
-import quickfix.DefaultSessionFactory;
 import quickfix.Field;
 import quickfix.FieldException;
 import quickfix.FieldNotFound;
-import quickfix.FixVersions;
-import quickfix.Group;
 import quickfix.IncorrectDataFormat;
 import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
 import quickfix.Log;
 import quickfix.MemoryStore;
 import quickfix.Message;
-import quickfix.MessageFactory;
-import quickfix.MessageUtils;
 import quickfix.RejectLogon;
 import quickfix.Responder;
 import quickfix.Session;
-import quickfix.SessionFactory;
 import quickfix.SessionID;
-import quickfix.SessionSettings;
 import quickfix.SessionStateListener;
 import quickfix.UnsupportedMessageType;
+import quickfix.field.ApplVerID;
 import quickfix.field.BeginSeqNo;
 import quickfix.field.DeliverToCompID;
 import quickfix.field.DeliverToLocationID;
@@ -46,11 +40,13 @@ import quickfix.field.HeartBtInt;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
+import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.OnBehalfOfCompID;
 import quickfix.field.OnBehalfOfLocationID;
 import quickfix.field.OnBehalfOfSubID;
 import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.TestReqID;
+import quickfix.field.Text;
 
 /**
  * The session protocol of QuickFIX/J for one connection. QuickFIX/J checks what arrives, and decides what to answer. It does
@@ -60,11 +56,15 @@ final class FixProtocol {
     /** QuickFIX/J counts in 31 bits. */
     static final int MOST_NUMBER = 2_000_000_000;
 
+    /** Why a message with the right length and checksum is garbled. */
+    static final String FORM = "a message begins with tags 8, 9 and 35, and has only tag=value fields";
+
     /** Of messages that come before their turn. Further ones are dropped, and the client sends them again. */
     private static final int MOST_EARLY_BYTES = 256 << 10;
 
     private static final String DISCONNECTING = "Disconnecting: ";
     private static final int MOST_TEXT_LENGTH = 200;
+    private static final Pattern NUMBER = Pattern.compile("\\x0134=([0-9]{1,10})\\x01");
 
     /** What a Reject gives back of the way that its message came. */
     private static final int[] ROUTE_TAGS = {
@@ -93,6 +93,11 @@ final class FixProtocol {
     private int heartbeatSeconds;
     private boolean isReset;
     private boolean isLoggedOut;
+    private boolean hasEnded;
+
+    /** While a Logon with NextExpectedMsgSeqNum(789) is answered: the number that the answer expects; else 0. */
+    private long statedNumber;
+
     private String lastError;
 
     /** Hears what the protocol decides. */
@@ -100,8 +105,8 @@ final class FixProtocol {
         /** An application message has passed, in its turn. */
         void onRequest(Message request);
 
-        /** The client is to get a message of the session layer. */
-        void onAnswer(FixBody answer, boolean isReset);
+        /** The client is to get a message of the session layer. Its own are handled up to {@code processed}. */
+        void onAnswer(FixBody answer, boolean isReset, long processed);
 
         /** The client asks for messages again; the end is 0 for all. It may throw a {@link FieldException}. */
         void onResendRequest(long begin, long end);
@@ -115,26 +120,9 @@ final class FixProtocol {
     FixProtocol(DataDictionary dictionary, String compId, int nextIn, Listener listener) {
         this.dictionary = dictionary;
         this.listener = listener;
-        SessionID id = new SessionID(FixVersions.BEGINSTRING_FIX44, FixFields.COMP_ID, compId);
-        SessionSettings settings = new SessionSettings();
-        settings.setString(SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
-        settings.setBool(Session.SETTING_NON_STOP_SESSION, true);
-        settings.setBool(Session.SETTING_PERSIST_MESSAGES, false);
-        settings.setBool(Session.SETTING_SEND_REDUNDANT_RESEND_REQUEST, true);
-        settings.setString(id, SessionSettings.BEGINSTRING, id.getBeginString());
         Callbacks callbacks = new Callbacks();
-        try {
-            numbers = new MemoryStore();
-            numbers.setNextTargetMsgSeqNum(nextIn);
-            session = new DefaultSessionFactory(callbacks, any -> numbers, any -> new Events(), new PlainMessages())
-                    .create(id, settings);
-        } catch (ConfigError | IOException e) {
-            throw new IllegalStateException(e);
-        }
-        DefaultDataDictionaryProvider dictionaries =
-                (DefaultDataDictionaryProvider) session.getDataDictionaryProvider();
-        dictionaries.addTransportDictionary(id.getBeginString(), dictionary);
-        dictionaries.addApplicationDictionary(MessageUtils.toApplVerID(id.getBeginString()), dictionary);
+        numbers = QuickFixSessions.numbers(nextIn);
+        session = QuickFixSessions.create(compId, dictionary, numbers, callbacks, new Events());
         session.setResponder(callbacks);
     }
 
@@ -163,7 +151,7 @@ final class FixProtocol {
     /** Takes a message whose length and checksum are right, and then the early ones whose turn has come. */
     void onMessage(String text) throws InvalidMessage {
         take(text);
-        while (!early.isEmpty() && session.hasResponder() && (early.firstKey() <= nextIn() || gapEnd < nextIn())) {
+        while (!early.isEmpty() && !hasEnded && (early.firstKey() <= nextIn() || gapEnd < nextIn())) {
             Map.Entry<Long, String> next = early.pollFirstEntry();
             earlyBytes -= next.getValue().length();
             if (next.getKey() >= nextIn()) {
@@ -175,6 +163,7 @@ final class FixProtocol {
     private void take(String text) throws InvalidMessage {
         Message message = new Message();
         message.fromString(text, dictionary, true, false);
+        mendHeader(message.getHeader(), text);
         long number = FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
         if (number > nextIn() && number <= MOST_NUMBER && !isTakenOutOfTurn(message) && gapEnd >= nextIn()) {
             if (earlyBytes + text.length() <= MOST_EARLY_BYTES && early.putIfAbsent(number, text) == null) {
@@ -184,11 +173,26 @@ final class FixProtocol {
         }
         queuedBytes += number > nextIn() ? text.length() : 0;
         if (queuedBytes > MOST_EARLY_BYTES) {
-            listener.onEnd("too many gaps in MsgSeqNum(34) on one connection; expecting " + nextIn());
+            end("too many gaps in MsgSeqNum(34) on one connection; expecting " + nextIn());
         } else if (MsgType.LOGON.equals(FixFields.typeOf(message))) {
             onFurtherLogon(message);
         } else {
             next(message);
+        }
+    }
+
+    /** Both cases get a Reject, which QuickFIX/J would not come to. */
+    private static void mendHeader(Message.Header header, String text) {
+        // It stops parsing at the first field that is out of place.
+        if (!header.isSetField(MsgSeqNum.FIELD)) {
+            Matcher number = NUMBER.matcher(text);
+            if (number.find()) {
+                header.setString(MsgSeqNum.FIELD, number.group(1));
+            }
+        }
+        // FIX 4.4 has no such tag, yet QuickFIX/J would load the dictionary that it names.
+        if (header.isSetField(ApplVerID.FIELD)) {
+            header.setString(ApplVerID.FIELD, ApplVerID.FIX44);
         }
     }
 
@@ -208,15 +212,34 @@ final class FixProtocol {
             FixLogon.checkTerms(message);
             next(message);
         } catch (IllegalArgumentException e) {
-            listener.onEnd(e.getMessage());
+            end(e.getMessage());
         }
     }
 
+    /** Takes the Logon that opens the connection. */
+    void logOn(Message logon) {
+        long number = FixFields.number(logon.getHeader(), MsgSeqNum.FIELD);
+        if (logon.isSetField(NextExpectedMsgSeqNum.FIELD)) {
+            statedNumber = number == nextIn() || FixFields.isYes(logon, ResetSeqNumFlag.FIELD) ? number + 1 : nextIn();
+        }
+        next(logon);
+        statedNumber = 0;
+        // QuickFIX/J passes over one with PossDupFlag(43) in silence.
+        if (!session.isLoggedOn()) {
+            end("MsgSeqNum too low, expecting " + nextIn() + " but received " + number);
+        }
+    }
+
+    private void end(String why) {
+        hasEnded = true;
+        listener.onEnd(why);
+    }
+
     /** Hands a message to QuickFIX/J. */
-    void next(Message message) {
+    private void next(Message message) {
         present = FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
         if (Math.max(present, FixFields.number(message, NewSeqNo.FIELD)) > MOST_NUMBER) {
-            listener.onEnd("sequence numbers end at " + MOST_NUMBER + "; log on with ResetSeqNumFlag(141)");
+            end("sequence numbers end at " + MOST_NUMBER + "; log on with ResetSeqNumFlag(141)");
             return;
         }
         if (MsgType.LOGON.equals(FixFields.typeOf(message))) {
@@ -234,7 +257,7 @@ final class FixProtocol {
                 | InvalidMessage
                 | FieldException
                 | NumberFormatException e) {
-            listener.onEnd("the message cannot be answered: " + e.getMessage());
+            end("the message cannot be answered: " + e.getMessage());
         }
     }
 
@@ -268,7 +291,9 @@ final class FixProtocol {
                     listener.onResendRequest(message.getInt(BeginSeqNo.FIELD), message.getInt(EndSeqNo.FIELD));
                 // Left to itself, QuickFIX/J would count from 1 up to the new number.
                 case MsgType.SEQUENCE_RESET -> skipTo(message.getInt(NewSeqNo.FIELD));
-                case MsgType.LOGOUT -> isLoggedOut = !session.sentLogout();
+                case MsgType.LOGOUT -> {
+                    isLoggedOut = !hasEnded;
+                }
                 default -> {
                     // QuickFIX/J does all that the others need.
                 }
@@ -283,8 +308,22 @@ final class FixProtocol {
                     || MsgType.HEARTBEAT.equals(type) && !message.isSetField(TestReqID.FIELD)) {
                 return;
             }
-            gapEnd = MsgType.RESEND_REQUEST.equals(type) ? present : gapEnd;
+            if (MsgType.RESEND_REQUEST.equals(type)) {
+                // The answer to the Logon has asked already. If the client does not follow it, its next message shows
+                // the gap.
+                if (statedNumber > 0) {
+                    return;
+                }
+                gapEnd = present;
+            }
+            if (MsgType.LOGON.equals(type) && statedNumber > 0) {
+                message.setInt(NextExpectedMsgSeqNum.FIELD, (int) statedNumber);
+            }
             toApp(message, id);
+            // QuickFIX/J would go on taking orders until the client answers, and their reports could not be sent.
+            if (MsgType.LOGOUT.equals(type)) {
+                end(shortened(FixFields.get(message, Text.FIELD, "the client has logged out")));
+            }
         }
 
         @Override
@@ -297,7 +336,7 @@ final class FixProtocol {
                 Field<?> field = fields.next();
                 answer.add(field.getTag(), shortened(field.getObject().toString()));
             }
-            listener.onAnswer(answer, isReset);
+            listener.onAnswer(answer, isReset, nextIn() - 1L);
             isReset = false;
         }
 
@@ -308,7 +347,7 @@ final class FixProtocol {
 
         @Override
         public void disconnect() {
-            listener.onEnd(shortened(Objects.requireNonNullElse(lastError, "the session has ended")));
+            end(shortened(Objects.requireNonNullElse(lastError, "the session has ended")));
         }
 
         @Override
@@ -345,20 +384,5 @@ final class FixProtocol {
 
         @Override
         public void onOutgoing(String message) {}
-    }
-
-    /** Spares the classes that QuickFIX/J has for each message of FIX 4.4. */
-    private static final class PlainMessages implements MessageFactory {
-        @Override
-        public Message create(String beginString, String type) {
-            Message message = new Message();
-            message.getHeader().setString(MsgType.FIELD, type);
-            return message;
-        }
-
-        @Override
-        public Group create(String beginString, String type, int countTag) {
-            throw new UnsupportedOperationException("the session layer makes no groups");
-        }
     }
 }

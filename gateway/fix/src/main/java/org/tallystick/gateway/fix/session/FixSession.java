@@ -9,7 +9,6 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FixBody;
-import org.tallystick.gateway.fix.message.FixFrames;
 import org.tallystick.gateway.fix.message.ListedReference;
 import org.tallystick.gateway.fix.message.Outgoing;
 import org.tallystick.gateway.fix.message.ReportWriter;
@@ -19,22 +18,15 @@ import org.tallystick.gateway.fix.session.RequestStep.Answers;
 import org.tallystick.gateway.fix.session.RequestStep.Reply;
 import org.tallystick.gateway.fix.socket.FixSocket;
 import org.tallystick.gateway.fix.socket.MessageLog;
-import quickfix.FieldException;
-import quickfix.InvalidMessage;
-import quickfix.Message;
 import quickfix.field.MsgType;
 import quickfix.field.Text;
 
 /** One FIX session, from a proved Logon until the exchange knows that its connection has ended. */
 final class FixSession {
-    /** Messages that are read in a round of the gateway. */
-    private static final int TURN = 128;
-
     /** While so much waits for the client, nothing is read from it, and its market data is merged. */
     private static final long PAUSE_BYTES = 4 << 20;
 
     private static final long MOST_BACKLOG_BYTES = 32 << 20;
-    private static final int MOST_GARBLED = 100;
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long CLOSING_NS = TimeUnit.SECONDS.toNanos(5);
@@ -63,6 +55,7 @@ final class FixSession {
     private final RequestLine line;
     private final FixOutbox outbox;
     private final OutgoingSequence sequence;
+    private final FixInbox inbox;
 
     private State state = State.ATTACHING;
     private long stateNs = System.nanoTime();
@@ -80,9 +73,6 @@ final class FixSession {
     /** Why the session is to end, or null. */
     private String ending;
 
-    private boolean hasLogout;
-    private boolean hasReadAll;
-    private int garbled;
     private long mostKeptBytes = Long.MAX_VALUE;
     private long heardSeq;
     private long heardNs = stateNs;
@@ -103,6 +93,7 @@ final class FixSession {
         line = new RequestLine(attachment.session, requests, services.lists().referenceReading);
         outbox = new FixOutbox(services, socket, logon, reports, this::search, this::onHistoryLost);
         sequence = new OutgoingSequence(kept, outbox, logon.isDropCopy());
+        inbox = new FixInbox(services, socket, logon.compId(), line, sequence, this::end);
         event("logs on from " + socket + " with " + logon.credential().name());
     }
 
@@ -157,10 +148,11 @@ final class FixSession {
         if (state == State.CLOSING && line.isIdle() && (outbox.isEmpty() || socket.isClosed())) {
             detach();
         }
-        if (state == State.DETACHING) {
+        if (state != State.DETACHING) {
+            work += socket.isClosed() ? 0 : outbox.write(nowNs);
+        } else if (isDetached(nowNs)) {
+            // Not before, or the end of this attachment might supersede the client's logon at another gateway.
             socket.closeWhenQuiet(nowNs);
-        } else if (!socket.isClosed()) {
-            work += outbox.write(nowNs);
         }
         return work;
     }
@@ -186,14 +178,14 @@ final class FixSession {
         enter(State.LOGGING_ON);
         line.onProcessed(note.requestNumber());
         int nextIn = (int) Math.min(FixProtocol.MOST_NUMBER, note.requestNumber()) + 1;
-        protocol = new FixProtocol(services.dictionary(), logon.compId(), nextIn, new Decisions());
+        protocol = new FixProtocol(services.dictionary(), logon.compId(), nextIn, inbox);
         if (logon.isDropCopy()) {
             dropCopy = new DropCopySender(services, participantId, line, note.mark(), numbers.eventSeq());
         }
         if (logon.nextExpected() > kept.next()) {
             end("NextExpectedMsgSeqNum(789) is too high; the next message has " + kept.next());
         } else {
-            protocol.next(logon.message());
+            protocol.logOn(logon.message());
             line.onProcessed(protocol.nextIn() - 1L);
         }
         return 1;
@@ -216,44 +208,13 @@ final class FixSession {
 
     private int read() {
         boolean isClosed = socket.isClosed();
-        int count = 0;
-        hasReadAll = false;
-        while (count < TURN && ending == null && line.hasRoom() && isKeepingUp() && outbox.takesResend()) {
-            try {
-                String text = socket.read();
-                if (text == null) {
-                    hasReadAll = true;
-                    break;
-                }
-                services.metrics().count(FixMetrics.Counted.MESSAGES_RECEIVED);
-                services.log().add(logon.compId(), MessageLog.IN, text);
-                protocol.onMessage(text);
-                line.onProcessed(protocol.nextIn() - 1L);
-                garbled = 0;
-            } catch (FixFrames.GarbledException e) {
-                onGarbled(e.getMessage(), e.isTooLong());
-            } catch (InvalidMessage | FieldException e) {
-                onGarbled("it begins with tags 8, 9 and 35, and has only tag=value fields", false);
-            }
-            count++;
-        }
+        int count =
+                inbox.read(protocol, () -> ending == null && line.hasRoom() && isKeepingUp() && outbox.takesResend());
         // What it sent before it went still counts, unless that would delay the cancel of its orders.
-        if (isClosed && (hasReadAll || line.isWaiting() || !isKeepingUp() || !outbox.takesResend())) {
+        if (isClosed && (inbox.hasReadAll() || line.isWaiting() || !isKeepingUp() || !outbox.takesResend())) {
             end("the client has gone");
         }
         return count;
-    }
-
-    /** FIX passes over a garbled message. The next one shows the gap. */
-    private void onGarbled(String why, boolean isTooLong) {
-        services.metrics().count(FixMetrics.Counted.MESSAGES_GARBLED);
-        event("passes over a garbled message: " + why);
-        garbled++;
-        if (isTooLong) {
-            end(why);
-        } else if (garbled >= MOST_GARBLED) {
-            end(MOST_GARBLED + " garbled messages in a row; the last: " + why);
-        }
     }
 
     private boolean isKeepingUp() {
@@ -298,7 +259,7 @@ final class FixSession {
     }
 
     private void watch(long nowNs) {
-        if (hasReadAll) {
+        if (inbox.hasReadAll()) {
             protocol.onTimer();
         }
         long heartbeatNs = TimeUnit.SECONDS.toNanos(protocol.heartbeatSeconds());
@@ -335,11 +296,11 @@ final class FixSession {
         }
         enter(State.CLOSING);
         socket.discardInput();
-        if (line.isWaiting() && !isLoggedOut()) {
+        boolean dropsUnsent = line.isWaiting() && !isLoggedOut();
+        if (dropsUnsent) {
             line.dropUnsent();
-            hasLogout = false;
         }
-        boolean needsLogout = !hasLogout && !socket.isClosed();
+        boolean needsLogout = (dropsUnsent || !inbox.hasLogout()) && !socket.isClosed();
         line.add(Answers.of(needsLogout ? List.of(new FixBody(MsgType.LOGOUT).add(Text.FIELD, ending)) : List.of()));
     }
 
@@ -388,43 +349,16 @@ final class FixSession {
         stateNs = System.nanoTime();
     }
 
-    private final class Decisions implements FixProtocol.Listener {
-        @Override
-        public void onRequest(Message request) {
-            line.add(request);
-        }
-
-        @Override
-        public void onAnswer(FixBody answer, boolean isReset) {
-            boolean isKept =
-                    MsgType.REJECT.equals(answer.type()) || MsgType.BUSINESS_MESSAGE_REJECT.equals(answer.type());
-            hasLogout |= MsgType.LOGOUT.equals(answer.type());
-            line.add(isKept ? new Reply(answer) : new Answers(1, () -> List.of(answer), isReset));
-            line.onProcessed(protocol.nextIn() - 1L);
-        }
-
-        @Override
-        public void onResendRequest(long begin, long last) {
-            sequence.resend(begin, last);
-        }
-
-        @Override
-        public void onEnd(String why) {
-            end(why);
-        }
-
-        @Override
-        public void onEvent(String text) {
-            event(text);
-        }
-    }
-
     boolean isEnding() {
         return state == State.CLOSING || state == State.DETACHING;
     }
 
     boolean isOver(long nowNs) {
-        return state == State.DETACHING && socket.isClosed() && (attachment.isOver() || nowNs - stateNs >= CLOSING_NS);
+        return isDetached(nowNs) && socket.isClosed();
+    }
+
+    private boolean isDetached(long nowNs) {
+        return state == State.DETACHING && (attachment.isOver() || nowNs - stateNs >= CLOSING_NS);
     }
 
     /** Whether something is under way that does not wake the gateway. */

@@ -39,6 +39,9 @@ import quickfix.field.Username;
 final class PendingLogon {
     static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A stranger gets little of the gateway's time, and of its message log. */
+    private static final int MOST_BYTES = 2048;
+
     private static final long SIGNATURE_WINDOW_MS = 30_000;
     private static final int MOST_CLOCK_ERROR_SECONDS = 120;
 
@@ -97,14 +100,14 @@ final class PendingLogon {
             if (text == null) {
                 return;
             }
+            FixLogon.require(text.length() <= MOST_BYTES, "a Logon has " + MOST_BYTES + " bytes at most");
             services.log().add(socket.toString(), MessageLog.IN, text);
             message = new Message();
             message.fromString(text, services.dictionary(), true, false);
         } catch (FixFrames.GarbledException e) {
             throw new IllegalArgumentException("the first message is garbled: " + e.getMessage(), e);
         } catch (InvalidMessage | FieldException e) {
-            throw new IllegalArgumentException(
-                    "the first message is garbled: it begins with tags 8, 9 and 35, and has only tag=value fields", e);
+            throw new IllegalArgumentException("the first message is garbled: " + FixProtocol.FORM, e);
         }
         check();
         String password = FixFields.get(message, Password.FIELD);

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.mina.core.buffer.IoBuffer;
 import org.apache.mina.core.session.IoSession;
 import org.apache.mina.core.write.DefaultWriteRequest;
+import org.apache.mina.transport.socket.nio.NioSession;
 import org.tallystick.gateway.fix.message.FixFrames;
 
 /** One connection, between MINA's thread and the gateway's. What waits in either direction is bounded. */
@@ -153,6 +154,10 @@ public final class FixSocket {
     public void close() {
         isClosed = true;
         io.closeNow();
+        // TLS would wait for ever to write its last record to a client that does not read.
+        if (outputBytes.get() > 0 && io instanceof NioSession session) {
+            session.getProcessor().remove(session);
+        }
     }
 
     /** Its host; an IPv6 /64 counts as one. */

@@ -34,7 +34,7 @@ public final class MessageLog implements AutoCloseable {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z '").withZone(ZoneOffset.UTC);
 
     /** Password(554), NewPassword(925), RawData(96), and a token in any other place. */
-    private static final Pattern SECRET = Pattern.compile("(?<=\\x01(?:554|925|96)=)[^\\x01]*|tally_[0-9a-f]{8,}");
+    private static final Pattern SECRET = Pattern.compile("(?<=554=|925=|\\x0196=)[^\\x01]*|tally_[0-9a-f]{8,}");
 
     private final Path file;
     private final long fileBytes;
