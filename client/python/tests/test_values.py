@@ -9,6 +9,7 @@ import pandas
 import pytest
 from conftest import ROOT
 from tallystick import Rows, Trade
+from tallystick.models import Model
 from tallystick.orders import order_fields
 from tallystick.values import time_text, to_json
 
@@ -79,6 +80,13 @@ def test_keeps_nanoseconds_and_exact_prices_in_a_frame():
     assert exact.trade_id.iloc[0] == json["tradeID"]
     assert rows.to_pandas().price.dtype == "float64"
     assert Rows(Trade).to_pandas().dtypes.equals(rows.to_pandas().dtypes)
+
+
+@pytest.mark.parametrize("kind", Model.__subclasses__())
+def test_makes_a_frame_of_every_kind(kind):
+    columns = set(Rows(kind).to_pandas().columns)
+    assert columns
+    assert not columns & {"raw", "fills", "linked", "clearing"}
 
 
 def test_needs_pandas_only_for_frames():

@@ -42,7 +42,7 @@ class Rows(list[M]):
                 ]
                 times = pandas.Series([text and text.rstrip("Z") for text in texts], dtype="datetime64[ns]")
                 columns[name] = times.dt.tz_localize("UTC")
-            elif get_origin(kind) is not tuple and not issubclass(kind, Model):
+            elif not issubclass(get_origin(kind) or kind, (tuple, Model)):
                 dtype = "object" if exact and kind is Decimal else _DTYPES.get(kind, "object")
                 columns[name] = pandas.Series(values, dtype=dtype)
         frame = pandas.DataFrame(columns)
