@@ -27,6 +27,7 @@ import org.tallystick.gateway.fix.session.FixSessions;
 import org.tallystick.gateway.fix.socket.FixAcceptor;
 import org.tallystick.gateway.fix.socket.FixSocket;
 import org.tallystick.gateway.fix.socket.MessageLog;
+import quickfix.DataDictionary;
 
 /** A FIX 4.4 gateway. One thread serves all its sessions, through one connection to the exchange. */
 public final class FixGateway implements AutoCloseable {
@@ -78,6 +79,8 @@ public final class FixGateway implements AutoCloseable {
     }
 
     private void open() throws IOException {
+        // It takes long, so it comes before the connection, which must be polled.
+        DataDictionary dictionary = FixDictionary.load();
         ExchangeEndpoint exchange = config.exchange();
         SessionLease lease = own(exchange.leaseSession("fixgw"));
         connection = own(exchange.connect(config.principal(), new News()));
@@ -97,7 +100,7 @@ public final class FixGateway implements AutoCloseable {
                 market,
                 own(new ParticipantViews(exchange)),
                 own(new DropCopyReaders(exchange)),
-                FixDictionary.load(),
+                dictionary,
                 config.tokens(),
                 bounds.join().ringBytesPerSession(),
                 own(new MessageLog(config.messageLog(), FixConfig.MESSAGE_LOG_BYTES, config.log())),

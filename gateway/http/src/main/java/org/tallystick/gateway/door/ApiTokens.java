@@ -1,6 +1,7 @@
 package org.tallystick.gateway.door;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,10 @@ public final class ApiTokens {
 
     private static final int ID_BYTES = 6;
     private static final int SECRET_BYTES = 24;
+
+    /** Made at the start, because that takes long, and the first logon would hold up a FIX gateway's thread. */
+    private static final ObjectReader GRANTS =
+            ApiJson.MAPPER.readerFor(Grant.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
     /** What is kept of a token. */
     public record Grant(
@@ -100,10 +105,7 @@ public final class ApiTokens {
 
     private static Grant read(File file) {
         try {
-            return ApiJson.MAPPER
-                    .readerFor(Grant.class)
-                    .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .readValue(file);
+            return GRANTS.readValue(file);
         } catch (IOException e) {
             // Revoked this moment, or damaged: it lets nobody in.
             return null;
