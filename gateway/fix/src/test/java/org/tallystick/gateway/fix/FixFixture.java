@@ -12,13 +12,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionConfig;
+import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.market.PublicFeedConfig;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
+import org.tallystick.gateway.feed.FeedConfig;
+import org.tallystick.gateway.feed.FeedServer;
 import org.tallystick.gateway.fix.session.Credential;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.TestPorts;
@@ -35,6 +41,8 @@ public final class FixFixture implements AutoCloseable {
     private final List<FixGateway> gateways = new CopyOnWriteArrayList<>();
     private final Map<String, Credential> tokens = new ConcurrentHashMap<>();
     private final AtomicInteger tokenCount = new AtomicInteger();
+    private String feedAddress;
+    private FeedServer feed;
 
     public FixFixture() {
         this(UnaryOperator.identity());
@@ -52,7 +60,50 @@ public final class FixFixture implements AutoCloseable {
     }
 
     public ExchangeEndpoint admin() {
-        return exchange.withKey(exchange.developmentKey());
+        ExchangeEndpoint admin = exchange.withKey(exchange.developmentKey());
+        return feedAddress == null ? admin : new FeedEndpoint(admin, feedAddress);
+    }
+
+    /** Starts the feed process, which has the participants' histories. Only later gateways know of it. */
+    public FixFixture startFeed() {
+        feedAddress = feedAddress == null ? "127.0.0.1:" + TestPorts.free() : feedAddress;
+        feed = FeedServer.launch(FeedConfig.of(
+                        exchange.withKey(exchange.developmentKey()),
+                        exchange.folder().resolve("history"),
+                        feedAddress)
+                .channel("aeron:ipc?term-length=1m")
+                .trust(exchange.developmentKey().publicKey())
+                .log(line -> {})
+                .build());
+        feed.ready().join();
+        return this;
+    }
+
+    public void stopFeed() {
+        CloseHelper.close(feed);
+        feed = null;
+    }
+
+    private record FeedEndpoint(ExchangeEndpoint exchange, String feed) implements ExchangeEndpoint {
+        @Override
+        public ConnectionConfig connectionConfig(String principal) {
+            return exchange.connectionConfig(principal);
+        }
+
+        @Override
+        public EventStreamConfig eventStreamConfig() {
+            return exchange.eventStreamConfig().feeds(List.of(feed));
+        }
+
+        @Override
+        public PublicFeedConfig publicFeedConfig() {
+            return exchange.publicFeedConfig();
+        }
+
+        @Override
+        public IdleStrategy idleStrategy() {
+            return exchange.idleStrategy();
+        }
     }
 
     /** Defines more, or trades, through the binary protocol. */
@@ -103,6 +154,7 @@ public final class FixFixture implements AutoCloseable {
     public void close() {
         try (exchange) {
             CloseHelper.closeAll(gateways);
+            stopFeed();
         }
     }
 }

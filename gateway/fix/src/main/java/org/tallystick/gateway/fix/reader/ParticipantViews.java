@@ -25,6 +25,9 @@ import org.tallystick.gateway.fix.message.ExchangeReport;
  * own. A participant's jobs run one after the other, and so leave threads to the others.
  */
 public final class ParticipantViews implements AutoCloseable {
+    /** The failure of a job whose feed process did answer. */
+    public static final String TOO_SLOW = "the feed process is too slow";
+
     /** An election and the return of a feed process take less. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
 
@@ -103,8 +106,7 @@ public final class ParticipantViews implements AutoCloseable {
         while (!condition.getAsBoolean()) {
             long nowNs = System.nanoTime();
             if (nowNs - deadlineNs >= 0 || Thread.currentThread().isInterrupted()) {
-                throw new IllegalStateException(
-                        Objects.requireNonNullElse(feed.obstacle(), "the feed process is too slow"));
+                throw new IllegalStateException(Objects.requireNonNullElse(feed.obstacle(), TOO_SLOW));
             }
             if (feed.poll() > 0) {
                 askedNs = nowNs;

@@ -15,6 +15,9 @@ import org.tallystick.gateway.fix.message.ExchangeReport;
 record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implements DropCopyListener {
     /** Connects a new view that tells the reports from an event on. */
     static MarketFeed open(EventStreamConfig config, int participantId, long fromSeq, Consumer<ExchangeReport> taker) {
+        if (config.feeds().isEmpty()) {
+            throw new IllegalStateException("the gateway knows no feed process");
+        }
         MarketFeed feed = new MarketFeed().viewOf(participantId).startAt(fromSeq);
         feed.dropCopy().subscribeAll(new ReportCollector(feed, taker));
         return feed.connect(config);

@@ -34,6 +34,9 @@ final class FixOutbox {
     /** Messages of one session in a round of the gateway. */
     private static final int TURN = 512;
 
+    /** A search of the history takes no further run once it is for so many reports, which are then all in memory. */
+    private static final int SEARCHED = 16_384;
+
     private final FixServices services;
     private final FixSocket socket;
     private final FixLogon logon;
@@ -98,15 +101,17 @@ final class FixOutbox {
             bytes += run.memoryBytes();
         }
 
-        /** Whether the first run has its messages. One search of the history serves all runs that lack theirs. */
+        /** Whether the first run has its messages. One search of the history serves many runs that lack theirs. */
         boolean isReady() {
             if (runs.isEmpty() || runs.peek().messages() != null) {
                 return !runs.isEmpty();
             }
             if (search == null) {
                 List<MissedReports.Gap> wanted = new ArrayList<>();
+                long numbers = 0;
                 for (MessageRun run : runs) {
-                    if (run.messages() == null) {
+                    if (run.messages() == null && numbers < SEARCHED) {
+                        numbers += run.count();
                         gaps.put(
                                 run,
                                 new MissedReports.Gap(
@@ -116,10 +121,21 @@ final class FixOutbox {
                 }
                 search = history.apply(wanted);
             }
+            if (search.isCompletedExceptionally() && searchesAgain()) {
+                gaps.clear();
+                search = null;
+                return false;
+            }
             if (search.isDone()) {
                 fill();
             }
             return search == null;
+        }
+
+        /** A drop copy has nothing to send without a feed process, so it waits for one. Only a long search is given up. */
+        private boolean searchesAgain() {
+            return logon.isDropCopy()
+                    && (runs.peek().isExact() || !ParticipantViews.TOO_SLOW.equals(ParticipantViews.failureOf(search)));
         }
 
         private void fill() {
@@ -132,7 +148,7 @@ final class FixOutbox {
             for (MessageRun run : all) {
                 MissedReports.Gap gap = gaps.get(run);
                 // What a search has found before it failed is not the end of the gap, but better than nothing.
-                MessageRun filled = gap == null ? run : run.with(gap.found());
+                MessageRun filled = gap == null ? run : run.withFound(gap.found(), begin);
                 if (gap != null) {
                     services.metrics()
                             .count(

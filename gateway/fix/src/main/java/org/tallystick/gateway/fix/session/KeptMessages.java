@@ -5,15 +5,23 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.RecentOrders;
 
 /** The last outgoing messages of a session, for resends. At a logon they are what the exchange's ring holds. */
 final class KeptMessages {
+    private static final int OUTLINE_SHARE = 8;
+
     final RecentOrders recent = new RecentOrders();
 
     private final Deque<MessageRun> runs = new ArrayDeque<>();
+
+    /** Older runs without their messages. They let the history resend each report under its own number. */
+    private final Deque<MessageRun> outline = new ArrayDeque<>();
+
     private long bytes;
+    private long outlineBytes;
     private long next;
 
     /** Later reports have this position or higher ones. */
@@ -57,6 +65,21 @@ final class KeptMessages {
             MessageRun oldest = runs.remove();
             bytes -= oldest.memoryBytes();
             forEachReport(oldest, recent::remove);
+            addToOutline(oldest.withoutMessages());
+        }
+        while (outlineBytes > mostBytes / OUTLINE_SHARE) {
+            outlineBytes -= outline.remove().memoryBytes();
+        }
+    }
+
+    private void addToOutline(MessageRun run) {
+        MessageRun joined = outline.isEmpty() ? null : outline.getLast().followedBy(run);
+        if (joined == null) {
+            outline.add(run);
+            outlineBytes += run.memoryBytes();
+        } else {
+            outline.removeLast();
+            outline.add(joined);
         }
     }
 
@@ -73,7 +96,7 @@ final class KeptMessages {
     /** The runs that have these numbers. The first may begin before them, and the last end after them. */
     List<MessageRun> between(long begin, long last) {
         List<MessageRun> found = new ArrayList<>();
-        MessageRun oldest = runs.peek();
+        MessageRun oldest = outline.isEmpty() ? runs.peek() : outline.peek();
         long oldestNumber = oldest == null ? next : oldest.first();
         if (begin < oldestNumber) {
             found.add(new MessageRun(
@@ -85,7 +108,9 @@ final class KeptMessages {
                     false,
                     0));
         }
-        runs.stream().filter(run -> run.end() > begin && run.first() <= last).forEach(found::add);
+        Stream.concat(outline.stream(), runs.stream())
+                .filter(run -> run.end() > begin && run.first() <= last)
+                .forEach(found::add);
         return found;
     }
 }

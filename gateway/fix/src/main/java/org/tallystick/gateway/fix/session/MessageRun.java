@@ -21,6 +21,7 @@ record MessageRun(
         boolean isExact,
         long timeMs) {
     private static final int OVERHEAD_BYTES = 96;
+    private static final int MOST_JOINED = 4096;
 
     long end() {
         return first + count;
@@ -38,6 +39,26 @@ record MessageRun(
 
     MessageRun with(List<? extends Outgoing> others) {
         return new MessageRun(first, count, others, fromPosition, toPosition, isExact, timeMs);
+    }
+
+    /** With too few reports their numbers are not known, so a resend from within the run may repeat earlier ones. */
+    MessageRun withFound(List<ExchangeReport> found, long begin) {
+        boolean isSure = isExact && (begin <= first || found.size() == count);
+        return new MessageRun(first, count, found, fromPosition, toPosition, isSure, timeMs);
+    }
+
+    /** What a resend still needs to know: that the history has its messages, or else that it is a gap. */
+    MessageRun withoutMessages() {
+        boolean isInHistory = messages == null
+                || !messages.isEmpty() && messages.get(0) instanceof ExchangeReport report && report.hasPosition();
+        return with(isInHistory ? null : List.of());
+    }
+
+    /** Joins two runs without messages. Null where they differ in kind, or a short resend would have to read too much. */
+    MessageRun followedBy(MessageRun next) {
+        return (messages == null) == (next.messages == null) && count + next.count <= MOST_JOINED
+                ? new MessageRun(first, count + next.count, messages, fromPosition, next.toPosition, isExact, timeMs)
+                : null;
     }
 
     long memoryBytes() {

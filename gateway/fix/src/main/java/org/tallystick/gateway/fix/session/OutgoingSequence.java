@@ -84,6 +84,10 @@ final class OutgoingSequence {
     }
 
     private void keep(MessageRun run) {
+        if (run.first() < kept.next()) {
+            // The ring has dropped the note of a reset while it was read.
+            kept.restart();
+        }
         MessageRun lost = kept.lostBefore(run);
         if (lost != null) {
             kept.add(lost);
