@@ -1,0 +1,162 @@
+package org.tallystick.terminal.web;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import quickfix.ApplicationAdapter;
+import quickfix.ConfigError;
+import quickfix.DefaultMessageFactory;
+import quickfix.FieldNotFound;
+import quickfix.MemoryStoreFactory;
+import quickfix.Message;
+import quickfix.SLF4JLogFactory;
+import quickfix.Session;
+import quickfix.SessionID;
+import quickfix.SessionSettings;
+import quickfix.SocketInitiator;
+import quickfix.field.ClOrdID;
+import quickfix.field.CumQty;
+import quickfix.field.ExecID;
+import quickfix.field.ExecType;
+import quickfix.field.LeavesQty;
+import quickfix.field.MsgType;
+import quickfix.field.OrdType;
+import quickfix.field.OrderQty;
+import quickfix.field.PossDupFlag;
+import quickfix.field.Price;
+import quickfix.field.Side;
+import quickfix.field.Symbol;
+import quickfix.field.TransactTime;
+
+/** One session of an unchanged QuickFIX/J initiator with failover addresses. It notes what reaches its application. */
+final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
+    /** What a client and the exchange's record both know of a report. */
+    record Report(String clOrdId, char execType, long cumQty, long leavesQty) {}
+
+    final List<Report> reports = Collections.synchronizedList(new ArrayList<>());
+    final List<String> execIds = Collections.synchronizedList(new ArrayList<>());
+
+    /** Rejects, resets, logouts and notices, in either direction. */
+    final List<String> surprises = new CopyOnWriteArrayList<>();
+
+    final AtomicInteger accepted = new AtomicInteger();
+    final AtomicInteger filled = new AtomicInteger();
+    final AtomicInteger logons = new AtomicInteger();
+    final AtomicInteger resentReports = new AtomicInteger();
+    final AtomicInteger resentOrders = new AtomicInteger();
+
+    private final SocketInitiator initiator;
+    private final Session session;
+
+    StockFixClient(String compId, String token, int port, int otherPort) throws ConfigError {
+        String settings = """
+                [SESSION]
+                ConnectionType=initiator
+                BeginString=FIX.4.4
+                SenderCompID=%s
+                TargetCompID=TALLYSTICK
+                LogonTag=554=%s
+                SocketConnectHost=127.0.0.1
+                SocketConnectPort=%d
+                SocketConnectHost1=127.0.0.1
+                SocketConnectPort1=%d
+                NonStopSession=Y
+                HeartBtInt=30
+                ReconnectInterval=1
+                LogonTimeout=30
+                """.formatted(compId, token, port, otherPort);
+        SessionSettings parsed =
+                new SessionSettings(new ByteArrayInputStream(settings.getBytes(StandardCharsets.US_ASCII)));
+        initiator = new SocketInitiator(
+                this, new MemoryStoreFactory(), parsed, new SLF4JLogFactory(parsed), new DefaultMessageFactory());
+        initiator.start();
+        session = initiator.getManagedSessions().get(0);
+    }
+
+    /** Without a connection, QuickFIX/J keeps the order until a gateway asks for its number. */
+    void order(String clOrdId, char side, int quantity) {
+        Message order = new Message();
+        order.getHeader().setString(MsgType.FIELD, MsgType.ORDER_SINGLE);
+        order.setString(ClOrdID.FIELD, clOrdId);
+        order.setString(Symbol.FIELD, "ABC");
+        order.setChar(Side.FIELD, side);
+        order.setField(new TransactTime());
+        order.setInt(OrderQty.FIELD, quantity);
+        order.setChar(OrdType.FIELD, OrdType.LIMIT);
+        order.setInt(Price.FIELD, 100);
+        session.send(order);
+    }
+
+    /** The port of its gateway; 0 while it is not logged on. */
+    int port() {
+        String address = session.isLoggedOn() ? session.getRemoteAddress() : null;
+        return address == null ? 0 : Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+
+    @Override
+    public void onLogon(SessionID id) {
+        logons.incrementAndGet();
+    }
+
+    @Override
+    public void toAdmin(Message message, SessionID id) {
+        check(message);
+    }
+
+    @Override
+    public void fromAdmin(Message message, SessionID id) {
+        check(message);
+    }
+
+    private void check(Message message) {
+        String text = message.toString().replace('\u0001', '|');
+        if (text.matches(".*\\|(35=[35]|141=Y)\\|.*") || text.contains("|35=4|") && !text.contains("|123=Y|")) {
+            surprises.add(text);
+        }
+    }
+
+    @Override
+    public void toApp(Message message, SessionID id) {
+        resentOrders.addAndGet(message.getHeader().isSetField(PossDupFlag.FIELD) ? 1 : 0);
+    }
+
+    @Override
+    public void fromApp(Message message, SessionID id) throws FieldNotFound {
+        if (!MsgType.EXECUTION_REPORT.equals(message.getHeader().getString(MsgType.FIELD))) {
+            surprises.add(message.toString().replace('\u0001', '|'));
+            return;
+        }
+        Report report = new Report(
+                message.getString(ClOrdID.FIELD),
+                message.getChar(ExecType.FIELD),
+                message.getInt(CumQty.FIELD),
+                message.getInt(LeavesQty.FIELD));
+        execIds.add(message.getString(ExecID.FIELD));
+        reports.add(report);
+        resentReports.addAndGet(message.getHeader().isSetField(PossDupFlag.FIELD) ? 1 : 0);
+        accepted.addAndGet(report.execType() == ExecType.NEW ? 1 : 0);
+        filled.addAndGet(report.execType() == ExecType.TRADE && report.leavesQty() == 0 ? 1 : 0);
+    }
+
+    @Override
+    public String toString() {
+        return "%s: %d reports, %d of them resent; %d orders accepted, %d sent again; %d logons; surprises %s"
+                .formatted(
+                        session.getSessionID().getSenderCompID(),
+                        reports.size(),
+                        resentReports.get(),
+                        accepted.get(),
+                        resentOrders.get(),
+                        logons.get(),
+                        surprises.stream().limit(5).toList());
+    }
+
+    @Override
+    public void close() {
+        initiator.stop(true);
+    }
+}
