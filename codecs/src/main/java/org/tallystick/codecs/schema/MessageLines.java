@@ -23,6 +23,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
  */
 public final class MessageLines {
     private static final int LINE_LENGTH = 256;
+    private static final byte FIX_DELIMITER = 1;
     private static final byte[] ABSENT = "none".getBytes(StandardCharsets.US_ASCII);
     private static final String REPLACEMENT = "\uFFFD";
 
@@ -246,14 +247,29 @@ public final class MessageLines {
     private boolean text(ByteText out, WireField field) {
         int length = field.textLength(buffer, body);
         for (int i = 0; i < length; i++) {
-            int character = buffer.getByte(body + field.offset() + i) & 0xFF;
-            if (character >= ' ' && character < 0x7F) {
-                out.put((char) character);
-            } else {
-                out.put(REPLACEMENT);
-            }
+            character(out, buffer.getByte(body + field.offset() + i));
         }
         return length > 0;
+    }
+
+    /** A text that is sent in parts. A gateway keeps FIX fields there, whose delimiter is usually shown as a bar. */
+    private boolean longText(ByteText out, int begin, int length) {
+        int end = begin + length;
+        while (end > begin && buffer.getByte(end - 1) == 0) {
+            end--;
+        }
+        for (int at = begin; at < end; at++) {
+            character(out, buffer.getByte(at) == FIX_DELIMITER ? '|' : buffer.getByte(at));
+        }
+        return end > begin;
+    }
+
+    private static void character(ByteText out, int code) {
+        if (code >= ' ' && code < 0x7F) {
+            out.put((char) code);
+        } else {
+            out.put(REPLACEMENT);
+        }
     }
 
     /** Entries as their own line says, or else their values with a plus sign between. */
@@ -264,6 +280,9 @@ public final class MessageLines {
         if (pattern.entry() != null) {
             entries(out, group + WireMessage.GROUP_HEADER_LENGTH, count, entryLength);
             return count > 0;
+        }
+        if (part.choices().get(0).get(0).field().kind() == FieldKind.TEXT) {
+            return longText(out, group + WireMessage.GROUP_HEADER_LENGTH, count * entryLength);
         }
         for (int i = 0; i < count; i++) {
             out.put(i == 0 ? "" : "+");

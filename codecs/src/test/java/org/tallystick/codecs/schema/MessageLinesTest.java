@@ -3,6 +3,8 @@ package org.tallystick.codecs.schema;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.SessionNoteEncoder;
 
 final class MessageLinesTest {
     private static final long HOUR_NS = 3_600_000_000_000L;
@@ -51,6 +55,28 @@ final class MessageLinesTest {
                         "accountId=1 quoteId=7 limitKind=ORDER_VALUE limitScope=ACCOUNT limitValue=2000000 limitAsked=2002000",
                         "orderId=4 clOrdId=7 instrumentId=1 side=BUY reason=NONE",
                         "clOrdId=8 instrumentId=1 side=SELL reason=LIMIT_EXCEEDED"));
+    }
+
+    @Test
+    void shouldShowTheTextOfANoteInOnePiece() {
+        byte[] text = "3|45=7|58=a text in two parts of 32 bytes|"
+                .replace('|', '\u0001')
+                .getBytes(StandardCharsets.US_ASCII);
+        byte[] parts = Arrays.copyOf(text, 64);
+        new SessionNoteEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .mark(SessionNoteEncoder.markNullValue())
+                .numbers(1)
+                .partsCount(2)
+                .next()
+                .putPart(parts, 0)
+                .next()
+                .putPart(parts, 32);
+
+        assertEquals(
+                "NOTE numbers=1 \"3|45=7|58=a text in two parts of 32 bytes|\"",
+                new MessageLines(WireSchema.orderEntry(), names)
+                        .line(WireSchema.orderEntry().message(SessionNoteEncoder.TEMPLATE_ID), buffer, 0));
     }
 
     @Test
