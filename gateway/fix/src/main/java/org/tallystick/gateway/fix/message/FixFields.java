@@ -38,6 +38,9 @@ public final class FixFields {
     static final int PRICE = tag("price");
     static final int STOP_PX = tag("stopPx");
     static final int ORDER_QTY = tag("orderQty");
+    static final int MIN_QTY = tag("minQty");
+    static final int MAX_FLOOR = tag("displayQty");
+    static final int EXPIRE_TIME = tag("expireTime");
     static final int PEG_OFFSET = tag("pegOffset");
     static final int PEG_OFFSET_TYPE = tag("trailUnit");
     static final int WORKING = tag("standing");

@@ -5,6 +5,7 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import quickfix.FieldMap;
 
 /** How FIX 4.4 states the exchange's order types. Requests are read by the first row that fits, and so are reports written. */
 enum FixOrderType {
@@ -80,7 +81,14 @@ enum FixOrderType {
         return side == Side.BUY ? pegOfBuy : pegOfSell;
     }
 
-    boolean isOnClose() {
-        return this == MARKET_ON_CLOSE || this == LIMIT_ON_CLOSE;
+    /** Whether a replace with this OrdType(40) means an order of this type. A market-to-limit order rests as a limit order. */
+    boolean isRestatedBy(String stated) {
+        return ALL.stream().anyMatch(type -> type.code.equals(stated) && type.ofBuy == ofBuy)
+                || this == MARKET_TO_LIMIT && LIMIT.code.equals(stated);
+    }
+
+    static boolean isOnClose(FieldMap order) {
+        String stated = FixFields.get(order, FixFields.ORD_TYPE);
+        return MARKET_ON_CLOSE.code.equals(stated) || LIMIT_ON_CLOSE.code.equals(stated);
     }
 }

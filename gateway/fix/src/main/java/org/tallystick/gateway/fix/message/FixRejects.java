@@ -135,7 +135,7 @@ public final class FixRejects {
                         .add(Text.FIELD, text);
             case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> {
                 String named = FixFields.get(request, OrigClOrdID.FIELD);
-                ExchangeReport known = recent.find(named);
+                ExchangeReport known = recent.find(request, OrigClOrdID.FIELD);
                 yield change(
                                 type,
                                 id,
@@ -178,7 +178,7 @@ public final class FixRejects {
     static FixBody of(String type, long number, String id, RejectReason reason, String text) {
         return switch (type) {
             case MsgType.ORDER_MASS_CANCEL_REQUEST -> massCancel(id, "7", reason, text);
-            case MsgType.MASS_QUOTE, MsgType.QUOTE_CANCEL ->
+            case MsgType.MASS_QUOTE, MsgType.QUOTE_CANCEL, OrderCommands.CANCEL_OF_ALL_QUOTES ->
                 new FixBody(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT)
                         .add(QuoteID.FIELD, id)
                         .add(QuoteStatus.FIELD, QuoteStatus.REJECTED)
@@ -232,6 +232,13 @@ public final class FixRejects {
                                 ? "1"
                                 : reason == RejectReason.UNSUPPORTED ? "0" : null)
                 .add(Text.FIELD, text);
+    }
+
+    /** The answer to a cancel of all quotes that finds none. */
+    public static FixBody noQuotes(Message request) {
+        return new FixBody(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT)
+                .add(QuoteID.FIELD, echo(request, QuoteID.FIELD))
+                .add(QuoteStatus.FIELD, QuoteStatus.CANCELED_ALL);
     }
 
     /** A MarketDataRequestReject; its MDReqRejReason(281) may be null. */

@@ -12,6 +12,7 @@ import org.tallystick.codecs.schema.ValueRange;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.fix.message.ListedReference.Security;
+import quickfix.FieldException;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 
@@ -97,11 +98,15 @@ public final class FixValues {
         };
     }
 
+    // The refusal is an answer to the client, and has no stack trace.
+    @SuppressWarnings("PMD.PreserveStackTrace")
     private static long time(FieldMap request, int tag) {
         try {
             return request.isSetField(tag) ? nanos(request.getUtcTimeStamp(tag)) : ABSENT;
-        } catch (FieldNotFound e) {
-            throw new IllegalStateException(e);
+        } catch (FieldNotFound | FieldException e) {
+            // The dictionary checks only the form, so it lets the 31st of February through.
+            throw new RefusedRequestException(
+                    RejectReason.BAD_VALUE, "tag " + tag + " must be a time as YYYYMMDD-HH:MM:SS");
         }
     }
 

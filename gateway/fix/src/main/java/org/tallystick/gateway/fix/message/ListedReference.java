@@ -15,18 +15,20 @@ import org.tallystick.codecs.entry.ListedClearingDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
+import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import quickfix.FieldMap;
 
 /** The instruments, participants and accounts that the gateway has listed. The exchange removes none. For one thread. */
 public final class ListedReference {
     /** Stands for an instrument that does not exist, as a rejected order of another interface may name. */
-    private static final Security UNKNOWN = new Security(0, FixFields.NO_SYMBOL, "", 0, 0, 1, 1, 1, 1);
+    private static final Security UNKNOWN = new Security(0, FixFields.NO_SYMBOL, "", 0, 0, 1, 1, 1, 1, false);
 
     private final NavigableMap<String, Security> bySymbol = new TreeMap<>();
     private final Int2ObjectHashMap<Security> securities = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
     private final Int2IntHashMap quoteAssets = new Int2IntHashMap(0);
+    private final Int2IntHashMap owners = new Int2IntHashMap(0);
     private final Map<String, Integer> participants = new HashMap<>();
     private final Int2ObjectHashMap<String> participantNames = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<String> accountNames = new Int2ObjectHashMap<>();
@@ -42,7 +44,8 @@ public final class ListedReference {
             long tick,
             long lot,
             long minQty,
-            long maxQty) {}
+            long maxQty,
+            boolean isSpread) {}
 
     public void add(ListedInstrumentDecoder listed) {
         Security security = new Security(
@@ -54,7 +57,8 @@ public final class ListedReference {
                 listed.tickSize(),
                 listed.lotSize(),
                 listed.minQty(),
-                listed.maxQty());
+                listed.maxQty(),
+                listed.kind() == InstrumentKind.SPREAD);
         securities.put(security.id(), security);
         bySymbol.put(security.symbol(), security);
     }
@@ -77,6 +81,7 @@ public final class ListedReference {
         String name = listed.name().isEmpty() ? participantNames.get(listed.participantId()) : listed.name();
         if (name != null) {
             accountNames.put(listed.accountId(), name);
+            owners.put(listed.accountId(), listed.participantId());
             accountsByOwner
                     .computeIfAbsent(listed.participantId(), id -> new HashMap<>())
                     .put(name, listed.accountId());
@@ -127,6 +132,15 @@ public final class ListedReference {
         return accountNames.get(accountId);
     }
 
+    public boolean owns(int participantId, int accountId) {
+        return owners.get(accountId) == participantId;
+    }
+
+    /** Whether a request without Account(1) can mean only one of the participant's. */
+    public boolean hasOneAccount(int participantId) {
+        return accountsByOwner.getOrDefault(participantId, Map.of()).size() == 1;
+    }
+
     /** The account of a name. Without a name, it is the participant's only one, or the one with its own name. */
     public int accountId(int participantId, String name) {
         Map<String, Integer> own = accountsByOwner.getOrDefault(participantId, Map.of());
@@ -140,7 +154,11 @@ public final class ListedReference {
                     RejectReason.UNKNOWN_ACCOUNT,
                     name == null
                             ? owner + " has " + own.size() + " accounts, so Account(1) is needed"
-                            : owner + " has no account " + FixFields.echo(name));
+                            : owner + " has no account " + FixFields.echo(name)
+                                    + (own.size() == 1
+                                            ? ", only "
+                                                    + own.keySet().iterator().next()
+                                            : ""));
         }
         return id;
     }

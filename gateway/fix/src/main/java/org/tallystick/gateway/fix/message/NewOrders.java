@@ -1,6 +1,7 @@
 package org.tallystick.gateway.fix.message;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
@@ -33,10 +34,10 @@ final class NewOrders {
     static final String IN_TICKS = "2";
     private static final String AS_PRICE = "0";
 
-    private static final String ALL_OR_NONE = "G";
+    static final String ALL_OR_NONE = "G";
 
-    /** Not held, work, held, OK to cross and strict limit ask for nothing that an order lacks here. */
-    private static final List<String> WITHOUT_EFFECT = List.of("1", "2", "5", "B", "b");
+    /** Not held, work, held, OK to cross, do not reduce, reinstate on a halt and strict limit ask for nothing that an order lacks here. */
+    static final List<String> WITHOUT_EFFECT = List.of("1", "2", "5", "B", "F", "J", "b");
 
     /** Tags of FIX 4.4 that would change how an order trades. To pass them over would enter another order than was meant. */
     static final int[] UNSUPPORTED_TAGS = {
@@ -45,19 +46,46 @@ final class NewOrders {
         PegLimitType.FIELD, PegRoundDirection.FIELD
     };
 
+    /** Of those tags, the ones where 0 asks for nothing: no cash quantity, no entries, a floating peg. */
+    static final List<Integer> HARMLESS_AT_ZERO =
+            List.of(CashOrderQty.FIELD, NoTradingSessions.FIELD, NoAllocs.FIELD, PegMoveType.FIELD, PegLimitType.FIELD);
+
+    private static final Pattern ZERO = Pattern.compile("0*\\.?0*");
+
     private NewOrders() {}
 
-    static void read(FieldMap order, Security security, OrderBuilder builder) {
+    static void checkSupported(FieldMap order) {
         for (int tag : UNSUPPORTED_TAGS) {
-            if (order.isSetField(tag)) {
+            if (order.isSetField(tag) && !(HARMLESS_AT_ZERO.contains(tag) && isZero(order, tag))) {
                 throw new RefusedRequestException(RejectReason.UNSUPPORTED, "the exchange does not support tag " + tag);
             }
         }
+    }
+
+    private static boolean isZero(FieldMap order, int tag) {
+        return order.isSetField(tag) && ZERO.matcher(FixFields.get(order, tag)).matches();
+    }
+
+    /** Whether a tag holds the 0 that many engines send for a value that the order does not have. */
+    static boolean isFiller(FieldMap order, int tag, Security security) {
+        String type = FixFields.get(order, FixFields.ORD_TYPE, "?");
+        boolean mayBeFiller = tag == FixFields.MIN_QTY
+                || tag == FixFields.STOP_PX && ("125BK".contains(type) || "P".equals(type) && !security.isSpread())
+                || tag == FixFields.PRICE && ("35K".contains(type) || "1P".contains(type) && !security.isSpread());
+        return mayBeFiller && isZero(order, tag);
+    }
+
+    static List<String> instructionsOf(FieldMap order) {
+        String execInst = FixFields.get(order, FixFields.EXEC_INST);
+        return execInst == null ? List.of() : List.of(execInst.split(" "));
+    }
+
+    static void read(FieldMap order, Security security, OrderBuilder builder) {
+        checkSupported(order);
         if (!order.isSetField(FixFields.ORDER_QTY)) {
             throw new RefusedRequestException(RejectReason.MISSING_FIELD, "OrderQty(38) is needed");
         }
-        String execInst = FixFields.get(order, FixFields.EXEC_INST);
-        List<String> instructions = execInst == null ? List.of() : List.of(execInst.split(" "));
+        List<String> instructions = instructionsOf(order);
         FixOrderType type = FixOrderType.of(FixFields.get(order, FixFields.ORD_TYPE), instructions);
         Side side = FixValues.side(order);
         builder.text(FixValues.id(order, FixFields.CL_ORD_ID));
@@ -68,13 +96,13 @@ final class NewOrders {
         } else {
             builder.sell(0);
         }
-        TimeInForce timeInForce = timeInForce(order, type);
+        TimeInForce timeInForce = timeInForce(order);
         builder.timeInForce(timeInForce);
         if (order.isSetField(ExpireDate.FIELD) && timeInForce == TimeInForce.GTD) {
             builder.goodTill(FixValues.endOfDay(order, ExpireDate.FIELD));
         }
         for (FixFields.PlainField field : FixFields.PLAIN) {
-            if (order.isSetField(field.tag()) && field.isStated()) {
+            if (order.isSetField(field.tag()) && field.isStated() && !isFiller(order, field.tag(), security)) {
                 builder.set(field.definition(), FixValues.of(order, field, security));
             }
         }
@@ -83,13 +111,14 @@ final class NewOrders {
         builder.type(type.ordType(side));
     }
 
-    static TimeInForce timeInForce(FieldMap order, FixOrderType type) {
+    static TimeInForce timeInForce(FieldMap order) {
+        boolean isOnClose = FixOrderType.isOnClose(order);
         String code = FixFields.get(order, FixFields.TIME_IN_FORCE, "0");
-        if (type.isOnClose() ? !"0".equals(code) && !"7".equals(code) : "5".equals(code)) {
+        if (isOnClose ? !"0".equals(code) && !"7".equals(code) : "5".equals(code)) {
             throw new RefusedRequestException(
                     RejectReason.UNSUPPORTED, "TimeInForce(59) " + code + " is not supported with this OrdType(40)");
         }
-        return type.isOnClose() ? TimeInForce.AT_THE_CLOSE : TimeInForce.get((byte) code.charAt(0));
+        return isOnClose ? TimeInForce.AT_THE_CLOSE : TimeInForce.get((byte) code.charAt(0));
     }
 
     private static void instruct(String instruction, FixOrderType type, TimeInForce timeInForce, OrderBuilder builder) {
@@ -115,7 +144,7 @@ final class NewOrders {
             throw new RefusedRequestException(
                     RejectReason.UNSUPPORTED, "PegOffsetType(836) must be 0 or 2, or 1 for a trailing stop");
         }
-        long offset = AS_PRICE.equals(unit) ? ticks(order, security) : FixValues.whole(order, FixFields.PEG_OFFSET);
+        long offset = offsetOf(order, security);
         if (isTrailing) {
             // Engines disagree on the sign, and the side says where the stop lies.
             builder.trailingStop(Math.abs(offset), isInBasisPoints ? TrailUnit.BASIS_POINTS : TrailUnit.TICKS);
@@ -128,11 +157,15 @@ final class NewOrders {
                     RejectReason.PRICE_MISSING,
                     "OrdType(40) J runs as a limit order, so it needs Price(44) or PegOffsetValue(211)");
         } else {
-            builder.offset(offset);
+            builder.offset(offset == 0 ? FixValues.ABSENT : offset);
         }
     }
 
-    private static long ticks(FieldMap order, Security security) {
+    /** PegOffsetValue(211) in ticks or basis points. */
+    static long offsetOf(FieldMap order, Security security) {
+        if (!AS_PRICE.equals(FixFields.get(order, FixFields.PEG_OFFSET_TYPE, AS_PRICE))) {
+            return FixValues.whole(order, FixFields.PEG_OFFSET);
+        }
         long distance = FixValues.price(order, FixFields.PEG_OFFSET, security);
         if (distance != FixValues.ABSENT && distance % security.tick() != 0) {
             throw new RefusedRequestException(

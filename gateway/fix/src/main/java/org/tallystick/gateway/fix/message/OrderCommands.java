@@ -1,6 +1,13 @@
 package org.tallystick.gateway.fix.message;
 
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.ChangeBuilder;
@@ -8,7 +15,6 @@ import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.order.QuoteBuilder;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.types.RejectReason;
@@ -34,23 +40,21 @@ import quickfix.field.OrderID;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.QuoteCancelType;
 import quickfix.field.QuoteID;
+import quickfix.field.QuoteSetValidUntilTime;
+import quickfix.field.QuoteType;
 import quickfix.field.TotNoOrders;
+import quickfix.field.ValidUntilTime;
 
 /**
  * Sends the one command that a request of order entry stands for, with the request's MsgSeqNum(34). Its methods return what
  * the session does, and throw a {@link RefusedRequestException} before they send anything.
  */
 public final class OrderCommands {
+    /** Stands for the MsgType(35) of a QuoteCancel of all quotes, so that its reports can be told from those of other cancels. */
+    static final String CANCEL_OF_ALL_QUOTES = "*";
+
     private static final int PAIR = 2;
     private static final int BRACKET = 3;
-
-    /** What a replace may state again, but cannot change. */
-    private static final List<FixFields.PlainField> FIXED = FixFields.PLAIN.stream()
-            .filter(field -> field.isStated()
-                    && field.tag() != FixFields.PRICE
-                    && field.tag() != FixFields.STOP_PX
-                    && field.tag() != FixFields.ORDER_QTY)
-            .toList();
 
     private final ExchangeSession session;
     private final ListedReference reference;
@@ -127,58 +131,44 @@ public final class OrderCommands {
 
     public long replace(Message request) {
         Security security = reference.security(request);
+        NewOrders.checkSupported(request);
         ExecutionReportDecoder known = known(request, OrigClOrdID.FIELD);
-        long stop = FixValues.price(request, FixFields.STOP_PX, security);
+        long stop = NewOrders.isFiller(request, FixFields.STOP_PX, security)
+                ? FixValues.ABSENT
+                : FixValues.price(request, FixFields.STOP_PX, security);
+        long limit = NewOrders.isFiller(request, FixFields.PRICE, security)
+                ? FixValues.ABSENT
+                : FixValues.price(request, FixFields.PRICE, security);
         if (known != null && known.leavesQty() > 0 && known.instrumentId() == security.id()) {
-            checkUnchanged(request, known, security);
+            FixedTerms.check(request, known, security);
             // FIX states all terms again, and the exchange refuses a stop price for an order that was elected.
             stop = known.terms() != null && known.terms().stopPx() == stop ? FixValues.ABSENT : stop;
         }
         ChangeBuilder change = name(request, OrigClOrdID.FIELD)
                 .newText(FixValues.id(request, FixFields.CL_ORD_ID))
-                .limit(FixValues.price(request, FixFields.PRICE, security))
+                .limit(limit)
                 .stop(stop)
                 .total(FixValues.quantity(request, FixFields.ORDER_QTY, security));
         return send(request, FixFields.CL_ORD_ID, change::replace);
     }
 
-    private static void checkUnchanged(Message request, ExecutionReportDecoder known, Security security) {
-        int changed = FixValues.side(request) == known.side() ? 0 : FixFields.SIDE;
-        String code = FixFields.get(request, FixFields.ORD_TYPE);
-        FixOrderType type = ReportWriter.typeOf(known);
-        if (FixOrderType.LIMIT == type && !type.code.equals(code) && !FixOrderType.LIMIT_ON_CLOSE.code.equals(code)) {
-            changed = FixFields.ORD_TYPE;
-        }
-        if (request.isSetField(FixFields.TIME_IN_FORCE)
-                && NewOrders.timeInForce(request, type) != known.timeInForce()) {
-            changed = FixFields.TIME_IN_FORCE;
-        }
-        TaggedTerms tagged = new TaggedTerms().read(known);
-        for (FixFields.PlainField field : FIXED) {
-            if (request.isSetField(field.tag())
-                    && FixValues.of(request, field, security)
-                            != field.definition().valueIn(known.terms(), tagged)) {
-                changed = field.tag();
-            }
-        }
-        if (changed != 0) {
-            throw new RefusedRequestException(
-                    RejectReason.FIELD_NOT_ALLOWED,
-                    "a replace changes OrderQty(38), Price(44) and StopPx(99), but not tag " + changed);
-        }
-    }
-
     private ExecutionReportDecoder known(FieldMap request, int tag) {
-        ExchangeReport report = recent.find(FixFields.get(request, tag));
+        ExchangeReport report = recent.find(request, tag);
         return report == null ? null : report.execution();
     }
 
     private ChangeBuilder name(Message request, int tag) {
-        ExecutionReportDecoder known = request.isSetField(Account.FIELD) ? null : known(request, tag);
+        ExecutionReportDecoder known = known(request, tag);
         ChangeBuilder change = session.change(reference.security(request).id())
-                .account(known == null ? account(request) : known.accountId());
+                .account(known == null || request.isSetField(Account.FIELD) ? account(request) : known.accountId());
         long orderId = orderId(request, tag);
-        return orderId > 0 ? change.orderId(orderId) : change.text(FixValues.id(request, tag));
+        if (orderId > 0) {
+            return change.orderId(orderId);
+        }
+        // The side of a quote has no text id, and its reports show its number instead.
+        boolean hasOnlyNumber = known != null
+                && (known.terms() == null || known.terms().clOrdText().isEmpty());
+        return change.id(hasOnlyNumber ? known.clOrdId() : FixValues.ABSENT).text(FixValues.id(request, tag));
     }
 
     /** The OrderID(37) of a request that names its order by that; else not positive. */
@@ -193,7 +183,7 @@ public final class OrderCommands {
         }
         long number = FixFields.number(request.getHeader(), MsgSeqNum.FIELD);
         MassCancelBuilder cancel = session.cancelWhere().id(number).side(FixValues.side(request));
-        if ("1".equals(type) || FixFields.hasSymbol(request)) {
+        if ("1".equals(type)) {
             cancel.instrument(reference.security(request).id());
         }
         if (request.isSetField(Account.FIELD)) {
@@ -204,20 +194,65 @@ public final class OrderCommands {
     }
 
     public long massQuote(Message request) {
-        List<Group> entries = request.getGroups(NoQuoteSets.FIELD).stream()
+        List<Group> sets = request.getGroups(NoQuoteSets.FIELD);
+        List<Group> entries = sets.stream()
                 .flatMap(set -> set.getGroups(NoQuoteEntries.FIELD).stream())
                 .toList();
+        // To pass these over would let a quote trade when its sender believes that it cannot.
+        if (FixFields.number(request, QuoteType.FIELD) == QuoteType.INDICATIVE
+                || sets.stream().anyMatch(set -> set.isSetField(QuoteSetValidUntilTime.FIELD))
+                || entries.stream().anyMatch(entry -> entry.isSetField(ValidUntilTime.FIELD))) {
+            throw new RefusedRequestException(
+                    RejectReason.UNSUPPORTED,
+                    "a quote is firm and lasts for the day: no QuoteType(537) 0, and no tag 62 or 367");
+        }
         return quote(request, entries);
     }
 
     /** A quote without sides takes the old one back. */
     public long quoteCancel(Message request) {
         if (FixFields.number(request, QuoteCancelType.FIELD) != 1) {
-            throw new RefusedRequestException(
-                    RejectReason.UNSUPPORTED,
-                    "QuoteCancelType(298) must be 1; a mass cancel ends all quotes and orders");
+            throw new RefusedRequestException(RejectReason.UNSUPPORTED, "QuoteCancelType(298) must be 1 or 4");
         }
         return quote(request, request.getGroups(NoQuoteEntries.FIELD));
+    }
+
+    /**
+     * What takes back the quotes that these sides belong to, with as many commands as that needs. Only the last has the
+     * request's number, so another gateway asks for the request again unless all were applied.
+     */
+    public LongSupplier cancelOfQuotes(Message request, Collection<ExchangeReport> sides) {
+        String id = FixValues.id(request, QuoteID.FIELD);
+        long number = FixFields.number(request.getHeader(), MsgSeqNum.FIELD);
+        Map<Integer, Set<Integer>> instruments = new TreeMap<>();
+        for (ExchangeReport side : sides) {
+            instruments
+                    .computeIfAbsent(side.execution().accountId(), any -> new TreeSet<>())
+                    .add(side.execution().instrumentId());
+        }
+        Deque<LongSupplier> parts = new ArrayDeque<>();
+        instruments.forEach((account, ids) -> {
+            List<Integer> all = List.copyOf(ids);
+            for (int from = 0; from < all.size(); from += MessageLimits.MAX_QUOTES) {
+                List<Integer> part = all.subList(from, Math.min(all.size(), from + MessageLimits.MAX_QUOTES));
+                parts.add(() -> {
+                    QuoteBuilder quote = session.quote(part.get(0)).account(account);
+                    part.subList(1, part.size()).forEach(quote::and);
+                    return quote.send();
+                });
+            }
+        });
+        return () -> {
+            long result;
+            do {
+                result = session.numbered(
+                        parts.size() == 1 ? number : number - 1, CANCEL_OF_ALL_QUOTES.charAt(0), id, parts.peek());
+                if (result > 0) {
+                    parts.remove();
+                }
+            } while (result > 0 && !parts.isEmpty());
+            return result;
+        };
     }
 
     private long quote(Message request, List<Group> entries) {

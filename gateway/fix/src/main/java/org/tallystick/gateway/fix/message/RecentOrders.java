@@ -8,7 +8,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.RequestEchoDecoder;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
+import quickfix.FieldMap;
 import quickfix.field.MsgType;
 
 /** The last report of each order, and the requests of mass cancels, among the reports that a session still keeps. */
@@ -25,6 +27,13 @@ public final class RecentOrders {
         return text.isEmpty() ? Long.toString(order.clOrdId()) : text;
     }
 
+    /** The ClOrdID(11) of the request that has ended the order of this report; null for other reports. */
+    static String cancelIdOf(ExchangeReport report) {
+        CancelReason reason = report.execution().cancelReason();
+        boolean isAskedFor = reason == CancelReason.REQUESTED || reason == CancelReason.REPLACED_BELOW_FILLED;
+        return isAskedFor && report.echo() != null ? report.echo().requestText() : null;
+    }
+
     public void add(ExchangeReport report) {
         ExecutionReportDecoder order = report.execution();
         if (order != null && order.execType() == ExecType.REJECTED) {
@@ -33,6 +42,10 @@ public final class RecentOrders {
         } else if (order != null) {
             byClOrdId.put(clOrdIdOf(order), report);
             byOrderId.put(order.orderId(), report);
+            if (cancelIdOf(report) != null) {
+                // FIX names an order by the last ClOrdID(11) that was accepted for it. It must not hide another order.
+                byClOrdId.putIfAbsent(cancelIdOf(report), report);
+            }
         }
         RequestEchoDecoder echo = report.echo();
         if (echo != null && echo.requestKind() == MsgType.ORDER_MASS_CANCEL_REQUEST.charAt(0)) {
@@ -51,6 +64,7 @@ public final class RecentOrders {
         ExecutionReportDecoder order = report.execution();
         if (order != null) {
             byClOrdId.remove(clOrdIdOf(order), report);
+            byClOrdId.remove(cancelIdOf(report), report);
             if (report.equals(byOrderId.get(order.orderId()))) {
                 byOrderId.remove(order.orderId());
             }
@@ -65,6 +79,15 @@ public final class RecentOrders {
     /** The same by the exchange's id. */
     public ExchangeReport find(long orderId) {
         return byOrderId.get(orderId);
+    }
+
+    /** The same for the order that a request names in this tag, or by its OrderID(37). */
+    public ExchangeReport find(FieldMap request, int clOrdIdTag) {
+        long orderId = OrderCommands.orderId(request, clOrdIdTag);
+        ExchangeReport named = orderId > 0 ? find(orderId) : find(FixFields.get(request, clOrdIdTag));
+        // A replace may have given the order another id since.
+        ExchangeReport last = named == null ? null : find(named.execution().orderId());
+        return last == null ? named : last;
     }
 
     /** The newer of a listed order's report and the last one that the session got. */

@@ -1,7 +1,6 @@
 package org.tallystick.gateway.fix.message;
 
 import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +18,6 @@ import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.types.AggressorSide;
-import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdStatus;
@@ -46,8 +44,6 @@ import quickfix.field.LastPx;
 import quickfix.field.LastQty;
 import quickfix.field.LeavesQty;
 import quickfix.field.ListID;
-import quickfix.field.MassCancelRequestType;
-import quickfix.field.MassCancelResponse;
 import quickfix.field.MiscFeeAmt;
 import quickfix.field.MiscFeeCurr;
 import quickfix.field.MiscFeeType;
@@ -58,12 +54,8 @@ import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrderID;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.PeggedPrice;
-import quickfix.field.QuoteID;
-import quickfix.field.QuoteRejectReason;
-import quickfix.field.QuoteStatus;
 import quickfix.field.SecondaryExecID;
 import quickfix.field.Text;
-import quickfix.field.TotalAffectedOrders;
 import quickfix.field.TransactTime;
 
 /** Writes the FIX message of an exchange's report. Every report is one message, and has the same ExecID(17) wherever it goes. */
@@ -75,16 +67,17 @@ public final class ReportWriter {
 
     private static final char TRADE_CANCEL = 'H';
     private static final char CALCULATED = 'B';
-    private static final int CANCELED_FOR_SYMBOLS = 1;
 
     private final ListedReference reference;
     private final RecentOrders recent;
+    private final MassReports mass;
     private final boolean sendsExtraTags;
     private final TaggedTerms tagged = new TaggedTerms();
 
     public ReportWriter(ListedReference reference, RecentOrders recent, boolean sendsExtraTags) {
         this.reference = reference;
         this.recent = recent;
+        this.mass = new MassReports(reference, recent);
         this.sendsExtraTags = sendsExtraTags;
     }
 
@@ -96,8 +89,8 @@ public final class ReportWriter {
         return switch (report.templateId()) {
             case ExecutionReportDecoder.TEMPLATE_ID -> execution(report, cause, id);
             case OrderCancelRejectDecoder.TEMPLATE_ID -> cancelReject(report, id);
-            case MassCancelReportDecoder.TEMPLATE_ID -> massCancel(report);
-            case MassQuoteReportDecoder.TEMPLATE_ID -> quote(report.as(new MassQuoteReportDecoder()), cause, id);
+            case MassCancelReportDecoder.TEMPLATE_ID -> mass.massCancel(report);
+            case MassQuoteReportDecoder.TEMPLATE_ID -> mass.quote(report.as(new MassQuoteReportDecoder()), cause, id);
             case TradeBustReportDecoder.TEMPLATE_ID -> bust(report);
             case BusinessMessageRejectDecoder.TEMPLATE_ID -> {
                 RejectReason reason =
@@ -117,9 +110,7 @@ public final class ReportWriter {
         }
         String clOrdId = RecentOrders.clOrdIdOf(order);
         String origClOrdId = null;
-        boolean isAskedFor = order.cancelReason() == CancelReason.REQUESTED
-                || order.cancelReason() == CancelReason.REPLACED_BELOW_FILLED;
-        if (isAskedFor && id != null) {
+        if (RecentOrders.cancelIdOf(report) != null) {
             origClOrdId = clOrdId;
             clOrdId = id;
         } else if (order.execType() == ExecType.REPLACED) {
@@ -352,52 +343,6 @@ public final class ReportWriter {
                         && last.execution().accountId() == reject.accountId()
                 ? last
                 : null;
-    }
-
-    private FixBody massCancel(ExchangeReport report) {
-        MassCancelReportDecoder done = report.as(new MassCancelReportDecoder());
-        RequestEchoDecoder echo = report.echo();
-        boolean isOfOne = done.instrumentId() != MassCancelReportDecoder.instrumentIdNullValue();
-        boolean isEchoed = echo != null && echo.requestNumber() == done.massCancelId();
-        return new FixBody(MsgType.ORDER_MASS_CANCEL_REPORT)
-                .add(FixFields.CL_ORD_ID, isEchoed ? echo.requestText() : recent.massCancel(done.massCancelId()))
-                .add(OrderID.FIELD, report.eventSeq())
-                .add(MassCancelRequestType.FIELD, isOfOne ? 1 : 7)
-                .add(MassCancelResponse.FIELD, isOfOne ? 1 : 7)
-                .add(TotalAffectedOrders.FIELD, done.cancelled())
-                .add(
-                        FixFields.SYMBOL,
-                        isOfOne ? reference.security(done.instrumentId()).symbol() : null)
-                .add(
-                        FixFields.SIDE,
-                        done.side() == Side.NULL_VAL
-                                ? null
-                                : String.valueOf((char) done.side().value()))
-                .time(TransactTime.FIELD, report.timeMs());
-    }
-
-    private FixBody quote(MassQuoteReportDecoder report, String cause, String id) {
-        StringJoiner refused = new StringJoiner("; ");
-        RejectReason first = RejectReason.NONE;
-        boolean hasSide = false;
-        for (MassQuoteReportDecoder.SidesDecoder side : report.sides()) {
-            hasSide |= side.reason() == RejectReason.NONE;
-            if (side.reason() != RejectReason.NONE) {
-                first = first == RejectReason.NONE ? side.reason() : first;
-                refused.add(reference.security(side.instrumentId()).symbol()
-                        + (side.side() == Side.BUY ? " bid " : " offer ")
-                        + side.reason());
-            }
-        }
-        int accepted = MsgType.QUOTE_CANCEL.equals(cause) ? CANCELED_FOR_SYMBOLS : QuoteStatus.ACCEPTED;
-        return new FixBody(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT)
-                .add(QuoteID.FIELD, id)
-                .add(QuoteStatus.FIELD, first == RejectReason.NONE || hasSide ? accepted : QuoteStatus.REJECTED)
-                .add(
-                        QuoteRejectReason.FIELD,
-                        first == RejectReason.NONE ? null : Integer.toString(FixRejects.ofQuote(first)))
-                .add(Account.FIELD, reference.accountName(report.accountId()))
-                .add(Text.FIELD, refused.toString());
     }
 
     /** A bust leaves the order as it is, and its report does not say how that is. */

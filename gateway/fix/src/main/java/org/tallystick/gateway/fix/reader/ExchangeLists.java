@@ -2,6 +2,8 @@ package org.tallystick.gateway.fix.reader;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -70,12 +72,15 @@ public final class ExchangeLists {
                         : "the exchange refuses the gateway's own session: " + outcome.reason());
     }
 
+    /** An instrument becomes known after the asset of its fees, or its first fills could lack them. */
     private CompletableFuture<?> readReference() {
+        List<ListedInstrumentDecoder> instruments = new ArrayList<>();
         return read(ListKind.PARTICIPANTS, ListedParticipantDecoder::new, reference::add)
                 .thenCompose(done -> read(ListKind.ACCOUNTS, ListedAccountDecoder::new, reference::add))
-                .thenCompose(done -> read(ListKind.INSTRUMENTS, ListedInstrumentDecoder::new, reference::add))
+                .thenCompose(done -> read(ListKind.INSTRUMENTS, ListedInstrumentDecoder::new, instruments::add))
                 .thenCompose(done -> read(ListKind.CLEARING, ListedClearingDecoder::new, reference::add))
-                .thenCompose(done -> read(ListKind.ASSETS, ListedAssetDecoder::new, reference::add));
+                .thenCompose(done -> read(ListKind.ASSETS, ListedAssetDecoder::new, reference::add))
+                .thenRun(() -> instruments.forEach(reference::add));
     }
 
     private <D extends MessageDecoderFlyweight> CompletableFuture<Void> read(

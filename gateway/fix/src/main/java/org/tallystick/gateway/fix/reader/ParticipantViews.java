@@ -42,6 +42,7 @@ public final class ParticipantViews implements AutoCloseable {
         return thread;
     });
     private final Map<Integer, CompletableFuture<Void>> lastJobs = new HashMap<>();
+    private final MarketFeed wholeMarket = new MarketFeed();
 
     public ParticipantViews(ExchangeEndpoint exchange) {
         this.exchange = exchange;
@@ -85,11 +86,22 @@ public final class ParticipantViews implements AutoCloseable {
         return last.isEmpty() ? null : last.get(0);
     }
 
-    /** The positions of a participant's accounts, after an event or later. */
+    /** The positions of a participant's accounts, after an event or later. Without a feed process, those of all accounts. */
     public List<AccountPosition> positions(int participantId, long includedSeq) {
+        if (config().feeds().isEmpty()) {
+            return allPositions(includedSeq);
+        }
         try (MarketFeed feed = new MarketFeed().viewOf(participantId).connect(config())) {
             await(feed, () -> feed.isCaughtUp() && feed.seq() >= includedSeq, deadlineNs());
             return List.copyOf(feed.positions().all());
+        }
+    }
+
+    /** Reads on from where the last call stopped, so that only the first one costs more on an old exchange. */
+    private synchronized List<AccountPosition> allPositions(long includedSeq) {
+        try (MarketFeed feed = wholeMarket.connect(config())) {
+            await(feed, () -> feed.isCaughtUp() && feed.seq() >= includedSeq, deadlineNs());
+            return feed.positions().all().stream().map(AccountPosition::copy).toList();
         }
     }
 

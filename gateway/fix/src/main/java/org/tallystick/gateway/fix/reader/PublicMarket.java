@@ -38,6 +38,11 @@ public final class PublicMarket implements AutoCloseable {
         return feed.isCaughtUp() ? 0 : Math.max(1, nowNs - staleSinceNs);
     }
 
+    /** The engine time of the last change that the books show. */
+    long timeNs() {
+        return feed.timeNs();
+    }
+
     long timeMs() {
         return TimeUnit.NANOSECONDS.toMillis(feed.timeNs());
     }

@@ -38,11 +38,17 @@ import quickfix.field.UnsolicitedIndicator;
 
 /** The market data and security status of one session, and the messages of them that wait for their numbers. */
 public final class Subscriptions {
+    /** How long after a report of its session a snapshot waits for the public feed to show that report's event. */
+    public static final long FEED_LAG_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     /** Levels of one side that a request gets at most, and with MarketDepth(264) 0. */
     static final int MOST_LEVELS = 1000;
 
     /** Of all subscriptions of a session. A status counts as one instrument. */
     static final int MOST_INSTRUMENTS = 1000;
+
+    /** While more waits for its numbers, changes of the books are merged. */
+    private static final int MOST_UNMERGED_BYTES = 64 << 10;
 
     private static final int MOST_KEPT_LEVELS = 100_000;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -118,11 +124,16 @@ public final class Subscriptions {
                 : List.of(reference.security(request));
     }
 
-    /** What tells whether a request can be answered: its books are there, or it has waited long enough for them. */
-    public BooleanSupplier readiness(Message request) {
+    /**
+     * What tells whether a request can be answered: its books are there, or it has waited long enough for them. They should
+     * have reached the engine time of the session's last report. The feed passes over private events, so that wait is short.
+     */
+    public BooleanSupplier readiness(Message request, long reportTimeNs, long heardNs) {
         List<Security> wanted = securities(request);
         long deadlineNs = System.nanoTime() + PATIENCE_NS;
-        return () -> haveBooks(wanted) || System.nanoTime() - deadlineNs >= 0;
+        return () -> wanted.isEmpty()
+                || haveBooks(wanted) && (market.timeNs() >= reportTimeNs || System.nanoTime() - heardNs >= FEED_LAG_NS)
+                || System.nanoTime() - deadlineNs >= 0;
     }
 
     private boolean haveBooks(List<Security> wanted) {
@@ -251,7 +262,7 @@ public final class Subscriptions {
 
     /** Adds the changes of the books, if their time has come. Old books are never sent as if they were new. */
     public void collect(long nowNs) {
-        if (books.isEmpty() || nowNs - nextFlushNs < 0) {
+        if (books.isEmpty() || waitingBytes > MOST_UNMERGED_BYTES || nowNs - nextFlushNs < 0) {
             return;
         }
         long staleForNs = market.staleForNs(nowNs);
@@ -268,8 +279,9 @@ public final class Subscriptions {
         }
     }
 
-    public boolean hasWaiting() {
-        return !waiting.isEmpty();
+    /** The messages that wait. They go on waiting until they are {@linkplain #take taken}. */
+    public List<FixBody> waiting() {
+        return waiting;
     }
 
     /** Hands over the messages that wait. */

@@ -5,10 +5,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.MassCancelRequestDecoder;
 import org.tallystick.codecs.entry.MassQuoteDecoder;
 import org.tallystick.codecs.entry.NewOrderExtendedDecoder;
@@ -20,6 +22,7 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixRejects;
@@ -45,8 +48,10 @@ import quickfix.field.MassStatusReqType;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.OrdStatusReqID;
+import quickfix.field.OrigClOrdID;
 import quickfix.field.PosReqType;
 import quickfix.field.PossResend;
+import quickfix.field.QuoteCancelType;
 import quickfix.field.SubscriptionRequestType;
 
 /** Decides what each application message of a session leads to. */
@@ -63,6 +68,12 @@ final class FixRequests {
 
     /** The newest event that the session knows of. */
     private long eventSeq;
+
+    /** The engine time of the session's last report about an order. */
+    private long reportTimeNs;
+
+    /** When that report came. */
+    private long reportedNs = System.nanoTime() - Subscriptions.FEED_LAG_NS;
 
     /** Null unless one is being listed. */
     private MassStatus massStatus;
@@ -100,15 +111,18 @@ final class FixRequests {
                         request.getGroups(NoOrders.FIELD).stream().findFirst().orElse(null),
                         command(NewOrderPairDecoder.TEMPLATE_ID, () -> commands.newList(request)));
             case MsgType.ORDER_CANCEL_REQUEST ->
-                command(OrderCancelRequestDecoder.TEMPLATE_ID, () -> commands.cancel(request));
+                cancel(request, command(OrderCancelRequestDecoder.TEMPLATE_ID, () -> commands.cancel(request)));
             case MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
-                command(OrderCancelReplaceRequestDecoder.TEMPLATE_ID, () -> commands.replace(request));
+                afterOrder(
+                        request,
+                        command(OrderCancelReplaceRequestDecoder.TEMPLATE_ID, () -> commands.replace(request)));
             case MsgType.ORDER_STATUS_REQUEST ->
                 status(request, command(OrderStatusRequestDecoder.TEMPLATE_ID, () -> commands.status(request)));
             case MsgType.ORDER_MASS_CANCEL_REQUEST ->
                 command(MassCancelRequestDecoder.TEMPLATE_ID, () -> commands.massCancel(request));
             case MsgType.MASS_QUOTE -> command(MassQuoteDecoder.TEMPLATE_ID, () -> commands.massQuote(request));
-            case MsgType.QUOTE_CANCEL -> command(MassQuoteDecoder.TEMPLATE_ID, () -> commands.quoteCancel(request));
+            case MsgType.QUOTE_CANCEL ->
+                quoteCancel(request, command(MassQuoteDecoder.TEMPLATE_ID, () -> commands.quoteCancel(request)));
             case MsgType.ORDER_MASS_STATUS_REQUEST -> massStatus(request);
             case MsgType.REQUEST_FOR_POSITIONS -> positions(request);
             case MsgType.SECURITY_LIST_REQUEST ->
@@ -152,6 +166,31 @@ final class FixRequests {
         return new Command(sender);
     }
 
+    private RequestStep cancel(Message request, RequestStep command) {
+        return request.isSetField(Account.FIELD) || reference.hasOneAccount(participantId)
+                ? command
+                : afterOrder(request, command);
+    }
+
+    /** A request may follow its order at once. The order's report tells its account, and the terms that a replace must keep. */
+    private RequestStep afterOrder(Message request, RequestStep command) {
+        return new Later(
+                () -> session.unacknowledged() == 0 || recent.find(request, OrigClOrdID.FIELD) != null, () -> command);
+    }
+
+    private RequestStep quoteCancel(Message request, RequestStep bySymbols) {
+        if (FixFields.number(request, QuoteCancelType.FIELD) != QuoteCancelType.CANCEL_ALL_QUOTES) {
+            return bySymbols;
+        }
+        return list(
+                request,
+                0,
+                order -> order.flags().quote(),
+                quotes -> quotes.orders().isEmpty()
+                        ? new Reply(FixRejects.noQuotes(request))
+                        : new Command(commands.cancelOfQuotes(request, quotes.orders())));
+    }
+
     /** An order with PossResend(97) is entered only if the participant never had one with its ClOrdID(11). */
     private RequestStep once(Message request, FieldMap order, RequestStep entry) {
         if (order == null || !FixFields.isYes(request.getHeader(), PossResend.FIELD)) {
@@ -178,8 +217,7 @@ final class FixRequests {
     }
 
     private ExchangeReport find(FieldMap order) {
-        long orderId = OrderCommands.orderId(order, FixFields.CL_ORD_ID);
-        return orderId > 0 ? recent.find(orderId) : recent.find(FixFields.get(order, FixFields.CL_ORD_ID));
+        return recent.find(order, FixFields.CL_ORD_ID);
     }
 
     /** Finds an order's last report, or null, once the session's earlier commands are answered. */
@@ -225,19 +263,35 @@ final class FixRequests {
                 && type != MassStatusReqType.STATUS_FOR_ALL_ORDERS) {
             throw new RefusedRequestException(RejectReason.UNSUPPORTED, "MassStatusReqType(585) must be 1 or 7");
         }
+        Side side = FixValues.side(request);
+        String id = FixFields.echo(FixFields.get(request, MassStatusReqID.FIELD));
+        return list(
+                request,
+                type == MassStatusReqType.STATUS_FOR_ALL_ORDERS
+                        ? 0
+                        : reference.security(request).id(),
+                order -> side == null || side == order.side(),
+                status -> withNewReference(() -> status.answer(id, recent, reports)));
+    }
+
+    /** Lists the live orders in the request's Account(1), or in all. The instrument may be 0. */
+    private RequestStep list(
+            Message request,
+            int instrumentId,
+            Predicate<ExecutionReportDecoder> isWanted,
+            Function<MassStatus, RequestStep> next) {
         Listing listing = session.listing().begin(ListKind.PARTICIPANT_ORDERS);
-        if (type == MassStatusReqType.STATUS_FOR_ORDERS_FOR_A_SECURITY || FixFields.hasSymbol(request)) {
-            listing.instrument(reference.security(request).id());
+        if (instrumentId > 0) {
+            listing.instrument(instrumentId);
         }
         if (request.isSetField(Account.FIELD)) {
             listing.account(reference.accountId(participantId, FixFields.get(request, Account.FIELD)));
         }
-        MassStatus status = new MassStatus(session, listing, FixValues.side(request));
+        MassStatus status = new MassStatus(session, listing, isWanted);
         massStatus = status;
         return new Later(status::isComplete, () -> {
             massStatus = null;
-            String id = FixFields.echo(FixFields.get(request, MassStatusReqID.FIELD));
-            return withNewReference(() -> status.answer(id, recent, reports));
+            return next.apply(status);
         });
     }
 
@@ -256,6 +310,7 @@ final class FixRequests {
                 all -> withNewReference(() -> Answers.of(ListAnswers.positions(
                         request,
                         all.stream()
+                                .filter(each -> reference.owns(participantId, each.accountId()))
                                 .filter(each -> (accountId == 0 || each.accountId() == accountId)
                                         && (instrumentId == 0 || each.book().instrumentId() == instrumentId))
                                 .toList(),
@@ -271,7 +326,7 @@ final class FixRequests {
     }
 
     private RequestStep subscribe(Message request, Consumer<Message> handler) {
-        return new Later(subscriptions.readiness(request), () -> {
+        return new Later(subscriptions.readiness(request, reportTimeNs, reportedNs), () -> {
             handler.accept(request);
             return Answers.of(subscriptions.take());
         });
@@ -279,6 +334,10 @@ final class FixRequests {
 
     void onReport(ExchangeReport report) {
         eventSeq = Math.max(eventSeq, report.eventSeq());
+        if (report.hasPosition()) {
+            reportTimeNs = report.header().transactTime();
+            reportedNs = System.nanoTime();
+        }
         if (report.number() == 0 && massStatus != null) {
             massStatus.onListed(report);
         }

@@ -67,9 +67,6 @@ final class FixSession {
     private FixProtocol protocol;
     private DropCopySender dropCopy;
 
-    /** Market data that the exchange has not taken a note for yet. */
-    private List<FixBody> pushed = List.of();
-
     /** Why the session is to end, or null. */
     private String ending;
 
@@ -225,12 +222,9 @@ final class FixSession {
         if (!isKeepingUp() || !line.takesPush()) {
             return 0;
         }
-        if (pushed.isEmpty()) {
-            subscriptions.collect(nowNs);
-            pushed = subscriptions.hasWaiting() ? subscriptions.take() : pushed;
-        }
-        if (!pushed.isEmpty() && line.push(pushed, ExchangeSession.ABSENT)) {
-            pushed = List.of();
+        subscriptions.collect(nowNs);
+        if (!subscriptions.waiting().isEmpty() && line.push(subscriptions.waiting(), ExchangeSession.ABSENT)) {
+            subscriptions.take();
             return 1;
         }
         return dropCopy == null ? 0 : dropCopy.work();

@@ -1,14 +1,15 @@
 package org.tallystick.gateway.fix.session;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.RecentOrders;
@@ -18,14 +19,14 @@ import quickfix.field.LastRptRequested;
 import quickfix.field.MassStatusReqID;
 import quickfix.field.TotNumReports;
 
-/** Lists the live orders of a participant for an OrderMassStatusRequest, through the session itself. */
+/** Lists the live orders of a participant for an OrderMassStatusRequest or a cancel of all quotes, through the session itself. */
 final class MassStatus {
     /** Most orders of an answer. */
     static final int MOST = 20_000;
 
     private final ExchangeSession session;
     private final Listing listing;
-    private final Side side;
+    private final Predicate<ExecutionReportDecoder> isWanted;
     private final NavigableMap<Long, ExchangeReport> orders = new TreeMap<>();
 
     /** Of the page that is on its way; not positive where none is. */
@@ -33,11 +34,10 @@ final class MassStatus {
 
     private boolean hasLoss;
 
-    /** The side may be null. */
-    MassStatus(ExchangeSession session, Listing listing, Side side) {
+    MassStatus(ExchangeSession session, Listing listing, Predicate<ExecutionReportDecoder> isWanted) {
         this.session = session;
         this.listing = listing;
-        this.side = side;
+        this.isWanted = isWanted;
     }
 
     /** Asks for the next page if that is due, and answers whether there is none. */
@@ -58,7 +58,7 @@ final class MassStatus {
 
     void onListed(ExchangeReport report) {
         ExecutionReportDecoder order = report.execution();
-        if (order != null && (side == null || side == order.side())) {
+        if (order != null && isWanted.test(order)) {
             orders.put(order.orderId(), report);
         } else if (report.templateId() == ListEndDecoder.TEMPLATE_ID
                 && !hasLoss
@@ -67,15 +67,20 @@ final class MassStatus {
         }
     }
 
-    /** The messages are made late, so that none is older than a report which the client gets before it. */
-    RequestStep answer(String id, RecentOrders recent, ReportWriter writer) {
+    /** What is listed, once it {@link #isComplete}. */
+    Collection<ExchangeReport> orders() {
         if (orders.size() > MOST) {
             throw new RefusedRequestException(
                     RejectReason.BOUND_REACHED,
                     "more than " + MOST + " orders; ask by Symbol(55), Account(1) or Side(54)");
         }
+        return orders.values();
+    }
+
+    /** The messages are made late, so that none is older than a report which the client gets before it. */
+    RequestStep answer(String id, RecentOrders recent, ReportWriter writer) {
         return new RequestStep.Answers(
-                Math.max(1, orders.size()),
+                Math.max(1, orders().size()),
                 () -> {
                     List<FixBody> messages = orders.isEmpty()
                             ? List.of(writer.noOrder(null, 0, RejectReason.UNKNOWN_ORDER, System.currentTimeMillis()))

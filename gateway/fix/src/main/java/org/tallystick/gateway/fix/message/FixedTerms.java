@@ -1,0 +1,93 @@
+package org.tallystick.gateway.fix.message;
+
+import java.util.List;
+import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.gateway.fix.message.ListedReference.Security;
+import quickfix.FieldMap;
+import quickfix.field.ExpireDate;
+
+/** The terms that a replace may state again, but cannot change. The exchange never sees them, so the gateway compares them. */
+final class FixedTerms {
+    private static final List<FixFields.PlainField> PLAIN = FixFields.PLAIN.stream()
+            .filter(field -> field.isStated()
+                    && field.tag() != FixFields.PRICE
+                    && field.tag() != FixFields.STOP_PX
+                    && field.tag() != FixFields.ORDER_QTY)
+            .toList();
+
+    private FixedTerms() {}
+
+    /** Refuses a replace that states another value than the order has. */
+    static void check(FieldMap request, ExecutionReportDecoder order, Security security) {
+        FixOrderType type = ReportWriter.typeOf(order);
+        require(FixValues.side(request) == order.side(), FixFields.SIDE);
+        require(type.isRestatedBy(FixFields.get(request, FixFields.ORD_TYPE)), FixFields.ORD_TYPE);
+        if (request.isSetField(FixFields.TIME_IN_FORCE) || FixOrderType.isOnClose(request)) {
+            require(NewOrders.timeInForce(request) == order.timeInForce(), FixFields.TIME_IN_FORCE);
+        }
+        if (request.isSetField(ExpireDate.FIELD)
+                && order.timeInForce() == TimeInForce.GTD
+                && !request.isSetField(FixFields.EXPIRE_TIME)) {
+            require(
+                    FixValues.endOfDay(request, ExpireDate.FIELD)
+                            == order.terms().expireTime(),
+                    ExpireDate.FIELD);
+        }
+        if (request.isSetField(FixFields.EXEC_INST)) {
+            require(
+                    NewOrders.instructionsOf(request).stream().allMatch(each -> has(order, type, each))
+                            && order.flags().postOnly()
+                                    == NewOrders.instructionsOf(request).contains(NewOrders.POST_ONLY),
+                    FixFields.EXEC_INST);
+        }
+        if (request.isSetField(FixFields.PEG_OFFSET) && type != FixOrderType.IF_TOUCHED) {
+            require(hasOffset(request, order, security), FixFields.PEG_OFFSET);
+        }
+        TaggedTerms tagged = new TaggedTerms().read(order);
+        for (FixFields.PlainField field : PLAIN) {
+            if (request.isSetField(field.tag()) && !NewOrders.isFiller(request, field.tag(), security)) {
+                long stated = FixValues.of(request, field, security);
+                long value = field.definition().valueIn(order.terms(), tagged);
+                // The exchange drops a display quantity that hides nothing.
+                boolean showsAll = field.tag() == FixFields.MAX_FLOOR
+                        && value == FixValues.ABSENT
+                        && stated >= FixValues.quantity(request, FixFields.ORDER_QTY, security);
+                require(stated == value || showsAll, field.tag());
+            }
+        }
+    }
+
+    private static boolean has(ExecutionReportDecoder order, FixOrderType type, String instruction) {
+        return switch (instruction) {
+            case NewOrders.POST_ONLY -> order.flags().postOnly();
+            case NewOrders.REDUCE_ONLY -> order.flags().reduceOnly();
+            case NewOrders.ALL_OR_NONE -> order.timeInForce() == TimeInForce.FOK;
+            default -> instruction.equals(type.instruction) || NewOrders.WITHOUT_EFFECT.contains(instruction);
+        };
+    }
+
+    private static boolean hasOffset(FieldMap request, ExecutionReportDecoder order, Security security) {
+        OrderTermsDecoder terms = order.terms();
+        long stated = NewOrders.offsetOf(request, security);
+        boolean isInBasisPoints = NewOrders.IN_BASIS_POINTS.equals(FixFields.get(request, FixFields.PEG_OFFSET_TYPE));
+        if (order.ordType() == OrdType.TRAILING_STOP) {
+            return Math.abs(stated) == terms.trailOffset()
+                    && isInBasisPoints == (terms.trailUnit() == TrailUnit.BASIS_POINTS);
+        }
+        return stated == (terms == null || terms.pegOffset() == FixValues.ABSENT ? 0 : terms.pegOffset());
+    }
+
+    private static void require(boolean isUnchanged, int tag) {
+        if (!isUnchanged) {
+            throw new RefusedRequestException(
+                    RejectReason.FIELD_NOT_ALLOWED,
+                    "a replace changes OrderQty(38), Price(44) and StopPx(99), but not tag " + tag);
+        }
+    }
+}
