@@ -39,7 +39,8 @@ public final class RecentOrders {
         if (order != null && order.execType() == ExecType.REJECTED) {
             // A duplicate must not hide the order that has the id.
             byClOrdId.putIfAbsent(clOrdIdOf(order), report);
-        } else if (order != null) {
+        } else if (order != null && (order.execType() != ExecType.ORDER_STATUS || find(order.orderId()) != null)) {
+            // A status alone may be of another session's order, whose end this session would never hear of.
             byClOrdId.put(clOrdIdOf(order), report);
             byOrderId.put(order.orderId(), report);
             if (cancelIdOf(report) != null) {

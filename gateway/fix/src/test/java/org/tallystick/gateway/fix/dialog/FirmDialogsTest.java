@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** Every order type, and every kind of message that the gateway sends. {@link QuickFixCppTest} runs the same. */
@@ -261,6 +263,33 @@ class FirmDialogsTest extends FixDialogs {
         firm.expect("150=H|39=2|11=s|54=2|32=7|31=10.00|19=" + field(fill, 17) + "|37=" + field(fill, 37));
         firm.send("AN", POSITIONS + "main|55=" + spot).expect("35=AO|727=1");
         firm.expect("35=AP|704=4|705=0");
+    }
+
+    @Test
+    void reducesAPositionInAFuture() throws IOException {
+        String future = "|55=" + symbol + "F";
+        venue.setUp(market -> market.instrument(
+                        symbol + "F",
+                        ClearingTerms.derivative(
+                                ClearingKind.FUTURE,
+                                market.asset("EUR", 2).id(),
+                                0,
+                                0,
+                                List.of(new ClearingTerms.Tier(0, 100_000, 50_000))))
+                .treasury()
+                .mark(symbol + "F", BigDecimal.TEN));
+        deposit(firmName, "EUR", 1000);
+        deposit(otherName, "EUR", 1000);
+        other.order("11=ask|54=2|38=3|40=2|44=10" + future)
+                .order("11=bid|54=1|38=9|40=2|44=9.9" + future)
+                .rest();
+        firm.order("11=in|54=1|38=3|40=1" + future).expect("150=0");
+        firm.expect("150=F|39=2");
+
+        firm.order("11=out|54=2|38=9|40=1|18=E" + future).expect("150=0|18=E");
+
+        firm.expect("150=F|32=3|31=9.90|151=0");
+        firm.order("11=more|54=2|38=1|40=1|18=E" + future).expect("150=8|58=NOT_REDUCING*");
     }
 
     @Test

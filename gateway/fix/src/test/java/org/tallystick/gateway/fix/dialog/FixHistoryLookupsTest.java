@@ -23,6 +23,13 @@ class FixHistoryLookupsTest extends FixDialogs {
             desk.send("H", "11=filled|790=s|55=$S|54=1").expect("150=I|39=2|11=filled|790=s|14=3|44=10.00");
             desk.send("H", "11=theirs|55=$S|54=2").expect("150=I|39=8|37=NONE");
 
+            firm.place("polled", 1, 1, "1");
+            desk.send("H", "11=polled|55=$S|54=1").expect("150=I|39=0");
+            firm.cancel("41=polled|11=c|54=1").expect("150=4");
+            // The status of an ended order includes the events before the session's last message.
+            desk.rest();
+            desk.send("H", "11=polled|55=$S|54=1").expect("150=I|39=4");
+
             desk.send("D", "97=Y|11=filled" + again).expect("150=I|39=2|11=filled");
             desk.send("D", "97=Y|11=new" + again).send("D", "97=Y|11=new" + again);
             desk.expect("150=0|11=new");

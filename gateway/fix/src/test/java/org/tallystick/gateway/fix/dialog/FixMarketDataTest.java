@@ -16,9 +16,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Books that a client builds from market data, against the orders that the exchange lists to their owner. */
+@Tag("slow")
 class FixMarketDataTest extends FixDialogs {
     private static final String REQUEST = "267=3|269=0|269=1|269=2|146=1|55=$S|263=1|";
     private static final Set<String> PUBLIC_TAGS =

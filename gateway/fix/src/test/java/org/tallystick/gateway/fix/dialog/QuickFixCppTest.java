@@ -21,7 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.gateway.fix.RawFixClient;
 import org.tallystick.testing.Polling;
 import quickfix.DataDictionary;
 
@@ -105,20 +107,39 @@ class QuickFixCppTest extends FirmDialogsTest {
 
     @Override
     FixPeer connectFirm() throws IOException {
+        return new FixPeer(start(firmName, dictionary), symbol);
+    }
+
+    /** Shows that the other tests can fail. */
+    @Test
+    void objectsToATagThatItsDictionaryLacks() throws IOException {
+        Path stricter = Files.writeString(
+                dictionary.resolveSibling("stricter.xml"),
+                Files.readString(dictionary).replaceAll("<field name=\"AvgPx\" required=\"Y\" ?/>", ""));
+        try (Initiator strict = start(firmName + ".strict", stricter)) {
+            strict.send("D", "11=a|55=" + symbol + "|54=1|38=1|40=2|44=1|60=" + RawFixClient.now());
+
+            String line = strict.output.readLine();
+
+            assertTrue(line.startsWith("complained ") && line.contains("|371=6|"), line);
+        }
+    }
+
+    private Initiator start(String compId, Path checks) throws IOException {
         // A session of a week, which neither begins nor ends while the test runs.
         String day = LocalDate.now(ZoneOffset.UTC)
                 .minusDays(3)
                 .getDayOfWeek()
                 .getDisplayName(TextStyle.FULL, Locale.ENGLISH);
         Path settings = Files.writeString(
-                program.resolveSibling(firmName + ".cfg"),
-                SETTINGS.formatted(day, day, firmName, gateway.address().getPort(), dictionary));
-        Initiator initiator = new Initiator(new ProcessBuilder(
-                        program.toString(), settings.toString(), dictionary.toString(), venue.token(firmName))
-                .redirectErrorStream(true)
-                .start());
+                program.resolveSibling(compId + ".cfg"),
+                SETTINGS.formatted(day, day, compId, gateway.address().getPort(), checks));
+        Initiator initiator = new Initiator(
+                new ProcessBuilder(program.toString(), settings.toString(), checks.toString(), venue.token(firmName))
+                        .redirectErrorStream(true)
+                        .start());
         assertEquals("logged on", initiator.output.readLine());
-        return new FixPeer(initiator, symbol);
+        return initiator;
     }
 
     private static final class Initiator implements FixPeer.Engine {
