@@ -121,7 +121,7 @@ final class FixLoadClient implements Peer {
             }
             return selector.selectNow(Lane::read);
         } catch (IOException e) {
-            throw new PeerLostException("a FIX connection has ended: " + e.getMessage());
+            throw new PeerLostException("a FIX connection has ended: " + e.getMessage(), e);
         }
     }
 
@@ -219,7 +219,7 @@ final class FixLoadClient implements Peer {
             try {
                 lane.read();
             } catch (IOException | FixFrames.GarbledException e) {
-                throw new PeerLostException("the FIX session " + lane.compId + " has ended: " + e.getMessage());
+                throw new PeerLostException("the FIX session " + lane.compId + " has ended: " + e.getMessage(), e);
             }
         }
 

@@ -7,4 +7,8 @@ public final class PeerLostException extends RuntimeException {
     public PeerLostException(String message) {
         super(message);
     }
+
+    public PeerLostException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

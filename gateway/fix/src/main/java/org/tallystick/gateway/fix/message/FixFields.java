@@ -89,7 +89,7 @@ public final class FixFields {
 
     /** The value of a tag, or null. */
     public static String get(FieldMap fields, int tag) {
-        return fields.isSetField(tag) ? fields.getOptionalString(tag).orElseThrow() : null;
+        return fields.getOptionalString(tag).orElse(null);
     }
 
     public static String get(FieldMap fields, int tag, String otherwise) {

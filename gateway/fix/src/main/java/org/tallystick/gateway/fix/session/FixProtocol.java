@@ -161,7 +161,7 @@ final class FixProtocol {
     }
 
     private void take(String text) throws InvalidMessage {
-        Message message = new Message();
+        Message message = new IncomingMessage();
         message.fromString(text, dictionary, true, false);
         mendHeader(message.getHeader(), text);
         long number = FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
