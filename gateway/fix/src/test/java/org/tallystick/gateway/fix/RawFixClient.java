@@ -148,7 +148,11 @@ public final class RawFixClient implements AutoCloseable {
 
     /** The next message, which must have these fields. A value that ends with {@code *} is a prefix. */
     public String expect(String fields) throws IOException {
-        String message = read();
+        return check(fields, read());
+    }
+
+    /** The same for a message that was read. */
+    public static String check(String fields, String message) {
         assertNotNull(message, () -> "the connection ended before " + fields);
         for (String field : fields.split("\\|")) {
             String wanted = "|" + (field.endsWith("*") ? field.substring(0, field.length() - 1) : field + "|");
