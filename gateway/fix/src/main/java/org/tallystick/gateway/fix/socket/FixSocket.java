@@ -8,8 +8,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.mina.core.buffer.IoBuffer;
+import org.apache.mina.core.filterchain.IoFilter;
+import org.apache.mina.core.filterchain.IoFilterAdapter;
 import org.apache.mina.core.session.IoSession;
 import org.apache.mina.core.write.DefaultWriteRequest;
+import org.apache.mina.core.write.WriteRequest;
 import org.apache.mina.transport.socket.nio.NioSession;
 import org.tallystick.gateway.fix.message.FixFrames;
 
@@ -20,10 +23,12 @@ public final class FixSocket {
 
     private static final int MOST_OUTPUT_BYTES = 128 << 10;
     private static final int FIRST_OUTPUT_BYTES = 512;
+    private static final String RESUMING = "resuming";
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final IoSession io;
+    private final IoFilter.NextFilter belowTls;
     private final long openedNs = System.nanoTime();
     private final InetSocketAddress remote;
     private final Queue<byte[]> input = new ConcurrentLinkedQueue<>();
@@ -44,6 +49,26 @@ public final class FixSocket {
     FixSocket(IoSession io) {
         this.io = io;
         remote = (InetSocketAddress) io.getRemoteAddress();
+        io.getFilterChain().addFirst(RESUMING, new Resuming());
+        belowTls = io.getFilterChain().getNextFilter(RESUMING);
+    }
+
+    /** Takes the empty writes of {@link #resume} out before TLS, whose filter fails on them. */
+    private final class Resuming extends IoFilterAdapter {
+        @Override
+        public void messageSent(NextFilter next, IoSession session, WriteRequest request) {
+            if (request instanceof EmptyWrite) {
+                resumeIfRoom();
+            } else {
+                next.messageSent(session, request);
+            }
+        }
+    }
+
+    private static final class EmptyWrite extends DefaultWriteRequest {
+        EmptyWrite() {
+            super(IoBuffer.allocate(0));
+        }
     }
 
     void onReceived(IoBuffer buffer) {
@@ -61,6 +86,10 @@ public final class FixSocket {
 
     void onSent() {
         outputBytes.addAndGet(-writes.remove());
+        resumeIfRoom();
+    }
+
+    private void resumeIfRoom() {
         if (io.isReadSuspended() && (isDiscarding || inputBytes.get() < MOST_INPUT_BYTES)) {
             io.resumeRead();
         }
@@ -87,15 +116,16 @@ public final class FixSocket {
 
     /** MINA changes a socket's interests safely only on its own thread, which a write wakes. */
     private void resume() {
-        send(IoBuffer.allocate(0));
+        if (!isClosed) {
+            belowTls.filterWrite(io, new EmptyWrite());
+        }
     }
 
     private void send(IoBuffer bytes) {
         if (!isClosed) {
             outputBytes.addAndGet(bytes.remaining());
             writes.add(bytes.remaining());
-            // IoSession.write would refuse the empty write of resume.
-            io.getFilterChain().fireFilterWrite(new DefaultWriteRequest(bytes));
+            io.write(bytes);
         }
     }
 
