@@ -20,6 +20,7 @@ public final class ApiText {
     private static final int MAX_EXPONENT = 100;
     private static final int NS_DIGITS = 9;
     private static final int WRITTEN_DIGITS = 6;
+    private static final long NS_PER_MICROSECOND = 1000;
 
     /** A + that was not escaped in a query arrives as a blank. */
     private static final Pattern SCIENTIFIC = Pattern.compile("(-?\\d{1,100}(?:\\.\\d{0,100})?)[eE]([-+ ]?\\d{1,3})");
@@ -99,6 +100,13 @@ public final class ApiText {
                 + (parts.group(3) == null
                         ? ZoneOffset.UTC
                         : ZoneOffset.of(parts.group(3).replace(' ', '+')));
+    }
+
+    /** {@return the last nanosecond that is written as this time} A time that states nanoseconds stays as it is. */
+    public static long lastNsOf(long timeNs) {
+        return timeNs % NS_PER_MICROSECOND == 0 && timeNs < Long.MAX_VALUE - NS_PER_MICROSECOND
+                ? timeNs + NS_PER_MICROSECOND - 1
+                : timeNs;
     }
 
     /** {@return a time in UTC with six decimals, so that a column has one format and sorts as text} */

@@ -179,7 +179,7 @@ class MarketHistoryTest {
                                                             "books",
                                                             "before"),
                                                     "time bids/0/volume"))
-                                    .replaceAll("2026-|T00:00:00.0{9}Z", "")));
+                                    .replaceAll("2026-|T00:00:00.0{6}Z", "")));
             JsonNode oldest = server.get(DATA + "priceHistory?timescale=1d&from=2026-01-01&limit=2&order=asc");
             assertEquals(
                     "2026-01-31T00:00:00.000000Z, 2026-02-01T00:00:00.000000Z", fields(oldest.get("candles"), "time"));
