@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,12 +47,12 @@ public final class WebDemo implements Callable<Integer> {
 
     /** Without a port, it takes the usual one, or else any. */
     public WebDemo(Integer port, long seed, Consumer<List<String>> out, Consumer<String> log) {
-        this(port == null ? freePort(USUAL_PORT) : port, seed, MAX_EVENTS, out, log);
-        fixPort = port == null ? freePort(FixConfig.PORT) : 0;
+        this(port == null ? freePort(USUAL_PORT) : port, freePort(FixConfig.PORT), seed, MAX_EVENTS, out, log);
     }
 
-    WebDemo(int port, long seed, long maxEvents, Consumer<List<String>> out, Consumer<String> log) {
+    WebDemo(int port, int fixPort, long seed, long maxEvents, Consumer<List<String>> out, Consumer<String> log) {
         this.port = port;
+        this.fixPort = fixPort;
         this.seed = seed;
         this.maxEvents = maxEvents;
         this.out = out;
@@ -96,11 +97,16 @@ public final class WebDemo implements Callable<Integer> {
         return ExitCodes.DONE;
     }
 
-    private void tellOfFix(FixGateway fix, String token, Path folder) throws IOException {
+    private static List<String> withFix(List<String> lines, FixGateway fix, String token, Path folder)
+            throws IOException {
         List<String> settings = FixCommand.settings(fix.address(), "ALICE", token, folder);
         Path file = Files.write(folder.resolve("quickfix.cfg"), settings);
-        out.accept(List.of("", "FIX 4.4 as ALICE. These settings for QuickFIX are also in " + file, ""));
-        out.accept(settings);
+        List<String> all = new ArrayList<>(lines);
+        all.addAll(
+                List.of("", "To trade as ALICE over FIX 4.4, give QuickFIX these settings. They are in " + file, ""));
+        all.addAll(settings);
+        all.addAll(List.of("", "Ctrl-C ends the demo."));
+        return all;
     }
 
     private void run(Path folder, String token) throws IOException, InterruptedException {
@@ -121,7 +127,7 @@ public final class WebDemo implements Callable<Integer> {
                             admin, DemoCrowd.OPERATOR, FixCommand.tokensOf(folder), fixPort, null, this::tell))) {
                 port = gateway.address().getPort();
                 fixPort = fix.address().getPort();
-                out.accept(List.of(
+                List<String> welcome = List.of(
                         "Trading page  " + gateway.address() + "/",
                         "",
                         "Open it, and log in with one click as ALICE, BOB or OPERATOR. Or trade as ALICE from a shell:",
@@ -139,9 +145,8 @@ public final class WebDemo implements Callable<Integer> {
                         "ALICE and BOB have limits. A market order for 8,000 ABC reaches the price band, and starts a volatility auction.",
                         "AUCT has an auction every minute, and XYZ closes and opens every hour.",
                         "ETH-USD and the perpetual ETH-PERP move money. Each user has 10,000 USD and 5 ETH, and OPERATOR can deposit more.",
-                        "The record is sealed every second. 'Why' beside a fill offers its proof.",
-                        "Ctrl-C ends the demo."));
-                tellOfFix(fix, token, folder);
+                        "The record is sealed every second. 'Why' beside a fill offers its proof.");
+                out.accept(withFix(welcome, fix, token, folder));
                 CompletableFuture<Void> ended = gateway.ended();
                 while (!stopped.await(STEP_MS, TimeUnit.MILLISECONDS)) {
                     // Throws what has stopped the gateway.

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
@@ -17,16 +19,36 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
+import quickfix.ApplicationAdapter;
+import quickfix.DefaultMessageFactory;
+import quickfix.FileStoreFactory;
+import quickfix.SessionSettings;
+import quickfix.SocketInitiator;
 
 @Tag("slow")
 class WebDemoTest {
     private final BlockingQueue<List<String>> said = new LinkedBlockingQueue<>();
     private final int port = TestPorts.free();
 
+    /** With the printed settings as they are. */
+    private static void logOnOverFix(String greeting) throws Exception {
+        String text = greeting.substring(greeting.indexOf("[DEFAULT]"), greeting.indexOf("Ctrl-C"));
+        SessionSettings settings = new SessionSettings(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+        SocketInitiator client = new SocketInitiator(
+                new ApplicationAdapter(), new FileStoreFactory(settings), settings, new DefaultMessageFactory());
+        client.start();
+        try {
+            Polling.await("a FIX logon", client::isLoggedOn);
+        } finally {
+            client.stop(true);
+        }
+    }
+
     @Test
     void shouldLetANewcomerTradeAndStartAfreshAtItsBound() throws Exception {
-        WebDemo demo = new WebDemo(port, 1, 51_000, said::add, System.err::println);
+        WebDemo demo = new WebDemo(port, TestPorts.free(), 1, 51_000, said::add, System.err::println);
         FutureTask<Integer> run = new FutureTask<>(demo);
         new Thread(run).start();
         try {
@@ -43,6 +65,8 @@ class WebDemoTest {
                             .get("candles")
                             .size());
             visitor.await("/assets/AUCT", asset -> asset.text("phase").equals("OPENING_AUCTION"));
+
+            logOnOverFix(greeting);
 
             WebClient bob = logIn(visitor, "BOB");
             tradeWithMoney(bob, logIn(visitor, "OPERATOR"));
