@@ -2,6 +2,7 @@ package org.tallystick.gateway.fix.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -225,6 +227,53 @@ class BadInputTest {
             int kept = Integer.parseInt(field(client.expect("35=2"), 7)) - 3;
             assertTrue(kept > 20 && kept < 30, () -> "kept " + kept);
         }
+    }
+
+    /** The client checks each answer against the stock dictionary. A failure of the gateway would be a warning. */
+    @Test
+    void messagesWithRandomFieldsGetValidAnswers() throws IOException {
+        long seed = Long.getLong("tallystick.seed", 1);
+        Random random = new Random(seed);
+        try (RawFixClient client = venue.client("BOB.random").logOn(plain)) {
+            for (int i = 0; i < Integer.getInteger("tallystick.messages", 100); i++) {
+                String fields = randomMessage(client, random);
+                client.sendBytes(RawFixClient.frame(fields));
+                client.nextOut += 10;
+                String reset = RawFixClient.frame(client.header("4", 0) + "36=" + client.nextOut);
+                client.sendBytes(reset + RawFixClient.frame(client.header("1", client.nextOut++) + "112=probe"));
+                String answer = client.read();
+                while (answer != null && !answer.contains("|112=probe|") && !answer.contains("|35=5|")) {
+                    answer = client.read();
+                }
+                assertNotNull(answer, () -> "seed " + seed + ": closed without a Logout after " + fields);
+                if (answer.contains("|35=5|")) {
+                    client.nextOut = 1;
+                    client.logOn(plain, "141=Y");
+                }
+            }
+        }
+    }
+
+    private static String randomMessage(RawFixClient client, Random random) {
+        String[] bodies = {
+            "0|", "1|112=t", "2|7=1|16=0", "3|45=1", "4|123=Y|36=5", "5|", "A|98=0|108=0|141=Y", "j|372=8|380=0"
+        };
+        String[] tags = "7 8 9 10 16 34 35 36 43 45 49 52 56 89 90 93 95 96 97 108 122 123 141 627 789 1128".split(" ");
+        String[] values = {
+            "", "0", "-1", "1", "Y", "x", "1.5", "2147483647", "99999999999", "20260230-25:00:00", "\u00ff"
+        };
+        String[] body = bodies[random.nextInt(bodies.length)].split("\\|", 2);
+        List<String> fields = new ArrayList<>(List.of((client.header(body[0], client.nextOut) + body[1]).split("\\|")));
+        for (int changes = 1 + random.nextInt(2); changes > 0; changes--) {
+            int at = random.nextInt(fields.size());
+            String value = "=" + values[random.nextInt(values.length)];
+            switch (random.nextInt(3)) {
+                case 0 -> fields.add(at + 1, tags[random.nextInt(tags.length)] + value);
+                case 1 -> fields.set(at, fields.get(at).split("=")[0] + value);
+                default -> fields.remove(at);
+            }
+        }
+        return String.join("|", fields);
     }
 
     /** Far more than the 64 KiB at which the socket is no longer read, so reading is resumed many times. */

@@ -27,6 +27,7 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixFixture;
@@ -38,6 +39,7 @@ import org.tallystick.testing.Polling;
 @Tag("slow")
 class LogonTest {
     private static final int CAROL = 40;
+    private static final int ERIN = 41;
 
     private static FixFixture venue;
     private static FixGateway first;
@@ -191,6 +193,35 @@ class LogonTest {
             client.send("1", "112=on");
             client.expect("35=0|112=on");
             client.logOut();
+        }
+    }
+
+    /** Under the limit, the leader takes a burst of about 1,000 notes, and then 21 a second. */
+    @Test
+    void aReadersFloodIsThrottledAndDoesNotHoldUpItsParticipantsOrders() throws IOException {
+        operate(session -> session.defineParticipant(ERIN, "ERIN", 1));
+        venue.setUp(market -> market.participant("ERIN", "main"));
+        operate(session -> session.command(OperatorCommand.of("LimitRequest")
+                .set("participantId", ERIN)
+                .set("limitKind", LimitKind.MESSAGE_RATE.value())
+                .set("limitValue", "1")));
+        try (RawFixClient trader = venue.client("ERIN").logOn(first);
+                RawFixClient reader = new RawFixClient("ERIN", venue.token("ERIN", KeyRole.VIEW)).logOn(first)) {
+            for (int i = 0; i < 3000; i++) {
+                reader.send("0", "44=1");
+            }
+            while (reader.lastIn < 1010) {
+                reader.expect("35=3");
+            }
+
+            trader.order("ahead", 1, "1", "10");
+            trader.expect("35=8|150=0");
+
+            // A full window of 256 notes would have stood before the order.
+            String next = first.metrics()
+                    .split("next_out\\{session=\"ERIN/fixr\"} ")[1]
+                    .split("\n")[0];
+            assertTrue(Integer.parseInt(next) < 1250, next);
         }
     }
 
