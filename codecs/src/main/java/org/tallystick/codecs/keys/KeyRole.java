@@ -42,7 +42,11 @@ public enum KeyRole {
      * @param roles any
      */
     public static int bits(Collection<KeyRole> roles) {
-        return roles.stream().mapToInt(KeyRole::bit).reduce(0, (a, b) -> a | b);
+        int bits = 0;
+        for (KeyRole role : roles) {
+            bits |= role.bit();
+        }
+        return bits;
     }
 
     /**

@@ -1,9 +1,13 @@
 package org.tallystick.gateway.fix.message;
 
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.util.Arrays;
+import org.agrona.AsciiEncoding;
 import org.tallystick.codecs.DecimalText;
+import quickfix.field.BeginString;
+import quickfix.field.BodyLength;
+import quickfix.field.CheckSum;
 import quickfix.field.Headline;
 import quickfix.field.MsgType;
 import quickfix.field.NoLinesOfText;
@@ -15,13 +19,25 @@ public final class FixBody implements Outgoing {
     public static final char SOH = '\u0001';
 
     private static final int USUAL_LENGTH = 256;
+    private static final int DAY_MS = 86_400_000;
+    private static final String BEGIN_STRING = "FIX.4.4";
+    private static final int LAST_CHARACTER = 0xFF;
     private static final int OVERHEAD_BYTES = 64;
 
     private final String type;
-    private final StringBuilder fields = new StringBuilder(USUAL_LENGTH);
+
+    /** In ISO 8859-1, as they are sent. */
+    private byte[] bytes;
+
+    private int length;
 
     public FixBody(String type) {
+        this(type, USUAL_LENGTH);
+    }
+
+    private FixBody(String type, int capacity) {
         this.type = type;
+        bytes = new byte[capacity];
     }
 
     /** Reads what {@link #toNote} wrote, with zero bytes behind it; null for other bytes. */
@@ -31,12 +47,14 @@ public final class FixBody implements Outgoing {
             return null;
         }
         FixBody body = new FixBody(note.substring(0, typeEnd));
-        body.fields.append(note, typeEnd + 1, note.lastIndexOf(SOH) + 1);
+        byte[] fields = note.substring(typeEnd + 1, note.lastIndexOf(SOH) + 1).getBytes(StandardCharsets.ISO_8859_1);
+        body.put(fields, fields.length);
         return body;
     }
 
     public byte[] toNote() {
-        return (type + SOH + fields).getBytes(StandardCharsets.ISO_8859_1);
+        FixBody note = new FixBody(type).text(type).put(SOH).add(this);
+        return Arrays.copyOf(note.bytes, note.length);
     }
 
     /** A notice for the people behind a session. */
@@ -50,19 +68,17 @@ public final class FixBody implements Outgoing {
     /** FIX has no empty values, so null and the empty text add nothing. */
     public FixBody add(int tag, String value) {
         if (value != null && !value.isEmpty()) {
-            fields.append(tag).append('=').append(value.replace(SOH, '|')).append(SOH);
+            tag(tag).text(value).put(SOH);
         }
         return this;
     }
 
     public FixBody add(int tag, long value) {
-        fields.append(tag).append('=').append(value).append(SOH);
-        return this;
+        return tag(tag).number(value).put(SOH);
     }
 
     public FixBody add(int tag, char value) {
-        fields.append(tag).append('=').append(value).append(SOH);
-        return this;
+        return tag(tag).put(value).put(SOH);
     }
 
     public FixBody add(int tag, boolean value) {
@@ -71,41 +87,90 @@ public final class FixBody implements Outgoing {
 
     /** Adds the fields of another, such as the entries of a group. */
     public FixBody add(FixBody other) {
-        fields.append(other.fields);
-        return this;
+        return put(other.bytes, other.length);
     }
 
     /** Adds a number of the smallest unit, unless it is absent. */
     public FixBody decimal(int tag, long units, int decimals) {
-        return units == Long.MIN_VALUE ? this : add(tag, DecimalText.toString(units, decimals));
+        if (units == Long.MIN_VALUE) {
+            return this;
+        }
+        return decimals == 0 ? add(tag, units) : add(tag, DecimalText.toString(units, decimals));
     }
 
     /** Adds a UTCTimestamp, which has milliseconds in FIX 4.4. */
     public FixBody time(int tag, long epochMs) {
-        LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(epochMs, 1000), 0, ZoneOffset.UTC);
-        fields.append(tag)
-                .append('=')
-                .append(time.getYear() * 10_000 + time.getMonthValue() * 100 + time.getDayOfMonth());
-        twoDigits('-', time.getHour());
-        twoDigits(':', time.getMinute());
-        twoDigits(':', time.getSecond());
-        int millis = Math.floorMod(epochMs, 1000);
-        twoDigits('.', millis / 10);
-        fields.append(millis % 10).append(SOH);
-        return this;
+        return tag(tag).date(epochMs).put('-').timeOfDay(epochMs).put(SOH);
     }
 
     /** Adds a time as a UTCDateOnly and a UTCTimeOnly. */
     public FixBody dateAndTime(int dateTag, int timeTag, long epochMs) {
-        int start = fields.length();
-        time(dateTag, epochMs);
-        int dash = fields.indexOf("-", start);
-        fields.replace(dash, dash + 1, SOH + Integer.toString(timeTag) + '=');
+        return tag(dateTag)
+                .date(epochMs)
+                .put(SOH)
+                .tag(timeTag)
+                .timeOfDay(epochMs)
+                .put(SOH);
+    }
+
+    private FixBody date(long epochMs) {
+        LocalDate date = LocalDate.ofEpochDay(Math.floorDiv(epochMs, DAY_MS));
+        return number(date.getYear() * 10_000L + date.getMonthValue() * 100 + date.getDayOfMonth());
+    }
+
+    private FixBody timeOfDay(long epochMs) {
+        int ms = Math.floorMod(epochMs, DAY_MS);
+        digits(ms / 3_600_000, 2).put(':').digits(ms / 60_000 % 60, 2).put(':');
+        return digits(ms / 1000 % 60, 2).put('.').digits(ms % 1000, 3);
+    }
+
+    private FixBody tag(int tag) {
+        return number(tag).put('=');
+    }
+
+    private FixBody number(long value) {
+        return value < 0 ? text(Long.toString(value)) : digits(value, AsciiEncoding.digitCount(value));
+    }
+
+    private FixBody digits(long value, int count) {
+        reserve(count);
+        long rest = value;
+        for (int at = length + count - 1; at >= length; at--) {
+            bytes[at] = (byte) ('0' + rest % 10);
+            rest /= 10;
+        }
+        length += count;
         return this;
     }
 
-    private void twoDigits(char before, int value) {
-        fields.append(before).append((char) ('0' + value / 10)).append((char) ('0' + value % 10));
+    /** A text cannot end its field. */
+    private FixBody text(String text) {
+        reserve(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            bytes[length + i] = (byte) (next == SOH ? '|' : next > LAST_CHARACTER ? '?' : next);
+        }
+        length += text.length();
+        return this;
+    }
+
+    private FixBody put(char character) {
+        reserve(1);
+        bytes[length++] = (byte) character;
+        return this;
+    }
+
+    private FixBody put(byte[] more, int count) {
+        reserve(count);
+        System.arraycopy(more, 0, bytes, length, count);
+        length += count;
+        return this;
+    }
+
+    private void reserve(int count) {
+        if (length + count > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(length + count, 2 * bytes.length));
+        }
     }
 
     public String type() {
@@ -113,24 +178,27 @@ public final class FixBody implements Outgoing {
     }
 
     public int length() {
-        return fields.length();
+        return length;
     }
 
     @Override
     public int memoryBytes() {
-        return fields.capacity() + OVERHEAD_BYTES;
+        return bytes.length + OVERHEAD_BYTES;
     }
 
     /** The whole message, whose header has these fields behind its type. */
     public byte[] frame(FixBody header) {
-        String start = "35=" + type + SOH;
-        int length = start.length() + header.length() + length();
-        byte[] bytes = ("8=FIX.4.4" + SOH + "9=" + length + SOH + start + header.fields + fields + "10=000" + SOH)
-                .getBytes(StandardCharsets.ISO_8859_1);
-        int sum = FixFrames.checksum(bytes, 0, bytes.length - FixFrames.TRAILER_LENGTH);
-        bytes[bytes.length - 4] += (byte) (sum / 100);
-        bytes[bytes.length - 3] += (byte) (sum / 10 % 10);
-        bytes[bytes.length - 2] += (byte) (sum % 10);
-        return bytes;
+        int bodyLength = "35=|".length() + type.length() + header.length + length;
+        int prefixLength = "8=|9=|".length() + BEGIN_STRING.length() + AsciiEncoding.digitCount(bodyLength);
+        FixBody whole = new FixBody(type, prefixLength + bodyLength + FixFrames.TRAILER_LENGTH)
+                .add(BeginString.FIELD, BEGIN_STRING)
+                .add(BodyLength.FIELD, bodyLength)
+                .tag(MsgType.FIELD)
+                .text(type)
+                .put(SOH)
+                .add(header)
+                .add(this);
+        int sum = FixFrames.checksum(whole.bytes, 0, whole.length);
+        return whole.tag(CheckSum.FIELD).digits(sum, 3).put(SOH).bytes;
     }
 }
