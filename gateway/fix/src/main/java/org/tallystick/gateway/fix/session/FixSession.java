@@ -30,6 +30,7 @@ final class FixSession {
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long CLOSING_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long GONE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long CREDENTIAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private enum State {
@@ -76,6 +77,7 @@ final class FixSession {
     private long takenBytes;
     private long takenNs = stateNs;
     private long checkedNs = stateNs;
+    private long connectedNs = stateNs;
 
     FixSession(FixServices services, FixSocket socket, FixLogon logon) {
         this.services = services;
@@ -253,6 +255,13 @@ final class FixSession {
     }
 
     private void watch(long nowNs) {
+        if (!socket.isClosed()) {
+            connectedNs = nowNs;
+        } else if (nowNs - connectedNs >= GONE_NS) {
+            // Under a throttle, what it has left behind could delay the cancel of its orders for minutes.
+            line.dropUnsent();
+            end("the client has gone");
+        }
         if (inbox.hasReadAll()) {
             protocol.onTimer();
         }

@@ -223,6 +223,7 @@ class LogonTest {
                     .split("\n")[0];
             assertTrue(Integer.parseInt(next) < 1250, next);
         }
+        Polling.await("the end of the reader's session", () -> !first.metrics().contains("ERIN/fixr"));
     }
 
     /** The gateway closes a connection once the exchange knows of its end. A lost client shows in the metrics. */
