@@ -35,8 +35,8 @@ final class FixBenchCommand extends BenchmarkCommand {
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "Seconds of full load for each, before the rounds; default: ${DEFAULT-VALUE}.")
-    private int warmUp = 20;
+            description = "Seconds of full load for each acceptor, before the rounds; default: ${DEFAULT-VALUE}.")
+    private int warmUp = 40;
 
     @Option(
             names = "--port",

@@ -102,7 +102,8 @@ public record FixBenchmark(
         notes.remark("%,d sessions: new orders only, which all trade; each has two reports", sessions);
         notes.remark("%s: tally fix with its defaults, so with validation, resends and a message log", GATEWAY);
         notes.remark("%s: %s", ACCEPTOR, BareAcceptor.DESCRIPTION);
-        notes.remark("both are processes with %s, and have the same client", String.join(" ", GatewayProcess.FLAGS));
+        notes.remark(
+                "both are processes with %s, and have the same client", String.join(" ", GatewayProcess.FIX_FLAGS));
         notes.remark(
                 "rounds without a rate keep %,d messages under way; processor time is that of the client and all that answer it",
                 WINDOW);
@@ -110,7 +111,10 @@ public record FixBenchmark(
 
     private void compare(List<Participant> participants, Turns turns) throws IOException {
         BenchNotes notes = turns.notes;
-        turns.warm(participants, round(0).lasting(Duration.ZERO, warmUp));
+        for (Participant each : participants) {
+            // The binary client needs less, and fills the disk fastest.
+            turns.warm(each, round(0).lasting(Duration.ZERO, warmUp.dividedBy(BINARY.equals(each.name) ? 4 : 1)));
+        }
         for (int i = 1; i <= terms.rounds(); i++) {
             turns.take("at full load", participants, i, round(0), terms.rounds());
         }
@@ -138,7 +142,7 @@ public record FixBenchmark(
             notes.figure("logon of all sessions", "ns").add(System.nanoTime() - beganNs);
             String name = GATEWAY + ", " + sessions + (sessions == 1 ? " session" : " sessions");
             List<Participant> many = List.of(new Participant(name, client, sessions, processes));
-            turns.warm(many, round(0).lasting(Duration.ZERO, warmUp.dividedBy(2)));
+            turns.warm(many.get(0), round(0).lasting(Duration.ZERO, warmUp.dividedBy(2)));
             for (int i = 1; i <= terms.rounds(); i++) {
                 turns.take("with many sessions", many, i, round(0), terms.rounds());
                 notes.figure("sessions with fills in a round", "sessions").add(client.sessionsWithFills());
@@ -165,13 +169,11 @@ public record FixBenchmark(
             this.listener = listener;
         }
 
-        void warm(List<Participant> participants, Round round) throws IOException {
-            for (Participant each : participants) {
-                listener.onProgress("warming up " + each.name, "", 0, 0);
-                RoundResult result = run(each.client, round.lanes(each.lanes));
-                if (!result.isGood()) {
-                    throw new IOException("the warm-up of " + each.name + " ended with " + result.verdict());
-                }
+        void warm(Participant participant, Round round) throws IOException {
+            listener.onProgress("warming up " + participant.name, "", 0, 0);
+            RoundResult result = run(participant.client, round.lanes(participant.lanes));
+            if (!result.isGood()) {
+                throw new IOException("the warm-up of " + participant.name + " ended with " + result.verdict());
             }
         }
 

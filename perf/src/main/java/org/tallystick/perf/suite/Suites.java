@@ -45,7 +45,7 @@ public final class Suites {
             --heartbeat 1s
             slow-client-3 50 bench slow-client --nodes 3 --rounds 3 --seconds 4 --heartbeat 1s
             flood-3 170 bench flood --nodes 3 --rounds 9 --heartbeat 1s
-            fix-1 240 bench fix
+            fix-1 270 bench fix
             """;
 
     /** The steps in which a baseline has a target, with the seconds that its turns add. */

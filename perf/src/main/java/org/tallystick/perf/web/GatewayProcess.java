@@ -19,6 +19,10 @@ public final class GatewayProcess implements AutoCloseable {
     public static final List<String> FLAGS =
             List.of("-Xms512m", "-Xmx512m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
 
+    /** The default heap of {@code tally fix}, of which the messages that it keeps for resends may take a quarter. */
+    public static final List<String> FIX_FLAGS =
+            List.of("-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
+
     private static final Pattern ADDRESS = Pattern.compile("(?:http://|FIX 4\\.4 +)([\\d.]+:\\d+)[/\\n]");
     private static final long TIMEOUT_S = 60;
 
@@ -31,6 +35,7 @@ public final class GatewayProcess implements AutoCloseable {
     public GatewayProcess(String mainClass, Path cluster, Path data) throws IOException {
         this(
                 "http",
+                FLAGS,
                 mainClass,
                 List.of(
                         "gateway",
@@ -42,17 +47,18 @@ public final class GatewayProcess implements AutoCloseable {
                 data.resolve("gateway.log"));
     }
 
-    private GatewayProcess(String scheme, String mainClass, List<String> arguments, Path log) throws IOException {
+    private GatewayProcess(String scheme, List<String> flags, String mainClass, List<String> arguments, Path log)
+            throws IOException {
         this.scheme = scheme;
         this.log = log;
-        process = TallyProcess.of(mainClass, FLAGS, arguments, log).start();
+        process = TallyProcess.of(mainClass, flags, arguments, log).start();
         hook = new Thread(process::destroy, "end of the gateway");
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
     /** Starts a program that tells its address as {@code tally fix} does. */
     public static GatewayProcess ofFix(String mainClass, List<String> arguments, Path log) throws IOException {
-        return new GatewayProcess("tcp", mainClass, arguments, log);
+        return new GatewayProcess("tcp", FIX_FLAGS, mainClass, arguments, log);
     }
 
     public long pid() {
