@@ -58,7 +58,7 @@ class ModuleArrowsTest {
                     "perf",
                     "codecs engine node client-api embedded flow store archive-tools feed gateway fix",
                     "io.aeron org.HdrHistogram com.sun.management com.sun.tools.attach org.openjdk.jmh exchange.core2"
-                            + " org.eclipse.collections net.openhft quickfix"
+                            + " org.eclipse.collections net.openhft quickfix org.apache.mina"
                             + JACKSON),
             new Arrows(
                     "cli",

@@ -17,7 +17,7 @@ public final class Suites {
             failover-3 18 bench failover --nodes 3 --runs 1
             """;
 
-    /** All targets. On two cores a follower may wait for its turn for longer than the default heartbeat timeout. */
+    /** All targets but those of FIX. On two cores a follower may wait for its turn for longer than the default heartbeat timeout. */
     private static final String FULL = """
             rtt-3 340 bench rtt --nodes 3 --rate 10000 --rounds 9 --seconds 8 --warm-up 3 --heartbeat 1s
             rtt-embedded 90 bench rtt --nodes embedded --rate 10000 --rounds 5 --seconds 4 --warm-up 1
@@ -45,7 +45,6 @@ public final class Suites {
             --heartbeat 1s
             slow-client-3 50 bench slow-client --nodes 3 --rounds 3 --seconds 4 --heartbeat 1s
             flood-3 170 bench flood --nodes 3 --rounds 9 --heartbeat 1s
-            fix-1 270 bench fix
             """;
 
     /** The steps in which a baseline has a target, with the seconds that its turns add. */
