@@ -27,6 +27,10 @@ final class FixSession {
     private static final long PAUSE_BYTES = 4 << 20;
 
     private static final long MOST_BACKLOG_BYTES = 32 << 20;
+
+    /** A short report takes over three times its bytes here, and a session keeps at least what its ring does. */
+    private static final int MEMORY_PER_RING_BYTE = 4;
+
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long CLOSING_NS = TimeUnit.SECONDS.toNanos(5);
@@ -109,7 +113,7 @@ final class FixSession {
         } else if (report.number() > 0) {
             sequence.onReport(report);
         }
-        kept.trim(Math.min(mostKeptBytes, 2 * services.ringBytes()));
+        kept.trim(Math.min(mostKeptBytes, MEMORY_PER_RING_BYTE * services.ringBytes()));
     }
 
     private void onReportsLost() {
