@@ -144,7 +144,7 @@ enum FrameDamage implements Damage {
         @Override
         public long plant(StoredNode node) {
             long block = middle(node.events()).position() / 4096 * 4096;
-            Frame cut = frame(node.events(), 0, frame -> frame.end() > block && frame.position() != block);
+            Frame cut = frame(node.events(), 0, frame -> frame.end() > block);
             StoredRecording.zero(node.events(), block, block + 4096);
             return cut.position();
         }
