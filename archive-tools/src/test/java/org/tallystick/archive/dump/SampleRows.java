@@ -101,7 +101,7 @@ final class SampleRows {
             case TEMPLATE -> 20;
             case DECIMAL -> 2_500L * next++;
             default ->
-                field.name().equals("allParticipants")
+                field.name().matches("allParticipants|restart")
                         ? 1
                         : field.name().endsWith("Decimals") ? 2 : field.name().equals("dayStartHour") ? 22 : next++;
         };
