@@ -118,9 +118,14 @@ public final class ExchangeNode implements Agent {
         this(config, config.storage(), service, NodeLog.toSystemLogger(config.memberId()), false);
     }
 
-    /** A node of a process that starts it anew where that helps. It says what happens to it to a log, which stays open. */
-    static ExchangeNode startedAnew(NodeConfig config, ServiceFactory service, NodeLog log) {
-        return new ExchangeNode(config, config.storage(), service, log, true);
+    /**
+     * A node of a process that starts it anew where that helps. It says what happens to it to a log, which stays open.
+     * It takes over the page of a wait before its start, unless that is null.
+     */
+    static ExchangeNode startedAnew(NodeConfig config, ServiceFactory service, NodeLog log, MetricsServer page) {
+        ExchangeNode node = new ExchangeNode(config, config.storage(), service, log, true);
+        node.metrics = page;
+        return node;
     }
 
     public ExchangeNode(NodeConfig config, StorageConfig storageConfig) {
@@ -359,8 +364,10 @@ public final class ExchangeNode implements Agent {
     }
 
     private void launchMetrics() {
-        if (config.metricsAddress() != null) {
-            Health health = new Health(this::failure, this::rounds);
+        Health health = new Health(this::failure, this::rounds);
+        if (metrics != null) {
+            metrics.onStarting(health);
+        } else if (config.metricsAddress() != null) {
             metrics = MetricsServer.launch(
                     config.metricsAddress(), config.isOpenNetwork(), config.memberId(), config.diskRoom(), health);
             log.info("metrics page on port " + metrics.port());

@@ -16,6 +16,7 @@ import org.tallystick.node.consensus.NodeDivergedException;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.driver.FollowerNaps;
+import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.driver.QuietRest;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.storage.DiskRoom;
@@ -47,6 +48,7 @@ public final class NodeMain {
 
     /** Runs a node with another service than the exchange on the calling thread until it stops. */
     public static ExitCode run(String[] arguments, ServiceFactory service, PrintStream out) {
+        HostNames.shortenJvmCache();
         NodeConfig config;
         try {
             if (arguments.length > 1) {
@@ -65,9 +67,9 @@ public final class NodeMain {
         Thread hook = new Thread(this::onSignal, "node-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            ExitCode code = run(ExchangeNode.startedAnew(config, service, log));
+            ExitCode code = waitAndRun();
             while (code == null && !isStopping) {
-                code = run(ExchangeNode.startedAnew(config, service, log));
+                code = waitAndRun();
             }
             exitCode = code == null ? ExitCode.STOPPED : code;
         } finally {
@@ -93,6 +95,23 @@ public final class NodeMain {
             Thread.currentThread().interrupt();
         }
         Runtime.getRuntime().halt(exitCode == null ? ExitCode.FAILED.number() : exitCode.number());
+    }
+
+    /** Waits for what the node needs, and runs it; null where it is to start anew. */
+    private ExitCode waitAndRun() {
+        ExchangeNode node;
+        try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
+            OwnName name = new OwnName(config);
+            if (!name.await(wait)) {
+                log.info("stopped as told");
+                return ExitCode.STOPPED;
+            }
+            node = ExchangeNode.startedAnew(config, service, log, wait.takeMetrics());
+        } catch (IllegalStateException e) {
+            log.error("refuses to start: " + e.getMessage(), null);
+            return ExitCode.REFUSED;
+        }
+        return run(node);
     }
 
     /** Runs a node to its end; null where it is to start anew. */

@@ -1,6 +1,7 @@
 package org.tallystick.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.node.local.TestPorts;
 import org.tallystick.node.metrics.PrometheusChecker;
 import org.tallystick.testing.Page;
 import org.tallystick.testing.TestJvm;
@@ -64,9 +66,7 @@ class NodeProcessTest {
         try {
             Path stderr = folder.resolve("stderr");
             String said = awaitLine(process, stderr, " node 0 INFO leads, term 0\n");
-            Matcher port = PORT.matcher(said);
-            assertTrue(port.find(), said);
-            int metricsPort = Integer.parseInt(port.group(1));
+            int metricsPort = metricsPort(said);
             PrometheusChecker.read(Page.get(metricsPort, "/metrics").text());
             assertEquals(200, Page.get(metricsPort, "/health").status());
 
@@ -79,6 +79,60 @@ class NodeProcessTest {
             List<String> logged = Files.readAllLines(folder.resolve("data").resolve("node.log"));
             assertTrue(lines.containsAll(logged), () -> logged + " in " + lines);
             assertTrue(logged.get(logged.size() - 1).endsWith(" node 0 INFO stopped as told"), logged.toString());
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    private Process startNamed(Path hosts) throws IOException {
+        return start(
+                "-Djdk.net.hosts.file=" + hosts,
+                "-Dtallystick.members=node-0.test:" + TestPorts.next(),
+                "-Dtallystick.openNetwork=true",
+                "-Dtallystick.metrics=127.0.0.1:0");
+    }
+
+    private static int metricsPort(String said) {
+        Matcher port = PORT.matcher(said);
+        assertTrue(port.find(), said);
+        return Integer.parseInt(port.group(1));
+    }
+
+    @Test
+    void shouldWaitUntilItsNameHasAnAddressOfThisMachine() throws Exception {
+        Path hosts = Files.writeString(folder.resolve("hosts"), "");
+        Process process = startNamed(hosts);
+        try {
+            Path stderr = folder.resolve("stderr");
+            String unknown = "waits for its name node-0.test: it does not resolve\n";
+            int port = metricsPort(awaitLine(process, stderr, unknown));
+            assertEquals(200, Page.get(port, "/live").status());
+            assertEquals(200, Page.get(port, "/health").status());
+            assertEquals(new Page.Answer(503, unknown), Page.get(port, "/ready"));
+            PrometheusChecker.read(Page.get(port, "/metrics").text());
+
+            Files.writeString(hosts, "192.0.2.7 node-0.test\n");
+            awaitLine(process, folder.resolve("data").resolve("node.log"), "192.0.2.7, which is no address of this");
+            Files.writeString(hosts, "127.0.0.1 node-0.test\n");
+
+            awaitLine(process, stderr, "INFO leads, term 0\n");
+            assertEquals(200, Page.get(port, "/live").status());
+            assertFalse(Page.get(port, "/ready").text().contains("waits"));
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void shouldStopWhenToldWhileItWaits() throws Exception {
+        Process process = startNamed(Files.writeString(folder.resolve("hosts"), ""));
+        try {
+            awaitLine(process, folder.resolve("stderr"), "waits for its name");
+
+            process.destroy();
+
+            assertTrue(process.waitFor(60, TimeUnit.SECONDS), "stops when told to");
+            assertEquals(ExitCode.STOPPED.number(), process.exitValue());
         } finally {
             process.destroyForcibly().waitFor();
         }

@@ -3,9 +3,11 @@ package org.tallystick.node.driver;
 import io.aeron.driver.NameResolverAgent;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.security.Security;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -53,12 +55,32 @@ public final class HostNames implements NameResolverAgent {
         threads.allowCoreThreadTimeOut(true);
     }
 
+    /** Whether a host is written as a number, which needs no lookup. */
+    public static boolean isAddress(String host) {
+        return host.matches(ADDRESS);
+    }
+
+    /**
+     * Lets the JVM keep an answer of the name server for a second, where it would keep an address for 30 s and the
+     * lack of one for 10 s. It has an effect only before the JVM's first lookup, and leaves a user's own times alone.
+     */
+    public static void shortenJvmCache() {
+        shorten("networkaddress.cache.ttl", "sun.net.inetaddr.ttl", null);
+        shorten("networkaddress.cache.negative.ttl", "sun.net.inetaddr.negative.ttl", "10");
+    }
+
+    private static void shorten(String securityProperty, String flag, String shipped) {
+        if (Objects.equals(Security.getProperty(securityProperty), shipped)) {
+            Security.setProperty(securityProperty, System.getProperty(flag, "1"));
+        }
+    }
+
     @Override
     public InetAddress resolve(String name, String parameter, boolean isAgain) {
         if (name.equals(ownName)) {
             return ownAddress;
         }
-        if (name.matches(ADDRESS)) {
+        if (isAddress(name)) {
             return lookup.apply(name);
         }
         if (hosts.size() >= MAX_HOSTS) {

@@ -12,41 +12,69 @@ import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.memory.MemoryAdvice;
 import org.tallystick.node.storage.DiskRoom;
 
-/** Answers {@code /metrics}, {@code /health} and {@code /ready} on a thread of its own, from counters alone. */
+/** Answers {@code /metrics}, {@code /health}, {@code /live} and {@code /ready} on a thread of its own, from counters alone. */
 public final class MetricsServer implements AutoCloseable {
     private static final int OK = PageServer.OK;
 
     private final int memberId;
-    private final Health health;
     private final DiskRoom room;
     private final MetricsPage page;
     private final PageServer server;
 
+    private volatile Health health;
+
+    /** Why the node has not started yet; null once it starts. */
+    private volatile String waiting;
+
     /** Null until the media driver runs. */
     private volatile CountersReader counters;
 
-    private MetricsServer(InetSocketAddress address, int memberId, DiskRoom room, Health health) throws IOException {
+    private MetricsServer(InetSocketAddress address, int memberId, DiskRoom room, Health health, String waiting)
+            throws IOException {
+        this.waiting = waiting;
         this.memberId = memberId;
         this.health = health;
         this.room = room;
         this.page = new MetricsPage(memberId, room);
         this.server = new PageServer(address, "metrics-" + memberId)
                 .metrics(this::metrics)
-                .page("/health", exchange -> answer(exchange, health.problem()))
+                .page("/health", this::live)
+                .page("/live", this::live)
                 .page("/ready", this::ready);
     }
 
     /** Starts it at {@code host:port}; port 0 is any free one. Throws where that is no address or taken. */
     public static MetricsServer launch(
             String address, boolean isOpenNetwork, int memberId, DiskRoom room, Health health) {
+        return launch(address, isOpenNetwork, memberId, room, health, null);
+    }
+
+    /** Starts it for a node that waits before its start: that is alive, and not ready for the reason given. */
+    public static MetricsServer launchWaiting(
+            String address, boolean isOpenNetwork, int memberId, DiskRoom room, String reason) {
+        return launch(address, isOpenNetwork, memberId, room, new Health(() -> null, System::nanoTime), reason);
+    }
+
+    private static MetricsServer launch(
+            String address, boolean isOpenNetwork, int memberId, DiskRoom room, Health health, String waiting) {
         InetSocketAddress socket = socketAddress(address, isOpenNetwork);
         try {
-            MetricsServer metrics = new MetricsServer(socket, memberId, room, health);
+            MetricsServer metrics = new MetricsServer(socket, memberId, room, health, waiting);
             metrics.server.start();
             return metrics;
         } catch (IOException e) {
             throw new IllegalStateException("the metrics page cannot bind " + address + ": " + e.getMessage(), e);
         }
+    }
+
+    public void onWaiting(String reason) {
+        waiting = reason;
+    }
+
+    /** The wait is over, and the page is that of a node. */
+    public void onStarting(Health ofNode) {
+        health = ofNode;
+        waiting = null;
     }
 
     public void onDriverStarted(Path aeronFolder) {
@@ -73,6 +101,10 @@ public final class MetricsServer implements AutoCloseable {
         return page.render(values, problem == null, obstacle(problem, values) == null);
     }
 
+    private void live(HttpExchange exchange) throws IOException {
+        answer(exchange, health.problem());
+    }
+
     /** A node that is short of disk or memory is ready as long as it runs; a further line warns of each shortage. */
     private void ready(HttpExchange exchange) throws IOException {
         CounterValues values = values();
@@ -88,8 +120,9 @@ public final class MetricsServer implements AutoCloseable {
         return shortage == null ? "" : "warning: " + shortage + "\n";
     }
 
-    private static String obstacle(String problem, CounterValues values) {
-        return problem != null ? problem : Health.obstacle(values, System.nanoTime());
+    private String obstacle(String problem, CounterValues values) {
+        String known = problem == null ? waiting : problem;
+        return known != null ? known : Health.obstacle(values, System.nanoTime());
     }
 
     private static void answer(HttpExchange exchange, String problem) throws IOException {

@@ -1,0 +1,145 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.tallystick.node.log.NodeLog;
+import org.tallystick.node.metrics.MetricsServer;
+
+/**
+ * Holds a node's process before the node starts, until a condition is met. Meanwhile the process is alive and not
+ * ready, says why, and stops at once when it is told to.
+ */
+final class StartWait implements AutoCloseable {
+    private static final long RETRY_MS = 250;
+    private static final long STOP_POLL_MS = 20;
+
+    /** A condition that is met within this time is not worth a line. */
+    private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final NodeConfig config;
+    private final NodeLog log;
+    private final BooleanSupplier isStopping;
+    private final AtomicReference<String> reason = new AtomicReference<>();
+    private String said;
+    private long saidNs;
+    private MetricsServer metrics;
+
+    /** Asked on a thread of its own, so it may block. That thread is interrupted when the node is told to stop. */
+    @FunctionalInterface
+    interface Condition {
+        /** What the node still waits for, null for nothing. Throws an {@link IllegalStateException} to refuse the start. */
+        String obstacle() throws InterruptedException;
+    }
+
+    StartWait(NodeConfig config, NodeLog log, BooleanSupplier isStopping) {
+        this.config = config;
+        this.log = log;
+        this.isStopping = isStopping;
+    }
+
+    /**
+     * Asks until the condition is met; false where the node is told to stop before. Throws what the condition throws.
+     * {@code first} is the reason while the first answer takes long.
+     */
+    boolean await(String first, Condition condition) {
+        reason.set(null);
+        long beganNs = System.nanoTime();
+        FutureTask<Void> task = new FutureTask<>(() -> ask(condition));
+        Thread thread = new Thread(task, "start-wait");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            while (!isStopping.getAsBoolean()) {
+                if (isDone(task)) {
+                    return true;
+                }
+                String now = reason.get();
+                if (now != null || System.nanoTime() - beganNs > SILENT_NS) {
+                    show(now == null ? first : now);
+                }
+            }
+            return false;
+        } finally {
+            task.cancel(true);
+        }
+    }
+
+    /** Replaces the reason, for a condition that works for long before it answers. From any thread. */
+    void say(String text) {
+        reason.set(text);
+    }
+
+    /** The page that has answered so far, which the caller closes; null where the node did not wait, or has no page. */
+    MetricsServer takeMetrics() {
+        MetricsServer taken = metrics;
+        metrics = null;
+        return taken;
+    }
+
+    @Override
+    public void close() {
+        if (metrics != null) {
+            takeMetrics().close();
+        }
+    }
+
+    private Void ask(Condition condition) throws InterruptedException {
+        for (String obstacle = condition.obstacle(); obstacle != null; obstacle = condition.obstacle()) {
+            say(obstacle);
+            Thread.sleep(RETRY_MS);
+        }
+        return null;
+    }
+
+    private static boolean isDone(FutureTask<Void> task) {
+        try {
+            task.get(STOP_POLL_MS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while it waited", e);
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
+            throw new IllegalStateException(
+                    cause instanceof IllegalStateException ? cause.getMessage() : cause.toString(), e);
+        }
+    }
+
+    private void show(String text) {
+        if (said == null) {
+            openLogFile();
+        }
+        if (metrics == null && config.metricsAddress() != null) {
+            metrics = MetricsServer.launchWaiting(
+                    config.metricsAddress(), config.isOpenNetwork(), config.memberId(), config.diskRoom(), text);
+            log.info("metrics page on port " + metrics.port());
+        }
+        if (!text.equals(said) || System.nanoTime() - saidNs > REMINDER_NS) {
+            said = text;
+            saidNs = System.nanoTime();
+            if (metrics != null) {
+                metrics.onWaiting(text);
+            }
+            log.info(text);
+        }
+    }
+
+    private void openLogFile() {
+        try {
+            Files.createDirectories(config.folder());
+        } catch (IOException e) {
+            throw new IllegalStateException("the data folder " + config.folder() + " cannot be used: " + e, e);
+        }
+        log.openFile(config.logFile());
+    }
+}
