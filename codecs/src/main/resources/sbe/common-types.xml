@@ -290,6 +290,7 @@
         <validValue name="UNKNOWN_ASSET" description="No asset has this id" sinceVersion="2">143</validValue>
         <validValue name="FRACTIONAL_VALUE" description="A lot at one tick, or a lot, is no whole number of the smallest unit of its asset" sinceVersion="2">144</validValue>
         <validValue name="BAD_TIERS" description="Margin tiers begin at 0 and ascend, each with 0 &lt; maintenance &lt; initial &lt;= 1,000,000" sinceVersion="2">145</validValue>
+        <validValue name="WRONG_SHARD" description="The genesis of this cluster has another shard than the client expects" sinceVersion="2">146</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>

@@ -41,6 +41,7 @@ import org.tallystick.terminal.reference.DictionaryCommand;
 import org.tallystick.terminal.reference.InstrumentCommand;
 import org.tallystick.terminal.reference.ParticipantCommand;
 import org.tallystick.terminal.seal.SealCommand;
+import org.tallystick.terminal.shard.ShardsCommand;
 import org.tallystick.terminal.shell.ShellCommand;
 import org.tallystick.terminal.view.BookCommand;
 import org.tallystick.terminal.view.WatchCommand;
@@ -81,6 +82,7 @@ import picocli.CommandLine.TypeConversionException;
             PaperCommand.class,
             ParticipantCommand.class,
             SealCommand.class,
+            ShardsCommand.class,
             ShellCommand.class,
             WatchCommand.class
         },

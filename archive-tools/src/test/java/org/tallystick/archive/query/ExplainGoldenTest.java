@@ -50,6 +50,7 @@ class ExplainGoldenTest {
             RejectReason.UNKNOWN_KEY,
             RejectReason.BAD_SIGNATURE,
             RejectReason.TOO_MANY_ATTEMPTS,
+            RejectReason.WRONG_SHARD,
             RejectReason.NULL_VAL);
 
     private static final List<Explanation> ALL = new ArrayList<>();

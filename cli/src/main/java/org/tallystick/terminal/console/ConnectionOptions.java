@@ -5,7 +5,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
@@ -17,6 +19,8 @@ import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.embedded.RemoteShards;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 import picocli.CommandLine.Option;
@@ -37,6 +41,15 @@ public final class ConnectionOptions extends SharedOptions {
             paramLabel = "HOST:PORT,...",
             description = "Or the nodes of any cluster, as in their setting 'members'.")
     private String members;
+
+    @Option(
+            names = "--shard-file",
+            paramLabel = "FILE",
+            description = "Or the file that names several clusters as shards; default: TALLY_SHARD_FILE.")
+    private Path shardFile;
+
+    @Option(names = "--shard", paramLabel = "N", description = "One of those shards; default: TALLY_SHARD.")
+    private Integer shard;
 
     @Option(
             names = "--feed",
@@ -81,27 +94,105 @@ public final class ConnectionOptions extends SharedOptions {
     }
 
     private RemoteExchange.Builder builder(Function<Path, RemoteExchange.Builder> local) {
+        checkOptions();
+        ShardFile shards = shardFile();
+        check(
+                !isSharded(),
+                shards == null
+                        ? ""
+                        : "Which shard? This command works on one: give --shard, one of " + shards.numbers());
+        RemoteExchange.Builder way;
+        if (shards != null && folder() == null) {
+            way = chosen(shards).way();
+        } else if (members == null) {
+            way = local.apply(folder());
+        } else {
+            way = RemoteExchange.at(checked("--members: ", () -> Member.parse(members)));
+        }
+        if (feeds() != null) {
+            checked("--feed: ", () -> way.feeds(List.of(feeds().split(",", -1))));
+        }
+        Integer number =
+                shards == null ? shard() : Integer.valueOf(chosen(shards).number());
+        return withKey(number == null ? way : way.shard(number));
+    }
+
+    /** Reaches all shards of the file, whether they run or not. The caller closes them. */
+    public RemoteShards openShards() {
+        return openShards(way -> way);
+    }
+
+    /** The same, with a way to each that is refined. */
+    public RemoteShards openShards(UnaryOperator<RemoteExchange.Builder> refine) {
+        checkOptions();
+        ShardFile shards = shardFile();
+        check(
+                shards != null,
+                "Which shards? Give --shard-file, or --cluster with a folder of 'tally cluster start --shards'");
+        check(feeds() == null, "--feed is for one cluster; the shard file names the feed processes of each shard");
+        return RemoteShards.open(shards, way -> refine.apply(withKey(way)));
+    }
+
+    private RemoteExchange.Builder withKey(RemoteExchange.Builder way) {
+        return (keyFile() == null ? way : way.key(ClientKey.read(keyFile()))).timeout(timeout());
+    }
+
+    private void checkOptions() {
         challenge = null;
         check(folder == null || members == null, "--cluster and --members: name the cluster in one way");
         check(
-                folder() != null || members != null,
+                shardFile == null || folder == null && members == null,
+                "--shard-file names the clusters: leave out --cluster and --members");
+        check(
+                namedFolder() != null || members != null || namedShardFile() != null,
                 "Which cluster? Give --cluster DIR or --members, or set TALLY_CLUSTER");
+        check(
+                shard() == null || shard() >= 0 && shard() <= MessageLimits.MAX_SHARD,
+                "--shard " + shard() + ": expected 0 to " + MessageLimits.MAX_SHARD);
         check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
         check(
                 named() == null || named().matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
                 "--as '" + named() + "': no participant can have this name");
-        RemoteExchange.Builder way = members == null
-                ? local.apply(folder())
-                : RemoteExchange.at(checked("--members: ", () -> Member.parse(members)));
-        if (feeds() != null) {
-            checked("--feed: ", () -> way.feeds(List.of(feeds().split(",", -1))));
-        }
-        return (keyFile() == null ? way : way.key(ClientKey.read(keyFile()))).timeout(timeout());
     }
 
-    /** Folder of the cluster; null where it is named by its members, or not at all. */
+    /** Whether several shards are named, and none of them is chosen. */
+    public boolean isSharded() {
+        ShardFile shards = shardFile();
+        return shards != null && shard() == null && shards.entries().size() > 1;
+    }
+
+    /** The file of the shards, also that in the cluster's folder; null for an exchange of one cluster. */
+    public ShardFile shardFile() {
+        return checked(
+                "",
+                () -> namedShardFile() != null
+                        ? ShardFile.read(namedShardFile())
+                        : Optional.ofNullable(namedFolder())
+                                .flatMap(ShardFile::in)
+                                .orElse(null));
+    }
+
+    /** The shard that the user chose, or null. */
+    public Integer shard() {
+        return checked("TALLY_SHARD: ", () -> orVariable(shard, "TALLY_SHARD", Integer::valueOf));
+    }
+
+    private ShardFile.Entry chosen(ShardFile shards) {
+        return shard() == null ? shards.entries().get(0) : checked("--shard: ", () -> shards.entry(shard()));
+    }
+
+    /** Folder of the cluster, of the chosen shard, or of all shards; null where members are named, or nothing. */
     public Path folder() {
-        return members == null ? orVariable(folder, "TALLY_CLUSTER", Path::of) : null;
+        ShardFile shards = shardFile();
+        return shards == null || isSharded() ? namedFolder() : chosen(shards).cluster();
+    }
+
+    private Path namedFolder() {
+        return members == null && namedShardFile() == null ? orVariable(folder, "TALLY_CLUSTER", Path::of) : null;
+    }
+
+    private Path namedShardFile() {
+        return members == null && folder == null ? orVariable(shardFile, "TALLY_SHARD_FILE", Path::of) : shardFile;
     }
 
     /** The key that the user named, or null. */
@@ -120,12 +211,12 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** Whether the command line itself names a cluster or a key. */
     public boolean isGiven() {
-        return folder != null || members != null || keyFile != null;
+        return folder != null || members != null || shardFile != null || shard != null || keyFile != null;
     }
 
     /** Equal for two command lines that mean the same cluster, key and participant. */
     public List<Object> identity() {
-        return Arrays.asList(folder(), members, feeds(), keyFile(), named());
+        return Arrays.asList(namedFolder(), members, namedShardFile(), shard(), feeds(), keyFile(), named());
     }
 
     public Duration timeout() {
@@ -162,7 +253,7 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** Gives an empty exchange its genesis, with the clock of the log; returns whether it was empty. */
     public boolean ensureGenesis(ExchangeEndpoint exchange) {
-        if (hasGenesis()) {
+        if (exchange.shard() == ExchangeEndpoint.ANY_SHARD && hasGenesis()) {
             return false;
         }
         GenesisParameters genesis =

@@ -5,6 +5,8 @@ import java.util.Objects;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.codecs.MessageLimits;
 
 /**
  * How to reach an exchange.
@@ -20,6 +22,7 @@ import org.tallystick.client.access.ClientKey;
  * @param newLeaderTimeout how long the connection waits for a new leader before it is lost
  * @param reconnection     what follows when the connection is lost
  * @param key              proves who the connection is; null for none
+ * @param shard            that the cluster's genesis must have, or {@link ExchangeEndpoint#ANY_SHARD}
  */
 public record ConnectionConfig(
         String aeronFolder,
@@ -32,11 +35,54 @@ public record ConnectionConfig(
         IdleStrategy idle,
         Duration newLeaderTimeout,
         Reconnection reconnection,
-        ClientKey key) {
+        ClientKey key,
+        int shard) {
     /** Election and start of a new leader take less, with heartbeats of up to a second. */
     private static final Duration NEW_LEADER_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int EGRESS_STREAM_ID = 102;
+
+    /**
+     * A connection to any shard.
+     *
+     * @param aeronFolder      folder of the media driver that the connection uses
+     * @param ingressChannel   Aeron channel to the exchange: {@code aeron:ipc}, or {@code aeron:udp} with endpoints
+     * @param ingressEndpoints members and their addresses
+     * @param egressChannel    Aeron channel of the answers
+     * @param egressStreamId   Aeron stream of the answers
+     * @param principal        name of the participant, printable ASCII of at most 24 characters
+     * @param timeout          of connecting the first time, and of waiting for a session
+     * @param idle             called while a method of the connection waits
+     * @param newLeaderTimeout how long the connection waits for a new leader before it is lost
+     * @param reconnection     what follows when the connection is lost
+     * @param key              proves who the connection is; null for none
+     */
+    public ConnectionConfig(
+            String aeronFolder,
+            String ingressChannel,
+            String ingressEndpoints,
+            String egressChannel,
+            int egressStreamId,
+            String principal,
+            Duration timeout,
+            IdleStrategy idle,
+            Duration newLeaderTimeout,
+            Reconnection reconnection,
+            ClientKey key) {
+        this(
+                aeronFolder,
+                ingressChannel,
+                ingressEndpoints,
+                egressChannel,
+                egressStreamId,
+                principal,
+                timeout,
+                idle,
+                newLeaderTimeout,
+                reconnection,
+                key,
+                ExchangeEndpoint.ANY_SHARD);
+    }
 
     /**
      * A connection without a key.
@@ -180,7 +226,30 @@ public record ConnectionConfig(
                 idle,
                 newLeaderTimeout,
                 reconnection,
-                newKey);
+                newKey,
+                shard);
+    }
+
+    /**
+     * Makes the connection refuse a cluster of another shard. A genesis that it sends gets this number.
+     *
+     * @param number of the shard, or {@link ExchangeEndpoint#ANY_SHARD}
+     * @return the changed configuration
+     */
+    public ConnectionConfig shard(int number) {
+        return new ConnectionConfig(
+                aeronFolder,
+                ingressChannel,
+                ingressEndpoints,
+                egressChannel,
+                egressStreamId,
+                principal,
+                timeout,
+                idle,
+                newLeaderTimeout,
+                reconnection,
+                key,
+                number);
     }
 
     /** The same exchange, with what can be refined. */
@@ -196,7 +265,8 @@ public record ConnectionConfig(
                 idle,
                 limit,
                 policy,
-                key);
+                key,
+                shard);
     }
 
     void validate() {
@@ -209,5 +279,8 @@ public record ConnectionConfig(
         Objects.requireNonNull(newLeaderTimeout, "newLeaderTimeout");
         Objects.requireNonNull(reconnection, "reconnection");
         reconnection.validate();
+        if (shard < ExchangeEndpoint.ANY_SHARD || shard > MessageLimits.MAX_SHARD) {
+            throw new IllegalArgumentException("shard " + shard + " is not within 0 to " + MessageLimits.MAX_SHARD);
+        }
     }
 }

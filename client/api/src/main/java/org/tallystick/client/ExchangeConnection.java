@@ -11,6 +11,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.AeronClusterLink;
 import org.tallystick.client.transport.BundlingSender;
 import org.tallystick.client.transport.ClusterLink;
@@ -42,6 +43,7 @@ public final class ExchangeConnection implements AutoCloseable {
     private final Link events;
     private final ClusterLink link;
     private final BundlingSender sender;
+    private int shard = ExchangeEndpoint.ANY_SHARD;
     private long nowNs;
     private long lastAttachId;
     private boolean hasBeenConnected;
@@ -95,12 +97,14 @@ public final class ExchangeConnection implements AutoCloseable {
     public static ExchangeConnection open(ConnectionConfig config, ConnectionListener listener) {
         JvmFlags.checkClient();
         config.validate();
-        return new ExchangeConnection(
+        ExchangeConnection connection = new ExchangeConnection(
                 events -> new AeronClusterLink(config, events),
                 config.timeout(),
                 config.idle(),
                 SystemNanoClock.INSTANCE,
                 listener);
+        connection.shard = config.shard();
+        return connection;
     }
 
     private void awaitConnected() {
@@ -164,7 +168,7 @@ public final class ExchangeConnection implements AutoCloseable {
      */
     public long sendGenesis(GenesisParameters genesis) {
         endBundle();
-        return pendingGenesis.send(genesis, link, out);
+        return pendingGenesis.send(shard == ExchangeEndpoint.ANY_SHARD ? genesis : genesis.withShard(shard), link, out);
     }
 
     /**

@@ -83,7 +83,7 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters rulesVersion(int version) {
-        return with(version, maxOpenOrders, maxWorkPerStep);
+        return with(shard, version, maxOpenOrders, maxWorkPerStep);
     }
 
     /**
@@ -93,7 +93,7 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters maxWorkPerStep(long orders) {
-        return with(rulesVersion, maxOpenOrders, orders);
+        return with(shard, rulesVersion, maxOpenOrders, orders);
     }
 
     /**
@@ -103,13 +103,23 @@ public record GenesisParameters(
      * @return the changed parameters
      */
     public GenesisParameters maxOpenOrders(long orders) {
-        return with(rulesVersion, orders, maxWorkPerStep);
+        return with(shard, rulesVersion, orders, maxWorkPerStep);
     }
 
-    private GenesisParameters with(int version, long openOrders, long workPerStep) {
+    /**
+     * Changes the shard.
+     *
+     * @param number 0 to 4,095
+     * @return the changed parameters
+     */
+    public GenesisParameters withShard(int number) {
+        return with(number, rulesVersion, maxOpenOrders, maxWorkPerStep);
+    }
+
+    private GenesisParameters with(int number, int version, long openOrders, long workPerStep) {
         return new GenesisParameters(
                 clusterId,
-                shard,
+                number,
                 version,
                 clockMode,
                 transactTimeNs,

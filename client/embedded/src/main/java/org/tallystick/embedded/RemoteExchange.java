@@ -41,9 +41,10 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private final ClientKey key;
     private final Duration timeout;
     private final Threading threading;
-    private final String responses;
+    private final int shard;
     private final ClientDriver driver;
     private final String aeronFolder;
+    private volatile String ownAddress;
 
     private RemoteExchange(Builder from) {
         members = from.members;
@@ -51,7 +52,9 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         key = from.keyFile == null ? from.key : ClientKey.read(from.keyFile);
         timeout = from.timeout;
         threading = from.threading;
-        responses = "aeron:udp?endpoint=" + (from.address == null ? addressTowards(members) : from.address) + ":0";
+        shard = from.shard;
+        // A shard whose names are unknown must not keep a client from the others.
+        ownAddress = from.address == null && shard == ANY_SHARD ? addressTowards(members) : from.address;
         driver = from.aeronFolder == null ? ClientDriver.launch(threading) : null;
         aeronFolder = driver == null ? from.aeronFolder : driver.folder();
     }
@@ -91,6 +94,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         Builder builder = at(cluster.members());
         Path file = cluster.folder().resolve(LocalCluster.DEVELOPMENT_KEY);
         builder.keyFile = Files.isReadable(file) ? file : null;
+        ShardFile.numberOf(cluster.folder()).ifPresent(builder::shard);
         return builder;
     }
 
@@ -124,12 +128,25 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
                         aeronFolder,
                         "aeron:udp",
                         Member.ingressEndpoints(members),
-                        responses,
+                        responses(),
                         EGRESS_STREAM_ID,
                         principal,
                         timeout,
                         idleStrategy())
-                .key(key);
+                .key(key)
+                .shard(shard);
+    }
+
+    private String responses() {
+        if (ownAddress == null) {
+            ownAddress = addressTowards(members);
+        }
+        return "aeron:udp?endpoint=" + ownAddress + ":0";
+    }
+
+    @Override
+    public int shard() {
+        return shard;
     }
 
     @Override
@@ -150,7 +167,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
                 .map(member -> "aeron:udp?endpoint=" + member.archive())
                 .toList();
         return EventStreamConfig.of(aeronFolder, archives)
-                .responsesTo(responses)
+                .responsesTo(responses())
                 .feeds(feeds)
                 .key(key);
     }
@@ -195,6 +212,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         private Threading threading = Threading.QUIET;
         private String aeronFolder;
         private String address;
+        private int shard = ANY_SHARD;
 
         private Builder(List<Member> members) {
             this.members = List.copyOf(members);
@@ -251,11 +269,21 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
          * {@return this, with a media driver that runs already}
          *
          * @param folder     of the driver
-         * @param ownAddress at which the nodes reach it
+         * @param ownAddress at which the nodes reach it; null for the one on the route to them
          */
         public Builder driver(String folder, String ownAddress) {
             aeronFolder = folder;
             address = ownAddress;
+            return this;
+        }
+
+        /**
+         * {@return this, with connections that refuse a cluster of another shard}
+         *
+         * @param number that the genesis has, or gets
+         */
+        public Builder shard(int number) {
+            shard = number;
             return this;
         }
 

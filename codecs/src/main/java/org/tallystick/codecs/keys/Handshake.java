@@ -67,6 +67,41 @@ public final class Handshake {
     }
 
     /**
+     * Credentials that are meant for one shard alone.
+     *
+     * @param shard       that the genesis must have
+     * @param credentials a hello or a name
+     */
+    public record ForShard(int shard, byte[] credentials) {
+        private static final byte MARK = 2;
+        private static final int CREDENTIALS = 1 + Short.BYTES;
+
+        /**
+         * {@return what some credentials say, or null if they name no shard}
+         *
+         * @param bytes any
+         */
+        public static ForShard decode(byte[] bytes) {
+            return bytes.length < CREDENTIALS || bytes[0] != MARK
+                    ? null
+                    : new ForShard(
+                            ByteBuffer.wrap(bytes)
+                                    .order(ByteOrder.LITTLE_ENDIAN)
+                                    .getChar(1),
+                            Arrays.copyOfRange(bytes, CREDENTIALS, bytes.length));
+        }
+
+        /** {@return its bytes} */
+        public byte[] encode() {
+            return bytes(CREDENTIALS + credentials.length)
+                    .put(MARK)
+                    .putChar((char) shard)
+                    .put(credentials)
+                    .array();
+        }
+    }
+
+    /**
      * What a node asks a client to sign, or why it refuses: Aeron's own refusal has no room for a reason.
      *
      * @param refusal   {@code NONE} for a challenge

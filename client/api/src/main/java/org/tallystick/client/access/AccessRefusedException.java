@@ -25,10 +25,29 @@ public final class AccessRefusedException extends AuthenticationException {
     }
 
     private AccessRefusedException(RejectReason reason, ClientKey key, String name, String advice) {
+        this(
+                reason,
+                "the exchange refused " + (key == null ? "a client without a key" : key)
+                        + (name.isEmpty() ? "" : " as " + name) + ": " + advice);
+    }
+
+    private AccessRefusedException(RejectReason reason, String text) {
         super(reason.name());
         this.reason = reason;
-        this.text = "the exchange refused " + (key == null ? "a client without a key" : key)
-                + (name.isEmpty() ? "" : " as " + name) + ": " + advice + " (" + reason + ")";
+        this.text = text + " (" + reason + ")";
+    }
+
+    /**
+     * {@return the refusal of a cluster that is another shard than its client expects}
+     *
+     * @param expected the number in the shard file
+     * @param found    the number in the cluster's genesis
+     */
+    public static AccessRefusedException ofWrongShard(int expected, String found) {
+        return new AccessRefusedException(
+                RejectReason.WRONG_SHARD,
+                "the shard file calls this cluster shard " + expected + ", but its genesis says shard " + found
+                        + ". Nothing was sent; correct the file");
     }
 
     /**

@@ -11,6 +11,9 @@ import org.tallystick.client.market.PublicFeedConfig;
 
 /** An exchange as its clients reach it, embedded or a cluster alike. Any thread may call it. */
 public interface ExchangeEndpoint {
+    /** Stands for the number of a cluster that no shard file names. */
+    int ANY_SHARD = -1;
+
     /**
      * {@return the configuration of one connection, to be refined}
      *
@@ -24,6 +27,11 @@ public interface ExchangeEndpoint {
     /** {@return the configuration of one reader of the public feed} */
     default PublicFeedConfig publicFeedConfig() {
         return PublicFeedConfig.of(eventStreamConfig());
+    }
+
+    /** {@return the shard that its connections insist on, or {@link #ANY_SHARD}} */
+    default int shard() {
+        return ANY_SHARD;
     }
 
     /** {@return what one thread calls while it waits; it drives an exchange that has no thread} */
@@ -91,6 +99,11 @@ public interface ExchangeEndpoint {
             @Override
             public PublicFeedConfig publicFeedConfig() {
                 return exchange.publicFeedConfig();
+            }
+
+            @Override
+            public int shard() {
+                return exchange.shard();
             }
 
             @Override

@@ -138,7 +138,8 @@ public final class AeronClusterLink implements ClusterLink {
                 attemptLater(nowNs);
                 return 0;
             }
-            credentials = new ClientCredentials(isKeyWithheld ? null : config.key(), config.principal(), false);
+            credentials = new ClientCredentials(
+                    isKeyWithheld ? null : config.key(), config.principal(), false, config.shard());
             connect = AeronCluster.asyncConnect(clusterContext());
             state = State.CONNECTING;
         } catch (RuntimeException e) {

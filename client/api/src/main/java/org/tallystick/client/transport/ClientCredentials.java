@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.KeyPrincipal;
@@ -17,23 +18,25 @@ public final class ClientCredentials implements CredentialsSupplier {
     private final ClientKey key;
     private final String name;
     private final boolean isArchive;
+    private final int shard;
     private Challenge challenge;
     private long token;
     private long clusterId;
 
-    ClientCredentials(ClientKey key, String name, boolean isArchive) {
+    ClientCredentials(ClientKey key, String name, boolean isArchive, int shard) {
+        this.shard = shard;
         this.key = key;
         this.name = name;
         this.isArchive = isArchive;
     }
 
     public static ClientCredentials ofReader(ClientKey key) {
-        return new ClientCredentials(key, "", true);
+        return new ClientCredentials(key, "", true, ExchangeEndpoint.ANY_SHARD);
     }
 
     /** As {@link #ofReader}, but the archive asks for the proof even where it requires no keys. */
     public static ClientCredentials ofAdministrator(ClientKey key) {
-        return new ClientCredentials(key, key == null ? "" : "administrator", true);
+        return new ClientCredentials(key, key == null ? "" : "administrator", true, ExchangeEndpoint.ANY_SHARD);
     }
 
     /** The refusal behind a failure to connect to an archive, or null. */
@@ -48,14 +51,19 @@ public final class ClientCredentials implements CredentialsSupplier {
 
     @Override
     public byte[] encodedCredentials() {
-        return key == null
+        byte[] credentials = key == null
                 ? name.getBytes(StandardCharsets.US_ASCII)
                 : new Handshake.Hello(key.publicKey().hex(), name).encode();
+        return shard == ExchangeEndpoint.ANY_SHARD ? credentials : new Handshake.ForShard(shard, credentials).encode();
     }
 
     @Override
     public byte[] onChallenge(byte[] bytes) {
-        Challenge asked = key == null ? null : Challenge.decode(bytes);
+        Challenge told = Challenge.decode(bytes);
+        if (told != null && told.refusal() == RejectReason.WRONG_SHARD) {
+            throw AccessRefusedException.ofWrongShard(shard, told.name());
+        }
+        Challenge asked = key == null ? null : told;
         clusterId = asked == null ? 0 : asked.clusterId();
         RejectReason refusal = asked == null ? RejectReason.NONE : asked.refusal();
         if (refusal == RejectReason.TOO_MANY_ATTEMPTS || refusal == RejectReason.BAD_SIGNATURE) {

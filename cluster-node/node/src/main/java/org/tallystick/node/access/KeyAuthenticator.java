@@ -12,9 +12,11 @@ import java.util.OptionalLong;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
+import org.tallystick.codecs.keys.Handshake.ForShard;
 import org.tallystick.codecs.keys.Handshake.Hello;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.engine.Genesis;
 import org.tallystick.node.NodeConfig;
 
 /**
@@ -94,12 +96,22 @@ abstract class KeyAuthenticator implements Authenticator {
             session.reject();
             return;
         }
-        attempt.principal = unproven(attempt.credentials);
-        Hello hello = Hello.decode(attempt.credentials);
+        ForShard expected = ForShard.decode(attempt.credentials);
+        if (expected != null) {
+            Genesis genesis = gate.genesis();
+            if (genesis.clusterId() != 0 && genesis.shard() != expected.shard()) {
+                String who = "a client of shard " + expected.shard();
+                refuse(session, who, RejectReason.WRONG_SHARD, Integer.toString(genesis.shard()), nowMs);
+                return;
+            }
+        }
+        byte[] credentials = expected == null ? attempt.credentials : expected.credentials();
+        attempt.principal = unproven(credentials);
+        Hello hello = Hello.decode(credentials);
         if (attempt.principal != null) {
             accept(session, attempt);
         } else if (hello == null) {
-            String name = new String(attempt.credentials, StandardCharsets.ISO_8859_1);
+            String name = new String(credentials, StandardCharsets.ISO_8859_1);
             String who = isName(name) && !name.isEmpty() ? "the name '" + name + "'" : "a client without a name";
             gate.onRefused(who, isName(name) ? RejectReason.KEY_REQUIRED : RejectReason.BAD_TEXT, nowMs);
             attempts.remove(session.sessionId());
@@ -176,11 +188,15 @@ abstract class KeyAuthenticator implements Authenticator {
         }
     }
 
-    /** Sends the reason; the next round finds no attempt, and rejects. */
     private void refuse(SessionProxy session, Attempt attempt, RejectReason reason, long nowMs) {
-        if (session.challenge(new Challenge(reason, isArchive, 0, new byte[Handshake.NONCE_LENGTH], "").encode())) {
+        refuse(session, "the key " + attempt.publicKey, reason, "", nowMs);
+    }
+
+    /** Sends the reason; the next round finds no attempt, and rejects. */
+    private void refuse(SessionProxy session, String who, RejectReason reason, String detail, long nowMs) {
+        if (session.challenge(new Challenge(reason, isArchive, 0, new byte[Handshake.NONCE_LENGTH], detail).encode())) {
             attempts.remove(session.sessionId());
-            gate.onRefused("the key " + attempt.publicKey, reason, nowMs);
+            gate.onRefused(who, reason, nowMs);
         }
     }
 }

@@ -1,0 +1,46 @@
+package org.tallystick.client.access;
+
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ConnectionConfig;
+import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.market.PublicFeedConfig;
+
+/**
+ * One of the independent clusters of an exchange.
+ *
+ * @param number   that its genesis has, 0 to 4,095
+ * @param exchange its connections refuse a cluster with another number, and give this number to a genesis
+ */
+public record Shard(int number, ExchangeEndpoint exchange) {
+    /** Makes the connections of any endpoint insist on the number. */
+    public Shard {
+        exchange = exchange.shard() == number ? exchange : new Numbered(exchange, number);
+    }
+
+    @Override
+    public String toString() {
+        return "shard " + number;
+    }
+
+    private record Numbered(ExchangeEndpoint any, int shard) implements ExchangeEndpoint {
+        @Override
+        public ConnectionConfig connectionConfig(String principal) {
+            return any.connectionConfig(principal).shard(shard);
+        }
+
+        @Override
+        public EventStreamConfig eventStreamConfig() {
+            return any.eventStreamConfig();
+        }
+
+        @Override
+        public PublicFeedConfig publicFeedConfig() {
+            return any.publicFeedConfig();
+        }
+
+        @Override
+        public IdleStrategy idleStrategy() {
+            return any.idleStrategy();
+        }
+    }
+}

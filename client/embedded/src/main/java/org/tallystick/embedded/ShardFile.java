@@ -1,0 +1,180 @@
+package org.tallystick.embedded;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.client.transport.FeedAddress;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.node.Member;
+import org.tallystick.node.local.LocalCluster;
+
+/**
+ * The file that names the shards of an exchange.
+ *
+ * <pre>
+ * shard.0.members=a0:20000,a1:20000,a2:20000
+ * shard.0.feeds=a-feed:20009
+ * shard.1.cluster=shard-1
+ * </pre>
+ *
+ * @param path    of the file
+ * @param entries its shards, by rising number
+ */
+public record ShardFile(Path path, List<Entry> entries) {
+    /** The file's name in the folder of {@code tally cluster start --shards}. */
+    public static final String NAME = "shards.properties";
+
+    private static final int MAX_BYTES = 4 << 20;
+    private static final int SHOWN_CHARACTERS = 60;
+    private static final Pattern LINE = Pattern.compile("shard\\.(\\d{1,9})\\.(members|feeds|cluster)\\s*[=:]\\s*(.+)");
+
+    /**
+     * One shard.
+     *
+     * @param number  that its genesis has
+     * @param members its nodes; null for a cluster of this machine
+     * @param cluster the folder of a cluster of this machine; else null
+     * @param feeds   its feed processes; null for those beside the nodes
+     */
+    public record Entry(int number, List<Member> members, Path cluster, List<String> feeds) {
+        /** {@return the way to it, whether it runs or not} */
+        public RemoteExchange.Builder way() {
+            RemoteExchange.Builder way =
+                    cluster == null ? RemoteExchange.at(members) : RemoteExchange.at(LocalCluster.open(cluster));
+            return (feeds == null ? way : way.feeds(feeds)).shard(number);
+        }
+    }
+
+    /**
+     * {@return the shard file in a folder, if it has one}
+     *
+     * @param folder any
+     */
+    public static Optional<ShardFile> in(Path folder) {
+        return Optional.of(folder.resolve(NAME)).filter(Files::exists).map(ShardFile::read);
+    }
+
+    /**
+     * {@return what a file says}
+     *
+     * @param path of the file, or of its folder
+     * @throws IllegalArgumentException with the line that is wrong
+     */
+    public static ShardFile read(Path path) {
+        Path file = Files.isDirectory(path) ? path.resolve(NAME) : path;
+        SortedMap<Integer, Map<String, String>> shards = new TreeMap<>();
+        int row = 0;
+        for (String line : textOf(file).lines().map(String::strip).toList()) {
+            row++;
+            if (!line.isEmpty() && line.charAt(0) != '#' && line.charAt(0) != '!') {
+                add(shards, line, file + " line " + row + ": ");
+            }
+        }
+        require(!shards.isEmpty(), file + ": names no shard; expected lines like shard.0.members=HOST:PORT,...");
+        List<Entry> entries = new ArrayList<>();
+        Map<Object, Integer> owners = new HashMap<>();
+        shards.forEach((number, values) -> {
+            Entry entry = entry(file, number, values);
+            for (Object part : entry.cluster == null ? entry.members : List.of(entry.cluster)) {
+                Integer other = owners.put(part, number);
+                require(
+                        other == null,
+                        file + ": " + part + " is named for shard " + other + " and again for shard " + number);
+            }
+            entries.add(entry);
+        });
+        return new ShardFile(file, List.copyOf(entries));
+    }
+
+    private static String textOf(Path file) {
+        require(Files.exists(file), file + ": there is no such shard file");
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            require(bytes.length <= MAX_BYTES, file + ": is too long for a shard file, above 4 MiB");
+            boolean isUtf16 = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE;
+            return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void add(Map<Integer, Map<String, String>> shards, String line, String place) {
+        Matcher parts = LINE.matcher(line);
+        require(
+                parts.matches(),
+                place + "expected shard.N.members, shard.N.feeds or shard.N.cluster with a value, but found '"
+                        + line.substring(0, Math.min(line.length(), SHOWN_CHARACTERS)) + "'");
+        int number = Integer.parseInt(parts.group(1));
+        require(number <= MessageLimits.MAX_SHARD, place + "a shard's number is 0 to " + MessageLimits.MAX_SHARD);
+        require(
+                shards.computeIfAbsent(number, any -> new HashMap<>()).put(parts.group(2), parts.group(3)) == null,
+                place + "shard." + number + "." + parts.group(2) + " stands twice");
+    }
+
+    private static Entry entry(Path file, int number, Map<String, String> values) {
+        String members = values.get("members");
+        String cluster = values.get("cluster");
+        String feeds = values.get("feeds");
+        try {
+            require(members == null != (cluster == null), "needs either members or cluster");
+            List<String> addresses = feeds == null ? null : List.of(feeds.split("\\s*,\\s*", -1));
+            if (addresses != null) {
+                addresses.forEach(FeedAddress::check);
+            }
+            return new Entry(
+                    number,
+                    members == null ? null : Member.parse(members),
+                    cluster == null ? null : file.resolveSibling(cluster).normalize(),
+                    addresses);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(file + ", shard " + number + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+
+    /** {@return the numbers of the shards, rising} */
+    public List<Integer> numbers() {
+        return entries.stream().map(Entry::number).toList();
+    }
+
+    /**
+     * {@return one shard}
+     *
+     * @param number its number
+     * @throws IllegalArgumentException if the file does not name it
+     */
+    public Entry entry(int number) {
+        return entries.stream()
+                .filter(entry -> entry.number == number)
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException(path + " has no shard " + number + ", only " + numbers()));
+    }
+
+    /** The number that the shard file beside a cluster's folder gives it. */
+    static Optional<Integer> numberOf(Path cluster) {
+        Path folder = cluster.toAbsolutePath().normalize();
+        return Optional.ofNullable(folder.getParent()).flatMap(ShardFile::in).stream()
+                .flatMap(file -> file.entries.stream())
+                .filter(entry -> folder.equals(entry.cluster))
+                .map(Entry::number)
+                .findFirst();
+    }
+}
