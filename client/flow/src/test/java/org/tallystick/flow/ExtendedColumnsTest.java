@@ -72,7 +72,9 @@ final class ExtendedColumnsTest {
 
     @Test
     void shouldWantANumberForANewOrderThatHasATextId() throws IOException {
-        assertProblem("row 2, column cl_ord_id", "cl_ord_text\n5,CANCEL,ABC,,,,,,a\n5,NEW,ABC,,B,,1,10,a");
+        assertProblem(
+                "row 4, column cl_ord_id",
+                "cl_ord_text\n5,PHASE,ABC,,,CONTINUOUS,,,\n5,NEW,ABC,1,B,,1,10,a\n5,CANCEL,ABC,,,,,,a\n5,NEW,ABC,,B,,1,10,b");
     }
 
     private void assertProblem(String expected, String rest) throws IOException {

@@ -11,6 +11,7 @@ import org.tallystick.client.market.PublicFeedConfig;
  * @param number   that its genesis has, 0 to 4,095
  * @param exchange its connections refuse a cluster with another number, and give this number to a genesis
  */
+@SuppressWarnings("PMD.DanglingJavadoc") // PMD does not see that a compact constructor has Javadoc.
 public record Shard(int number, ExchangeEndpoint exchange) {
     /** Makes the connections of any endpoint insist on the number. */
     public Shard {
