@@ -30,6 +30,7 @@ public final class BackupJob {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private Set<String> told = Set.of();
     private volatile Status status;
+    private volatile String obstacle = "it has not read a node yet";
 
     /** Hears of each run that was added. */
     @FunctionalInterface
@@ -60,6 +61,11 @@ public final class BackupJob {
     /** For any thread. */
     public Status status() {
         return status;
+    }
+
+    /** Why a job that follows does not advance, or null; for any thread. */
+    public String obstacle() {
+        return obstacle;
     }
 
     /** Ends the job after the run that it is at; for any thread. */
@@ -99,6 +105,7 @@ public final class BackupJob {
                         newest(), status.checkedAt, status.bytesRead, status.bytesWritten, status.failures + 1);
                 problems.add("the backup does not advance; trying again");
             }
+            obstacle = round.outcome == null ? String.join("; ", problems) : null;
             tell(problems);
             pauseNs = round.outcome == Outcome.MORE ? 0 : interval.toNanos() - (System.nanoTime() - beganNs);
         }

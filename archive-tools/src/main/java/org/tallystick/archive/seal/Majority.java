@@ -166,6 +166,15 @@ final class Majority implements AutoCloseable {
         return left < needed;
     }
 
+    /** Whether a majority is being read, and has given all that it had when it was opened. */
+    boolean isCaughtUp() {
+        int current = 0;
+        for (Voice voice : voices) {
+            current += voice.isOpen && voice.source.isAtEnd() ? 1 : 0;
+        }
+        return current >= needed;
+    }
+
     /** The last event that a majority is known to have; 0 if that is not known. */
     long lastSeq() {
         return Arrays.stream(voices)

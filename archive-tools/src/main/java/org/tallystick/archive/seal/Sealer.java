@@ -47,6 +47,7 @@ public final class Sealer {
     private long blockNs = System.nanoTime();
     private long shownNs = blockNs;
     private volatile boolean isStopped;
+    private volatile String obstacle = "it has not read a node yet";
 
     /** Without a majority for so long, a single run fails, and one that follows says so. */
     public Sealer(SealWriter writer, Duration patience, JobProgress progress) {
@@ -64,6 +65,11 @@ public final class Sealer {
     /** Ends a run from another thread. */
     public void stop() {
         isStopped = true;
+    }
+
+    /** Why it cannot seal now, or null; for any thread. */
+    public String obstacle() {
+        return obstacle;
     }
 
     /** Seals from running nodes. If they have purged the next event, it first seals what the backups have. */
@@ -107,9 +113,10 @@ public final class Sealer {
                 if (addAgreed(majority)) {
                     heardNs = System.nanoTime();
                     isWaitTold = false;
+                    obstacle = null;
                 }
                 signIfDue(nowNs, nowNs - blockNs >= NO_BLOCK_NS);
-                show(majority, nowNs);
+                show(majority, nowNs, heardNs);
                 failure = failureOf(majority, isFollowing);
                 if (!isFollowing && majority.isAtEnd(frames.nextSeq())) {
                     break;
@@ -183,9 +190,14 @@ public final class Sealer {
         return new Checkpoint(position, frames.nextSeq(), frames.runningHash());
     }
 
-    private void show(Majority majority, long nowNs) {
+    private void show(Majority majority, long nowNs, long heardNs) {
         if (nowNs - shownNs >= PROGRESS_NS) {
             shownNs = nowNs;
+            if (majority.isCaughtUp()) {
+                obstacle = null;
+            } else if (nowNs - heardNs >= NO_BLOCK_NS) {
+                obstacle = "no majority gives event " + frames.nextSeq() + " (" + majority.describe() + ")";
+            }
             long done = frames.nextSeq() - 1;
             if (majority.lastSeq() > done) {
                 progress.onProgress("sealing", "events", done, majority.lastSeq());

@@ -1,7 +1,6 @@
 package org.tallystick.terminal.backup;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import org.tallystick.client.access.ClientKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
-import org.tallystick.node.metrics.PageServer;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Interval;
@@ -95,24 +93,17 @@ final class BackupCreateCommand extends TallyCommand {
             description = "With --follow: time between runs; default: 10s.")
     private Duration interval;
 
-    @Option(
-            names = "--metrics",
-            paramLabel = "HOST:PORT",
-            description = "With --follow: serve the backup's age at /metrics, for Prometheus.")
-    private String metrics;
-
-    @Option(names = "--open-network", description = "Let --metrics be another address than loopback.")
-    private boolean isOpenNetwork;
+    @Mixin
+    private MetricsPages pages;
 
     @Mixin
     private RetentionOptions retention;
 
     @Override
     public Integer call() throws Exception {
-        check(follows || interval == null && metrics == null, "--interval and --metrics need --follow");
-        InetSocketAddress metricsAddress =
-                metrics == null ? null : checked("--metrics ", () -> MetricsPages.address(metrics, isOpenNetwork));
-        try (BackupSources sources = sources();
+        check(follows || interval == null && !pages.isGiven(), "--interval and --metrics need --follow");
+        try (MetricsPages open = pages.open();
+                BackupSources sources = sources();
                 RetentionOptions purges = retention;
                 BackupWriter writer = BackupWriter.open(to);
                 Progress progress = progress("copying", "bytes")) {
@@ -123,7 +114,7 @@ final class BackupCreateCommand extends TallyCommand {
                 job.stop();
             };
             return untilCtrlC(stop, STOP_TIMEOUT, () -> {
-                run(job, metricsAddress);
+                run(job, open);
                 sum(job.status(), progress);
                 if (!follows && writer.backup() != null) {
                     purges.purge(writer.backup(), progress, line -> say("%s", line));
@@ -133,17 +124,17 @@ final class BackupCreateCommand extends TallyCommand {
         }
     }
 
-    private void run(BackupJob job, InetSocketAddress metricsAddress) throws IOException, InterruptedException {
+    private void run(BackupJob job, MetricsPages open) throws IOException, InterruptedException {
         if (!follows) {
             job.once();
             return;
         }
-        try (PageServer server = MetricsPages.serve(metricsAddress, () -> BackupMetrics.of(job.status()))) {
-            if (server != null) {
-                say("metrics at http://%s:%d/metrics", metricsAddress.getHostString(), server.port());
-            }
-            job.follow(interval == null ? DEFAULT_INTERVAL : interval);
+        open.metrics(() -> BackupMetrics.of(job.status()));
+        open.readiness(job::obstacle);
+        if (open.isGiven()) {
+            say("metrics at %s", open.url());
         }
+        job.follow(interval == null ? DEFAULT_INTERVAL : interval);
     }
 
     /** Runs after each finished run, also with {@code --follow}. */

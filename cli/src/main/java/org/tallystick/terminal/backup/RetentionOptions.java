@@ -46,6 +46,9 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
             description = "With --retention: events that this seal has not signed stay; default: a local cluster's.")
     private Path seal;
 
+    /** Opened for the first purge: when the backup starts, the members' hosts may not be known yet. */
+    private RemoteExchange.Builder purgeWay;
+
     private RemoteExchange exchange;
     private Path cluster;
     private long triedBytes = -1;
@@ -70,13 +73,16 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
         if (feeds != null) {
             checked("--feed: ", () -> way.feeds(feeds));
         }
-        exchange = (key == null ? way : way.key(key)).open();
+        purgeWay = key == null ? way : way.key(key);
     }
 
     /** Purges now, if that was asked for. */
     void purge(Backup backup, Progress progress, Consumer<String> say) {
-        if (exchange == null) {
+        if (purgeWay == null) {
             return;
+        }
+        if (exchange == null) {
+            exchange = purgeWay.open();
         }
         PurgePlan plan = new PurgeJob(exchange, PurgeJob.sealOf(seal, cluster), retention).run(backup, false, progress);
         progress.clear();

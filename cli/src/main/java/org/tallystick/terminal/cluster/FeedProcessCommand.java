@@ -22,9 +22,11 @@ import org.tallystick.node.Threading;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalFeed;
+import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Failures;
+import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -116,6 +118,9 @@ public final class FeedProcessCommand extends TallyCommand {
             description = "How it waits: quiet sleeps up to 4 ms, local yields, dedicated spins; default: quiet.")
     private Threading threading = Threading.QUIET;
 
+    @Mixin
+    private MetricsPages pages;
+
     @Option(names = LocalFeed.OWN_OPTION, hidden = true)
     private Path ownSettings;
 
@@ -139,13 +144,18 @@ public final class FeedProcessCommand extends TallyCommand {
             address = address == null ? cluster.feed().address() : address;
             lifetime = ownSettings == null ? null : cluster.feed().lifetime();
         }
-        return untilCtrlC(stop::countDown, TO_STOP, () -> {
-            while (stop.getCount() > 0) {
-                serve(way);
+        try (MetricsPages open = pages.open()) {
+            if (open.isGiven()) {
+                log("metrics at " + open.url());
             }
-            log("stopped");
-            return ExitCodes.DONE;
-        });
+            return untilCtrlC(stop::countDown, TO_STOP, () -> {
+                while (stop.getCount() > 0) {
+                    serve(way);
+                }
+                log("stopped");
+                return ExitCodes.DONE;
+            });
+        }
     }
 
     /** Returns when it is to stop, or the cluster's rule of access has changed. */
@@ -155,8 +165,10 @@ public final class FeedProcessCommand extends TallyCommand {
             // The development key may be revoked.
             way.key(ClientKey.of(access.config.nodeKey()));
         }
-        try (RemoteExchange exchange = way.open();
+        ClusterWait wait = new ClusterWait(() -> stop.getCount() == 0, pages::notReady, this::log);
+        try (RemoteExchange exchange = wait.untilRouted(way::open);
                 FeedServer server = FeedServer.launch(checked("", () -> config(exchange, access)))) {
+            pages.readiness(server::obstacle);
             CompletableFuture<Void> ended = server.ended();
             while (!stop.await(LOOK_MS, TimeUnit.MILLISECONDS) && (access == null || !access.hasChanged())) {
                 // Throws what the server has failed with.

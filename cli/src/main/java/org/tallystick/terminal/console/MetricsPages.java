@@ -5,38 +5,102 @@ import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 import org.tallystick.node.metrics.MetricsServer;
 import org.tallystick.node.metrics.PageServer;
+import org.tallystick.node.metrics.PrometheusText;
+import picocli.CommandLine.Option;
 
-/** The page of a command's {@code --metrics HOST:PORT}. */
-public final class MetricsPages {
-    private MetricsPages() {}
+/** The option {@code --metrics HOST:PORT} of a long-running command, and its pages. Any thread may say what they answer. */
+public final class MetricsPages extends SharedOptions implements AutoCloseable {
+    @Option(
+            names = "--metrics",
+            paramLabel = "HOST:PORT",
+            description = "Serve /metrics for Prometheus, and the probes /live and /ready.")
+    private String address;
 
-    /** Reads {@code host:port}; an {@link IllegalArgumentException} says what was expected. */
-    public static InetSocketAddress address(String text, boolean isOpenNetwork) {
-        InetSocketAddress address;
+    @Option(
+            names = "--open-network",
+            description = "Let --metrics be another address than loopback, such as 0.0.0.0:9100.")
+    private boolean isOpenNetwork;
+
+    private volatile Supplier<String> metrics = () -> "";
+    private volatile Supplier<String> obstacle = () -> "it is starting";
+    private volatile Supplier<String> stall = () -> null;
+    private PageServer server;
+    private String url;
+
+    public boolean isGiven() {
+        return address != null;
+    }
+
+    /** Begins to answer, as live and not ready. Without the option it does nothing. */
+    public MetricsPages open() {
+        if (address == null) {
+            return this;
+        }
+        InetSocketAddress socket = checked("--metrics ", this::socketAddress);
         try {
-            address = MetricsServer.socketAddress(text, true);
+            server = new PageServer(socket, "metrics")
+                    .metrics(this::allMetrics)
+                    .probe("/live", () -> stall.get())
+                    .probe("/ready", () -> obstacle.get())
+                    .start();
+        } catch (IOException e) {
+            throw new IllegalStateException("--metrics cannot bind " + address + ": " + e.getMessage(), e);
+        }
+        url = "http://" + socket.getHostString() + ":" + server.port() + "/metrics";
+        return this;
+    }
+
+    private InetSocketAddress socketAddress() {
+        InetSocketAddress socket;
+        try {
+            socket = MetricsServer.socketAddress(address, true);
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage().replaceFirst("^metrics=", ""), e);
         }
-        if (!isOpenNetwork && !address.getAddress().isLoopbackAddress()) {
+        if (!isOpenNetwork && !socket.getAddress().isLoopbackAddress()) {
             throw new IllegalArgumentException(
-                    text
+                    address
                             + " is no loopback address: whoever reaches it can read it. On a private network, add --open-network");
         }
-        return address;
+        return socket;
     }
 
-    /** Null for no address. */
-    public static PageServer serve(InetSocketAddress address, Supplier<String> metrics) {
-        try {
-            return address == null
-                    ? null
-                    : new PageServer(address, "metrics").metrics(metrics).start();
-        } catch (IOException e) {
-            throw new IllegalStateException(
-                    "--metrics cannot bind " + address.getHostString() + ":" + address.getPort() + ": "
-                            + e.getMessage(),
-                    e);
+    private String allMetrics() {
+        return metrics.get()
+                + new PrometheusText()
+                        .family("process_ready", "gauge", "1 while /ready answers 200.")
+                        .sample(obstacle.get() == null ? 1 : 0);
+    }
+
+    /** Address of the metrics, once the pages are open; null without the option. */
+    public String url() {
+        return url;
+    }
+
+    /** Sets the command's own metrics, in Prometheus' text format. */
+    public void metrics(Supplier<String> text) {
+        metrics = text;
+    }
+
+    /** Sets why the process cannot do its job now, or null if it can. The supplier must not wait. */
+    public void readiness(Supplier<String> why) {
+        obstacle = why;
+    }
+
+    /** Not ready, for a reason that holds until the next is set. */
+    public void notReady(String why) {
+        readiness(() -> why);
+    }
+
+    /** Sets why only a restart can help the process, or null. A cluster that is away is no such reason. */
+    public void liveness(Supplier<String> why) {
+        stall = why;
+    }
+
+    @Override
+    public void close() {
+        if (server != null) {
+            server.close();
         }
     }
 }

@@ -19,7 +19,9 @@ import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
+import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -79,15 +81,28 @@ final class SealRunCommand extends TallyCommand {
             description = "How long to wait for a majority; default: ${DEFAULT-VALUE}.")
     private int timeout = 15;
 
+    @Mixin
+    private MetricsPages pages;
+
     @Override
     public Integer call() throws Exception {
         options.requireEvents();
         check(generation == null || generation > 0, "--generation " + generation + ": expected 1 or more");
+        check(isFollowing || !pages.isGiven(), "--metrics needs --follow");
         check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
         Path folder = options.folder();
         SealTerms terms =
                 checked("", () -> new SealTerms(folder, signingKey, name, generation == null ? 0 : generation));
         checkFolders();
+        try (MetricsPages open = pages.open()) {
+            if (open.isGiven()) {
+                say("Metrics at %s", open.url());
+            }
+            return sealFromSources(terms);
+        }
+    }
+
+    private int sealFromSources(SealTerms terms) throws Exception {
         List<SealSource> named = folders(options.dirs());
         LocalCluster local = options.local();
         if (local != null && !isFollowing && !local.isAnyRunning()) {
@@ -98,12 +113,16 @@ final class SealRunCommand extends TallyCommand {
         if (archives.isEmpty()) {
             return seal(terms, named, List.of());
         }
+        // Nothing is open yet that Ctrl-C would have to close.
+        String replies = isFollowing
+                ? new ClusterWait(() -> false, pages::notReady, this::warn).untilRouted(() -> replyChannel(archives))
+                : replyChannel(archives);
         try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
             EventStreamConfig config = EventStreamConfig.of(
                             driver.folder(),
                             archives.stream().map(ArchiveAddress::channel).toList())
                     .key(archives.get(0).key())
-                    .responsesTo(replyChannel(archives));
+                    .responsesTo(replies);
             return seal(terms, SealSource.ofNodes(() -> config), named);
         }
     }
@@ -139,6 +158,7 @@ final class SealRunCommand extends TallyCommand {
             Progress progress = progress("sealing", "events");
             long before = writer.state() == null ? 0 : writer.state().size();
             Sealer sealer = new Sealer(writer, Duration.ofSeconds(timeout), progress);
+            pages.readiness(sealer::obstacle);
             if (isFollowing) {
                 say("Sealing into %s from event %,d on. Ctrl-C stops it.", terms.folder(), before + 1);
             }

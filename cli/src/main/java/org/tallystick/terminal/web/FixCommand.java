@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -24,7 +25,7 @@ import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.session.Credential;
-import org.tallystick.node.metrics.PageServer;
+import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
@@ -88,11 +89,8 @@ public final class FixCommand extends TallyCommand {
                     "Every message, without passwords; 'none' for no log. Default: fix/messages-PORT.log in --data.")
     private Path messageLog;
 
-    @Option(names = "--metrics", paramLabel = "HOST:PORT", description = "Serve /metrics, for Prometheus.")
-    private String metrics;
-
-    @Option(names = "--open-network", description = "Lets --metrics listen beyond loopback.")
-    private boolean isOpenNetwork;
+    @Mixin
+    private MetricsPages pages;
 
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
 
@@ -118,18 +116,25 @@ public final class FixCommand extends TallyCommand {
         InetSocketAddress address = checked(
                 "",
                 () -> FixConfig.checked(new InetSocketAddress(host, port), tls != null || allowsPlain, maxSessions));
-        InetSocketAddress metricsAddress =
-                metrics == null ? null : checked("--metrics ", () -> MetricsPages.address(metrics, isOpenNetwork));
-        return untilCtrlC(() -> stop.complete(null), STOP_TIMEOUT, () -> serve(address, tls, metricsAddress));
+        try (MetricsPages open = pages.open()) {
+            if (open.isGiven()) {
+                say("Metrics      %s", open.url());
+            }
+            return untilCtrlC(() -> stop.complete(null), STOP_TIMEOUT, () -> serve(address, tls));
+        }
     }
 
-    private int serve(InetSocketAddress address, SSLContext tls, InetSocketAddress metricsAddress) throws IOException {
-        RemoteExchange.Builder way = connection.builder();
+    private int serve(InetSocketAddress address, SSLContext tls) throws IOException {
+        // Somebody who names a stopped cluster of this machine has forgotten to start it. A supervisor has not.
+        RemoteExchange.Builder way = pages.isGiven() ? connection.patientBuilder() : connection.builder();
+        Consumer<String> log = news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news);
+        ClusterWait wait = new ClusterWait(stop::isDone, pages::notReady, log);
         Path folder = data != null || connection.folder() == null
                 ? data
                 : connection.folder().resolve(GatewayCommand.FOLDER);
         Path logFile = logFile(folder);
-        try (RemoteExchange exchange = way.open()) {
+        try (RemoteExchange exchange = wait.untilRouted(way::open)) {
+            wait.awaitLeader(exchange);
             connection.ensureGenesis(exchange);
             FixConfig config = new FixConfig(
                     exchange,
@@ -140,20 +145,21 @@ public final class FixCommand extends TallyCommand {
                     allowsPlain,
                     maxSessions,
                     logFile,
-                    news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news));
-            try (FixGateway gateway = FixGateway.launch(config);
-                    PageServer page = MetricsPages.serve(metricsAddress, gateway::metrics)) {
+                    log);
+            try (FixGateway gateway = FixGateway.launch(config)) {
+                pages.metrics(gateway::metrics);
+                pages.readiness(gateway::obstacle);
+                pages.liveness(gateway::stall);
                 say("FIX 4.4      %s:%d%s", host, gateway.address().getPort(), tls == null ? "" : " with TLS");
                 say(
                         "Log on       to %s, with a signature%s",
                         FixFields.COMP_ID,
                         folder == null ? "" : " or a token from: tally gateway token new PARTICIPANT --data " + folder);
                 say("Message log  %s", logFile == null ? "none" : logFile);
-                if (page != null) {
-                    say("Metrics      http://%s:%d/metrics", metricsAddress.getHostString(), page.port());
-                }
+
                 say("Ctrl-C stops the gateway.");
                 CompletableFuture.anyOf(stop, gateway.ended()).join();
+                pages.notReady("it is stopping");
             }
         } catch (CompletionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e);

@@ -19,6 +19,7 @@ import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.Secrets;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
+import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
@@ -85,6 +86,13 @@ public final class GatewayCommand extends TallyCommand {
             paramLabel = "DOMAIN",
             description = "Lets a log-in hold at peers on other hosts of this domain.")
     private String cookieDomain;
+
+    @Option(
+            names = "--cookie-secret",
+            paramLabel = "FILE",
+            description =
+                    "32 bytes or more that sign log-ins, equal at all gateways; default: a file that is made in --data.")
+    private Path cookieSecret;
 
     @Option(
             names = "--tls-keystore",
@@ -157,6 +165,9 @@ public final class GatewayCommand extends TallyCommand {
                 : Secrets.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
         // Wrong options are told before anything is reached.
         configure(GatewayConfig.ofRecorded(recorded, data));
+        if (cookieSecret != null) {
+            Secrets.readCookieSecret(cookieSecret);
+        }
         check(
                 seal == null || recorded == null,
                 "--seal is for a live exchange; 'tally seal prove' reads a recorded day");
@@ -169,21 +180,35 @@ public final class GatewayCommand extends TallyCommand {
     private int serveLive() {
         RemoteExchange.Builder way = connection.builder();
         check(data != null || connection.folder() != null, "--members needs --data, a folder for tokens and history");
-        try (RemoteExchange exchange = way.open()) {
-            if (connection.ensureGenesis(exchange)) {
-                say(
-                        "The exchange was empty, and has its genesis now. 'tally instrument add' gives it something to trade.");
+        try (Gateway gateway = listen()) {
+            ClusterWait wait = new ClusterWait(stop::isDone, gateway::notReady, this::log);
+            try (RemoteExchange exchange = wait.untilRouted(way::open)) {
+                if (connection.folder() == null) {
+                    wait.awaitLeader(exchange);
+                }
+                return serveLive(gateway, exchange);
             }
-            String principal = connection.participant(exchange);
-            return serve(
-                    GatewayConfig.of(
-                                    exchange,
-                                    principal,
-                                    data != null ? data : connection.folder().resolve(FOLDER))
-                            .seal(sealFolder()),
-                    "with a key file, or with a token from: tally gateway token new " + principal
-                            + (data != null ? " --data " + data : " --cluster " + connection.folder()));
         }
+    }
+
+    private Gateway listen() {
+        return Gateway.listen(configure(GatewayConfig.ofRecorded(recorded, data)));
+    }
+
+    private int serveLive(Gateway gateway, RemoteExchange exchange) {
+        if (connection.ensureGenesis(exchange)) {
+            say("The exchange was empty, and has its genesis now. 'tally instrument add' gives it something to trade.");
+        }
+        String principal = connection.participant(exchange);
+        return serve(
+                gateway,
+                GatewayConfig.of(
+                                exchange,
+                                principal,
+                                data != null ? data : connection.folder().resolve(FOLDER))
+                        .seal(sealFolder()),
+                "with a key file, or with a token from: tally gateway token new " + principal
+                        + (data != null ? " --data " + data : " --cluster " + connection.folder()));
     }
 
     private Path sealFolder() {
@@ -200,6 +225,7 @@ public final class GatewayCommand extends TallyCommand {
         Path folder = data != null ? data : Files.createTempDirectory("tally-gateway-");
         try {
             return serve(
+                    listen(),
                     GatewayConfig.ofRecorded(recorded, folder),
                     "to see a participant's orders: tally gateway token new PARTICIPANT --data " + folder);
         } finally {
@@ -209,8 +235,9 @@ public final class GatewayCommand extends TallyCommand {
         }
     }
 
-    private int serve(GatewayConfig.Builder config, String logIn) {
-        try (Gateway gateway = Gateway.launch(configure(config))) {
+    private int serve(Gateway gateway, GatewayConfig.Builder config, String logIn) {
+        try (gateway) {
+            gateway.start(configure(config));
             say(
                     "Trading page  %s/%nHTTP API      %1$s/api/v1/openapi.json%nLog in        %s%nCtrl-C stops the gateway.",
                     gateway.address(), logIn);
@@ -229,6 +256,7 @@ public final class GatewayCommand extends TallyCommand {
                 .peers(checked(
                         "--peer: ", () -> peers.stream().map(Sites::origin).toList()))
                 .cookieDomain(cookieDomain)
+                .cookieSecret(cookieSecret)
                 .tls(tls)
                 .allowPlain(allowPlain)
                 .proxies(checked("", () -> TrustedProxies.of(proxies, proxyHeader)))
@@ -237,7 +265,11 @@ public final class GatewayCommand extends TallyCommand {
                 .timeout(timeout)
                 .keepHistory(keepHistory)
                 .historyMemoryMb(historyMemoryMb)
-                .log(news -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news));
+                .log(this::log);
         return checked("", config::build);
+    }
+
+    private void log(String news) {
+        warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news);
     }
 }

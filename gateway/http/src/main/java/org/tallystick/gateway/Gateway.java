@@ -27,9 +27,9 @@ public final class Gateway implements AutoCloseable {
             "the exchange has another history, as after a restore from a backup, and this gateway reads it anew;"
                     + " nothing was done";
 
-    private final GatewayConfig config;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Worker worker = new Worker("gateway-rebuild", this::watch, ended::completeExceptionally);
+    private GatewayConfig config;
     private WebServer server;
     private URI address;
     private Sites sites;
@@ -46,27 +46,56 @@ public final class Gateway implements AutoCloseable {
      * @throws IllegalStateException where the port is taken, or the exchange does not answer
      */
     public static Gateway launch(GatewayConfig config) {
+        return listen(config).start(config);
+    }
+
+    /**
+     * {@return a gateway that has its port, and is live but not ready until it is {@linkplain #start started}}
+     *
+     * @param config only what it says of the web server is read
+     */
+    public static Gateway listen(GatewayConfig config) {
         Gateway gateway = new Gateway(config);
+        return gateway.orClose(() -> {
+            gateway.server = new WebServer(config);
+            gateway.address = gateway.server.address();
+            gateway.server.start();
+        });
+    }
+
+    /** Says at {@code /ready} why it is not started yet. */
+    public void notReady(String why) {
+        server.notReady(why);
+    }
+
+    /** {@return this, once it has the present market of the configuration's exchange} It is closed where that fails. */
+    public Gateway start(GatewayConfig whole) {
+        config = whole;
+        return orClose(() -> {
+            notReady("the gateway is reading the market");
+            sites = new Sites(address, config.peers(), config.folder());
+            serve(null);
+            announce(server.jetty().getScheduler(), sites);
+            worker.start();
+        });
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    private Gateway orClose(Step step) {
         try {
-            gateway.start();
-            return gateway;
+            step.run();
+            return this;
         } catch (Exception e) {
-            CloseHelper.quietClose(gateway);
+            CloseHelper.quietClose(this);
             Throwable cause = e instanceof CompletionException ? e.getCause() : e;
             throw cause instanceof IOException io
                     ? new UncheckedIOException(io)
                     : new IllegalStateException(cause.getMessage(), cause);
         }
-    }
-
-    private void start() throws Exception {
-        server = new WebServer(config);
-        address = server.address();
-        sites = new Sites(address, config.peers(), config.folder());
-        serve(null);
-        server.start();
-        announce(server.jetty().getScheduler(), sites);
-        worker.start();
     }
 
     private void serve(HistoryLoss before) throws IOException {
@@ -78,8 +107,10 @@ public final class Gateway implements AutoCloseable {
             throw e;
         }
         service = next;
+        server.readiness(next::obstacle);
         next.otherHistory.thenRun(() -> {
             server.serve(Dispatcher.unavailable(REBUILDING));
+            notReady("the exchange has another history, and the gateway reads it anew");
             isRebuildDue = true;
             worker.wake();
         });

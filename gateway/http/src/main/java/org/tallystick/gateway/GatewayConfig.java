@@ -41,6 +41,7 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param keepHistory    how long the store keeps rows, in engine time; null for ever
  * @param historyMemoryMb megabytes of memory that the store may use
  * @param seal           folder of the seal whose proofs are served; null for none
+ * @param cookieSecret   file with the secret of cookies; null for one that is made in the folder
  */
 public record GatewayConfig(
         ExchangeEndpoint exchange,
@@ -65,7 +66,8 @@ public record GatewayConfig(
         SocketLimits socketLimits,
         Duration keepHistory,
         int historyMemoryMb,
-        Path seal) {
+        Path seal,
+        Path cookieSecret) {
     private static final int MIN_HISTORY_MB = 128;
 
     /** Refuses what would open the exchange wider than was asked for. */
@@ -145,6 +147,7 @@ public record GatewayConfig(
                 socketLimits,
                 keepHistory,
                 historyMemoryMb,
+                null,
                 null);
     }
 
@@ -235,6 +238,7 @@ public record GatewayConfig(
         private Duration keepHistory;
         private int historyMemoryMb = RowStore.CACHE_MB;
         private Path seal;
+        private Path cookieSecret;
 
         private Builder(ExchangeEndpoint exchange, String principal, Path recorded, Path folder) {
             this.exchange = exchange;
@@ -338,6 +342,11 @@ public record GatewayConfig(
             return this;
         }
 
+        public Builder cookieSecret(Path value) {
+            cookieSecret = value;
+            return this;
+        }
+
         public GatewayConfig build() {
             return new GatewayConfig(
                     exchange,
@@ -362,7 +371,8 @@ public record GatewayConfig(
                     socketLimits,
                     keepHistory,
                     historyMemoryMb,
-                    seal);
+                    seal,
+                    cookieSecret);
         }
     }
 }

@@ -50,6 +50,7 @@ import org.tallystick.gateway.socket.SocketHub;
 final class MarketService implements AutoCloseable {
     private static final int PROGRESS_SECONDS = 5;
     private static final int ATTEMPTS_AT_START = 6;
+    private static final int READY_SECONDS = 2;
 
     /** Completes with what shows that the exchange has another history. */
     final CompletableFuture<String> otherHistory = new CompletableFuture<>();
@@ -210,6 +211,17 @@ final class MarketService implements AutoCloseable {
                         .put("filling", isFilling())
                         .put("seq", historySeq())
                         .set("keptFrom", Sparse.keptFrom(store.start())));
+    }
+
+    /** {@return why it cannot answer requests now, or null} Like every read, it takes a round trip through the log. */
+    CompletableFuture<String> obstacle() {
+        return link == null
+                ? CompletableFuture.completedFuture(null)
+                : link.catchUp()
+                        .orTimeout(READY_SECONDS, TimeUnit.SECONDS)
+                        .handle((done, failure) -> failure == null
+                                ? null
+                                : "the exchange does not answer, or the gateway lags behind its events");
     }
 
     /** Logs how far the past is read, every few seconds until it is done. */

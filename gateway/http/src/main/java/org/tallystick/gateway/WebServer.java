@@ -3,9 +3,13 @@ package org.tallystick.gateway;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.URI;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -23,19 +27,23 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
 
-/** Jetty, with a bound on threads, connections and silence. It takes its port at once, and requests when it is started. */
+/** Jetty, with a bound on threads, connections and silence. It answers the probes itself. */
 final class WebServer implements AutoCloseable {
     private static final int MAX_THREADS = 64;
     private static final long IDLE_TIMEOUT_MS = 120_000;
+    private static final long START_POLL_MS = 50;
 
     private final Server server;
     private final ServerConnector connector;
     private final GracefulHandler requests = new GracefulHandler();
     private final GatewayConfig config;
+
     private volatile Request.Handler handler;
+    private volatile Supplier<CompletableFuture<String>> readiness;
 
     WebServer(GatewayConfig config) {
         this.config = config;
+        notReady("the gateway is starting");
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 4);
         threads.setName("gateway-http");
         threads.setDaemon(true);
@@ -97,11 +105,63 @@ final class WebServer implements AutoCloseable {
         handler = next;
     }
 
+    /** Sets what {@code /ready} asks: why the gateway cannot answer requests now, or null. */
+    void readiness(Supplier<CompletableFuture<String>> obstacle) {
+        readiness = obstacle;
+    }
+
+    void notReady(String why) {
+        readiness(() -> CompletableFuture.completedFuture(why));
+    }
+
+    /** A probe names the address of a pod as its host, so it passes no check of the site. */
+    private boolean answerProbe(Request request, Response response, Callback callback) {
+        String path = request.getHttpURI().getPath();
+        if (!"/live".equals(path) && !"/ready".equals(path)
+                || !request.getMethod().matches("GET|HEAD")) {
+            return false;
+        }
+        CompletableFuture<String> obstacle =
+                "/live".equals(path) ? CompletableFuture.completedFuture(null) : readiness.get();
+        obstacle.thenAccept(why -> {
+            response.setStatus(why == null ? 200 : 503);
+            response.getHeaders()
+                    .put(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8")
+                    .put(HttpHeader.CACHE_CONTROL, "no-store");
+            Content.Sink.write(response, true, (why == null ? "ok" : why) + "\n", callback);
+        });
+        return true;
+    }
+
+    /** A request that comes during the start waits for it, as long as it would wait for the exchange. */
+    private boolean handleLater(Request request, Response response, Callback callback) {
+        long deadlineNs = request.getBeginNanoTime() + config.timeout().toNanos();
+        if (handler != null || System.nanoTime() - deadlineNs >= 0) {
+            Request.Handler next =
+                    handler != null ? handler : Dispatcher.unavailable("the gateway is starting; nothing was done");
+            try {
+                next.handle(request, response, callback);
+            } catch (Exception e) {
+                callback.failed(e);
+            }
+        } else {
+            server.getScheduler()
+                    .schedule(
+                            () -> request.getContext().execute(() -> handleLater(request, response, callback)),
+                            START_POLL_MS,
+                            TimeUnit.MILLISECONDS);
+        }
+        return true;
+    }
+
     void start() throws Exception {
         requests.setHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback callback) throws Exception {
-                return handler.handle(request, response, callback);
+                return answerProbe(request, response, callback)
+                        || (handler == null
+                                ? handleLater(request, response, callback)
+                                : handler.handle(request, response, callback));
             }
         });
         server.setHandler(requests);

@@ -46,6 +46,14 @@ public final class PageServer implements AutoCloseable {
         });
     }
 
+    /** Answers a path with 200 while the supplier gives null, and else with 503 and that reason. */
+    public PageServer probe(String path, Supplier<String> obstacle) {
+        return page(path, exchange -> {
+            String why = obstacle.get();
+            answer(exchange, why == null ? OK : 503, (why == null ? "ok" : why) + "\n");
+        });
+    }
+
     PageServer page(String path, HttpHandler handler) {
         paths.add(path);
         server.createContext(path, only(path, handler));

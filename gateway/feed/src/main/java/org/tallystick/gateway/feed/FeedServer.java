@@ -32,6 +32,7 @@ public final class FeedServer implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Thread thread = new Thread(this::run, "feed");
     private volatile boolean isClosed;
+    private volatile String obstacle = "it is loading its state";
 
     // What it has tried against a purge since it was last caught up.
     private boolean hasReadBackup;
@@ -168,6 +169,7 @@ public final class FeedServer implements AutoCloseable {
             market.connect();
             while (!isClosed) {
                 idle.idle(market.poll());
+                obstacle = market.isCaughtUp() ? null : "it has not caught up with the event stream of any node";
                 hasReadBackup &= !market.isCaughtUp();
                 hasAskedPeers &= !market.isCaughtUp();
                 if (!ready.isDone() && state.feed().isCaughtUp()) {
@@ -178,7 +180,14 @@ public final class FeedServer implements AutoCloseable {
                 }
             }
             market.saveLast();
+        } finally {
+            obstacle = "it is loading its state";
         }
+    }
+
+    /** {@return why it cannot give readers the present market, or null} For any thread. */
+    public String obstacle() {
+        return obstacle;
     }
 
     /** {@return what completes when it has first caught up with the exchange, or fails as {@link #ended} does} */

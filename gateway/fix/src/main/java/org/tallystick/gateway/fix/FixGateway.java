@@ -35,6 +35,8 @@ public final class FixGateway implements AutoCloseable {
     private static final long MOST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long EMPTY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long STOP_NS = TimeUnit.SECONDS.toNanos(6);
+    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long STALL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MOST_ACCEPTED = 64;
 
     private final FixConfig config;
@@ -51,6 +53,14 @@ public final class FixGateway implements AutoCloseable {
     private FixSessions sessions;
     private long workedNs = System.nanoTime();
     private volatile boolean isRunning = true;
+
+    // For the probes.
+    private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
+    private volatile boolean isProbed;
+    private volatile boolean isConnected = true;
+    private volatile boolean isAnswerDue;
+    private volatile long askedNs;
+    private volatile long roundNs = workedNs;
 
     private FixGateway(FixConfig config) {
         this.config = config;
@@ -176,6 +186,7 @@ public final class FixGateway implements AutoCloseable {
         connection.beginBundle();
         work += sessions.work(nowNs);
         connection.endBundle();
+        watchExchange(nowNs);
         while (!metricsWanted.isEmpty()) {
             metricsWanted.remove().complete(sessions.metrics());
         }
@@ -187,6 +198,34 @@ public final class FixGateway implements AutoCloseable {
         boolean isBusy = sessions.isBusy() || lists.isBusy();
         long pauseNs = Math.max(LEAST_PAUSE_NS, (nowNs - workedNs) / (isBusy ? 64 : 8));
         LockSupport.parkNanos(Math.min(pauseNs, sessions.isEmpty() ? EMPTY_PAUSE_NS : MOST_PAUSE_NS));
+    }
+
+    /** A leader without a majority keeps its connections, so only an answer from the log shows that orders would pass. */
+    private void watchExchange(long nowNs) {
+        roundNs = nowNs;
+        isConnected = connection.isConnected();
+        if ((isProbed || isAnswerDue) && question.isDone()) {
+            isProbed = false;
+            if (!isAnswerDue) {
+                askedNs = nowNs;
+                isAnswerDue = true;
+            }
+            question = lists.readBounds().thenRun(() -> isAnswerDue = false);
+        }
+    }
+
+    /** Why it cannot take orders now, or null. Each call has the exchange asked, for the next call. */
+    public String obstacle() {
+        isProbed = true;
+        if (!isConnected) {
+            return "it has no connection to the exchange";
+        }
+        return isAnswerDue && System.nanoTime() - askedNs > ANSWER_NS ? "the exchange does not answer" : stall();
+    }
+
+    /** What shows that its thread is stuck, or null. */
+    public String stall() {
+        return System.nanoTime() - roundNs > STALL_NS ? "the gateway's thread has stood still for a minute" : null;
     }
 
     private void closeParts() {

@@ -53,7 +53,7 @@ public final class Identities {
                 ? null
                 : new KeyTable.Entry(0, 0, config.principal(), "", own.publicKey(), KeyRole.of(KeyRole.ALL), false);
         tokens = new ApiTokens(config.folder());
-        logIns = new LogIns(config.folder(), config.clock());
+        logIns = new LogIns(config.folder(), config.cookieSecret(), config.clock());
         badSignatures = new Buckets(20, 200, config.clock());
     }
 

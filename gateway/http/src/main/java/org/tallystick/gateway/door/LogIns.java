@@ -25,17 +25,23 @@ final class LogIns {
     private final Clock clock;
     private final String name;
 
-    LogIns(Path folder, Clock clock) throws IOException {
+    /** Without a file of the secret, it makes one in the folder. */
+    LogIns(Path folder, Path secretFile, Clock clock) throws IOException {
         this.clock = clock;
         ended = folder.resolve("logged-out");
-        Path file = folder.resolve("cookie.secret");
+        byte[] bytes =
+                secretFile == null ? ownSecret(folder.resolve("cookie.secret")) : Secrets.readCookieSecret(secretFile);
+        secret = new SecretKeySpec(bytes, ALGORITHM);
+        name = "tally-" + sign("name").substring(0, 8);
+    }
+
+    private static byte[] ownSecret(Path file) throws IOException {
         Secrets.create(file, Secrets.random(SECRET_BYTES));
         byte[] bytes = Files.readAllBytes(file);
         if (bytes.length < SECRET_BYTES) {
             throw new IOException(file + " is damaged; delete it, and users log in again");
         }
-        secret = new SecretKeySpec(bytes, ALGORITHM);
-        name = "tally-" + sign("name").substring(0, 8);
+        return bytes;
     }
 
     /** A browser sends a cookie to all ports of a host, so each cluster has a name of its own. */

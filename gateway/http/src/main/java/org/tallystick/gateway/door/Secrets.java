@@ -3,6 +3,7 @@ package org.tallystick.gateway.door;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -13,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
@@ -21,6 +23,9 @@ import javax.net.ssl.SSLContext;
 /** Makes, hashes and stores what must not be guessed. */
 public final class Secrets {
     private static final SecureRandom RANDOM = new SecureRandom();
+
+    private static final int LEAST_SECRET_BYTES = 32;
+    private static final int MOST_SECRET_BYTES = 4096;
 
     private Secrets() {}
 
@@ -56,6 +61,23 @@ public final class Secrets {
         } catch (GeneralSecurityException | IOException e) {
             throw new IOException(keyStore + " is no PKCS #12 file, or the password is wrong", e);
         }
+    }
+
+    /** {@return the bytes of an operator's file, without the line end that an editor may have added} */
+    public static byte[] readCookieSecret(Path file) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(MOST_SECRET_BYTES + 1);
+        }
+        int length = bytes.length;
+        while (length > 0 && (bytes[length - 1] == '\n' || bytes[length - 1] == '\r')) {
+            length--;
+        }
+        if (length < LEAST_SECRET_BYTES || bytes.length > MOST_SECRET_BYTES) {
+            throw new IOException(file + " is no secret for cookies: expected " + LEAST_SECRET_BYTES + " to "
+                    + MOST_SECRET_BYTES + " bytes, as from 'openssl rand -hex 32'");
+        }
+        return Arrays.copyOf(bytes, length);
     }
 
     static String random(int bytes) {

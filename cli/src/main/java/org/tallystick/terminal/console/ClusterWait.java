@@ -1,0 +1,79 @@
+package org.tallystick.terminal.console;
+
+import io.aeron.security.AuthenticationException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.archive.source.NodeLostException;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.access.ExchangeEndpoint;
+
+/** Lets a long-running command start before its cluster. If it is stopped meanwhile, its methods throw. */
+public final class ClusterWait {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A cluster that runs answers sooner, and then nobody need read of the wait. */
+    private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final BooleanSupplier isStopped;
+    private final Consumer<String> onObstacle;
+    private final Consumer<String> log;
+    private String told = "";
+
+    /** Both consumers hear each new reason to wait. */
+    public ClusterWait(BooleanSupplier isStopped, Consumer<String> onObstacle, Consumer<String> log) {
+        this.isStopped = isStopped;
+        this.onObstacle = onObstacle;
+        this.log = log;
+    }
+
+    /** Repeats a step, such as {@code RemoteExchange.Builder::open}, for as long as no member's host has a route. */
+    public <T> T untilRouted(Supplier<T> step) {
+        while (true) {
+            try {
+                return step.get();
+            } catch (IllegalStateException e) {
+                if (!(e instanceof NodeLostException
+                        || e.getCause() instanceof IOException
+                        || e.getCause() instanceof UncheckedIOException)) {
+                    throw e;
+                }
+                tell(e.getMessage());
+            }
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+    }
+
+    /** Returns when a leader has answered. A refusal is an answer: the command's own connection will tell it. */
+    public void awaitLeader(ExchangeEndpoint exchange) {
+        IdleStrategy idle = exchange.idleStrategy();
+        long beganNs = System.nanoTime();
+        try (ExchangeConnection connection = exchange.open("", new ConnectionListener() {})) {
+            while (connection.isOpen()
+                    && !connection.isConnected()
+                    && !(connection.lastFailure() instanceof AuthenticationException)) {
+                idle.idle(connection.poll());
+                if (System.nanoTime() - beganNs >= SILENT_NS) {
+                    tell("no leader answers: does the cluster run, and does it reach this machine?");
+                }
+            }
+        }
+    }
+
+    private void tell(String why) {
+        if (isStopped.getAsBoolean()) {
+            throw new IllegalStateException("stopped while it waited for the cluster");
+        }
+        if (!why.equals(told)) {
+            told = why;
+            onObstacle.accept("waiting for the cluster: " + why);
+            log.accept("waiting for the cluster: " + why);
+        }
+    }
+}
