@@ -5,11 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
@@ -19,6 +21,7 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.LocalFeed;
 import org.tallystick.node.local.LocalNode;
+import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotTaken;
 import org.tallystick.node.storage.Reseed;
@@ -86,11 +89,18 @@ final class ClusterCommands {
             },
             footer = {
                 "  tally cluster start --nodes 3 --dir target/c3",
+                "  tally cluster start --shards 2 --nodes 1 --dir target/s2",
                 "  tally cluster start --nodes 1 --durability memory --set snapshotInterval=5m --dir target/c1"
             })
     static final class Start extends WaitingJob {
         @Option(names = "--nodes", paramLabel = "N", description = "1, 3 or 5; default: 3.")
         private Integer nodes;
+
+        @Option(
+                names = "--shards",
+                paramLabel = "N",
+                description = "Run so many clusters as shards, each with --nodes. A later start may add more.")
+        private Integer shardCount;
 
         @Option(
                 names = "--durability",
@@ -143,17 +153,34 @@ final class ClusterCommands {
                 description = "How long the feed process keeps past reports, such as 30d; default: for ever.")
         private String feedKeep;
 
+        /** The nodes that this command has started, by their cluster's folder. */
+        private final Map<Path, List<Integer>> launched = new HashMap<>();
+
+        private long beganNs;
+
         @Override
-        public Integer call() {
-            long beganNs = System.nanoTime();
+        public Integer call() throws Exception {
+            beganNs = System.nanoTime();
             check(
                     feedHeap == null || feedHeap.matches("[1-9]\\d{0,5}[mMgG]"),
                     "--feed-heap " + feedHeap + ": expected a size such as 512m or 2g");
             check(
                     feedKeep == null || feedKeep.matches("[1-9]\\d{0,4}[smhd]"),
                     "--feed-keep " + feedKeep + ": expected an age such as 12h or 30d");
-            LocalCluster cluster = checked("", this::prepare);
-            List<Integer> started = cluster.startMissing();
+            if (shardCount != null) {
+                checked("--shards: ", () -> LocalShards.prepare(namedDir(), shardCount, this::config));
+            }
+            // All shards start at once, and only then the command waits for each.
+            List<LocalCluster> all =
+                    shards().stream().map(each -> prepare(each.cluster())).toList();
+            all.forEach(each -> launched.put(each.folder(), each.startMissing()));
+            return super.call();
+        }
+
+        @Override
+        int run() {
+            LocalCluster cluster = prepare(dir());
+            List<Integer> started = launched.computeIfAbsent(cluster.folder(), any -> cluster.startMissing());
             if (hasNoFeed) {
                 cluster.feed().leaveOut();
             } else {
@@ -180,8 +207,12 @@ final class ClusterCommands {
             return ExitCodes.DONE;
         }
 
-        private LocalCluster prepare() {
-            LocalClusterConfig.Builder config = LocalClusterConfig.builder(dir())
+        private LocalCluster prepare(Path folder) {
+            return checked("", () -> LocalCluster.prepare(config(folder)));
+        }
+
+        private LocalClusterConfig config(Path folder) {
+            LocalClusterConfig.Builder config = LocalClusterConfig.builder(folder)
                     .nodes(nodes)
                     .durability(durability)
                     .threading(threading)
@@ -191,7 +222,7 @@ final class ClusterCommands {
             if (requiresKeys) {
                 config.setting(NodeSettings.Key.REQUIRE_KEYS.text, "true");
             }
-            return LocalCluster.prepare(config.build());
+            return config.build();
         }
     }
 
@@ -215,7 +246,7 @@ final class ClusterCommands {
         private boolean isSnapshot;
 
         @Override
-        public Integer call() {
+        int run() {
             LocalCluster cluster = open();
             List<Integer> ids = nodes(cluster, nodes);
             if (isSnapshot) {
@@ -251,7 +282,7 @@ final class ClusterCommands {
         private List<Integer> nodes;
 
         @Override
-        public Integer call() {
+        int run() {
             LocalCluster cluster = open();
             List<Integer> ids = nodes(cluster, nodes);
             if (nodes == null) {
@@ -295,7 +326,7 @@ final class ClusterCommands {
         }
 
         @Override
-        public Integer call() {
+        int run() {
             LocalCluster cluster = open();
             List<Integer> ids = which.isLeader
                     ? cluster.leader()
@@ -327,7 +358,7 @@ final class ClusterCommands {
             footer = "  tally cluster snapshot --dir target/c3")
     static final class Snapshot extends WaitingJob {
         @Override
-        public Integer call() {
+        int run() {
             SnapshotTaken taken = open().snapshot(limit());
             say(
                     taken.nodes(),
@@ -358,7 +389,12 @@ final class ClusterCommands {
         private ReseedOptions options;
 
         @Override
-        public Integer call() throws IOException {
+        boolean needsOneShard() {
+            return true;
+        }
+
+        @Override
+        int run() throws IOException {
             LocalCluster cluster = open();
             int id = nodes(cluster, List.of(node)).get(0);
             if (cluster.status().nodes().get(id).isRunning()) {
@@ -399,8 +435,41 @@ final class ClusterCommands {
         @Option(names = "--dir", paramLabel = "DIR", description = "Folder of the cluster; default: TALLY_CLUSTER.")
         private Path dir;
 
+        @Mixin
+        private LocalShardOption shard;
+
+        /** Null unless the job runs. */
+        private Path cluster;
+
+        /** Does the job with the cluster in {@link #dir}, which is one shard after the other where there are several. */
+        abstract int run() throws IOException, InterruptedException;
+
+        /** Whether the job never ends, or is too grave to be done to all shards for want of an option. */
+        boolean needsOneShard() {
+            return false;
+        }
+
+        @Override
+        public Integer call() throws Exception {
+            check(!needsOneShard() || shards().size() < 2, "Which shard? This command works on one: give --shard N");
+            return shard.each(namedDir(), out(), err(), folder -> {
+                cluster = folder;
+                return run();
+            });
+        }
+
+        /** The chosen shards; none for a folder of one cluster. */
+        final List<ShardFile.Entry> shards() {
+            return shard.in(namedDir());
+        }
+
+        /** The folder of the cluster that the job is at. */
         final Path dir() {
-            Path folder = dir == null ? new ConnectionOptions().folder() : dir;
+            return cluster;
+        }
+
+        final Path namedDir() {
+            Path folder = dir == null ? ConnectionOptions.folderOfVariable() : dir;
             check(folder != null, "Missing required option: '--dir=DIR', or the variable TALLY_CLUSTER");
             return folder;
         }

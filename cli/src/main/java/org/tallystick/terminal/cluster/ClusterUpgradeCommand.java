@@ -27,6 +27,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code tally cluster upgrade}: lets a running exchange take the newest rules of this build. */
@@ -89,6 +90,9 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
             description = "A bootstrap key; default: TALLY_KEY, else the development key in the folder.")
     private Path keyFile;
 
+    @Mixin
+    private LocalShardOption shard;
+
     /** The last answer: {@code NONE} where the rules were taken, null before the first. */
     private RejectReason answer;
 
@@ -100,18 +104,27 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
                 "--operator '" + operator + "': no participant can have this name");
         if (where == null) {
             where = new Where();
-            where.dir = new ConnectionOptions().folder();
+            where.dir = ConnectionOptions.folderOfVariable();
             check(where.dir != null, "Which cluster? Give --dir DIR or --members, or set TALLY_CLUSTER");
         }
         if (where.dir == null) {
             ask(RemoteExchange.at(checked("--members: ", () -> Member.parse(where.members))));
-        } else {
-            LocalCluster cluster = LocalCluster.open(where.dir);
+            return tell();
+        }
+        String named = operator;
+        return shard.each(where.dir, out(), err(), folder -> {
+            // The genesis of each shard names its own.
+            operator = named;
+            LocalCluster cluster = LocalCluster.open(folder);
             answer = answerFrom(cluster.glance());
             if (answer == null) {
                 ask(RemoteExchange.at(cluster));
             }
-        }
+            return tell();
+        });
+    }
+
+    private int tell() {
         if (answer != RejectReason.NONE && answer != RejectReason.RULES_IN_FORCE) {
             throw new IllegalStateException(refusal());
         }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalFeed;
@@ -56,30 +57,61 @@ final class ClusterViewCommands {
         private Double watch;
 
         @Override
-        public Integer call() throws InterruptedException {
-            LocalCluster cluster = open();
+        public Integer call() throws Exception {
             while (watch != null) {
                 PlainWriter.raw(out()).print(isJson ? "" : HOME_AND_CLEAR);
-                show(cluster.status(), cluster.feed());
+                showAll();
                 Thread.sleep((long) (Math.max(0.1, watch) * 1000));
             }
+            return showAll();
+        }
+
+        /** Several shards are one object in JSON. */
+        private int showAll() throws Exception {
+            if (!isJson || shards().size() < 2) {
+                return super.call();
+            }
+            ObjectNode json = JsonNodeFactory.instance.objectNode();
+            ObjectNode all = json.putObject("shards");
+            int exitCode = ExitCodes.DONE;
+            for (ShardFile.Entry shard : shards()) {
+                LocalCluster cluster = LocalCluster.open(shard.cluster());
+                ClusterStatus status = cluster.status();
+                all.set(Integer.toString(shard.number()), json(status, cluster.feed()));
+                exitCode = Math.max(exitCode, exitCode(status));
+            }
+            say("%s", json.toPrettyString());
+            return exitCode;
+        }
+
+        @Override
+        int run() {
+            LocalCluster cluster = open();
             ClusterStatus status = cluster.status();
             show(status, cluster.feed());
-            return cluster.nodes().stream().allMatch(node -> status.takesPart(node.id()))
+            return exitCode(status);
+        }
+
+        private static int exitCode(ClusterStatus status) {
+            return status.nodes().stream().allMatch(node -> status.takesPart(node.id()))
                     ? ExitCodes.DONE
                     : ExitCodes.FAILED;
+        }
+
+        private static ObjectNode json(ClusterStatus status, LocalFeed feed) {
+            ObjectNode json = ClusterTable.tree(status);
+            if (feed.isWanted()) {
+                ObjectNode process =
+                        json.putObject("feed").put("state", state(feed)).put("address", feed.address());
+                feed.pid().ifPresent(pid -> process.put("pid", pid));
+            }
+            return json;
         }
 
         private void show(ClusterStatus status, LocalFeed feed) {
             PrintWriter out = out();
             if (isJson) {
-                ObjectNode json = ClusterTable.tree(status);
-                if (feed.isWanted()) {
-                    ObjectNode process =
-                            json.putObject("feed").put("state", state(feed)).put("address", feed.address());
-                    feed.pid().ifPresent(pid -> process.put("pid", pid));
-                }
-                out.println(json.toPrettyString());
+                out.println(json(status, feed).toPrettyString());
             } else {
                 ClusterTable.lines(status).forEach(out::println);
                 if (feed.isWanted()) {
@@ -120,7 +152,12 @@ final class ClusterViewCommands {
         private boolean isFollowing;
 
         @Override
-        public Integer call() throws IOException, InterruptedException {
+        boolean needsOneShard() {
+            return isFollowing;
+        }
+
+        @Override
+        int run() throws IOException, InterruptedException {
             LocalCluster cluster = open();
             List<Integer> ids = nodes(cluster, nodes);
             List<BufferedReader> readers = new ArrayList<>();
@@ -174,7 +211,7 @@ final class ClusterViewCommands {
             footer = "  tally cluster verify --dir target/c3")
     static final class Verify extends ClusterCommands.ClusterJob {
         @Override
-        public Integer call() {
+        int run() {
             RecordsComparison.Result result = RecordsComparison.compare(
                     open().nodes().stream().map(LocalNode::folder).toList());
             sayAll(lines(result));

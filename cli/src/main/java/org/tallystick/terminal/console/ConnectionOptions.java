@@ -187,6 +187,11 @@ public final class ConnectionOptions extends SharedOptions {
         return shards == null || isSharded() ? namedFolder() : chosen(shards).cluster();
     }
 
+    /** The folder that TALLY_CLUSTER names, or null. */
+    public static Path folderOfVariable() {
+        return orVariable(null, "TALLY_CLUSTER", Path::of);
+    }
+
     private Path namedFolder() {
         return members == null && namedShardFile() == null ? orVariable(folder, "TALLY_CLUSTER", Path::of) : null;
     }

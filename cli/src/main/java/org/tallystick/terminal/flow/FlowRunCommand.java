@@ -17,6 +17,7 @@ import org.tallystick.client.access.ClientKey;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedConfig.Threading;
 import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
@@ -111,6 +112,9 @@ public final class FlowRunCommand extends TallyCommand {
     @Option(names = "--cluster", paramLabel = "DIR", description = "Mode cluster: folder of the cluster, which runs.")
     private Path cluster;
 
+    @Option(names = "--shard", paramLabel = "N", description = "Mode cluster: one shard of a folder with shards.")
+    private Integer shard;
+
     @Option(
             names = "--key",
             paramLabel = "FILE",
@@ -184,6 +188,7 @@ public final class FlowRunCommand extends TallyCommand {
         check(rate == null || rate > 0, "--rate must be 1 or more but was " + rate);
         check(mode != Mode.engine || rate == null, "--rate is for --mode embedded and cluster");
         check(mode == Mode.cluster || keyFile == null, "--key is for --mode cluster");
+        check(mode == Mode.cluster || shard == null, "--shard is for --mode cluster");
         String other = " is for --mode embedded: the engine alone keeps nothing, a cluster has its own";
         check(mode == Mode.embedded || durability == null, "--durability" + other);
         check(mode == Mode.embedded || dir == null, "--dir" + other);
@@ -211,7 +216,13 @@ public final class FlowRunCommand extends TallyCommand {
         if (mode == Mode.engine) {
             return new EngineRunner(run, listener).run();
         } else if (mode == Mode.cluster) {
-            LocalCluster running = LocalCluster.open(cluster);
+            Path folder = shard == null
+                    ? cluster
+                    : checked(
+                            "--shard: ",
+                            () -> ShardFile.read(cluster).entry(shard).cluster());
+            check(folder != null, "--shard " + shard + ": that is no cluster of this machine");
+            LocalCluster running = LocalCluster.open(folder);
             running.awaitLeader(Duration.ofSeconds(30));
             ClientKey key = ConnectionOptions.keyOf(keyFile);
             RemoteExchange.Builder way = RemoteExchange.at(running);

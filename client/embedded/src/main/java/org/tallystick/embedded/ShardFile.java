@@ -34,7 +34,7 @@ import org.tallystick.node.local.LocalCluster;
  */
 public record ShardFile(Path path, List<Entry> entries) {
     /** The file's name in the folder of {@code tally cluster start --shards}. */
-    public static final String NAME = "shards.properties";
+    public static final String NAME = LocalCluster.SHARD_FILE;
 
     private static final int MAX_BYTES = 4 << 20;
     private static final int SHOWN_CHARACTERS = 60;

@@ -40,6 +40,8 @@ record ClusterFile(
     /** Host of all nodes where none is named. */
     static final NodeHost LOOPBACK = new NodeHost("127.0.0.1", List.of(), List.of());
 
+    static final String NODES_KEY = "nodes.key";
+
     private static final String NAME = "cluster.properties";
     private static final String SETTING_PREFIX = "set.";
     private static final String HOST_PREFIX = "host.";
@@ -75,6 +77,12 @@ record ClusterFile(
                 orElse(config.jvmFlags(), List.of()),
                 merged(Map.of(), config.settings()),
                 hosts);
+    }
+
+    /** A new cluster that is run like this one, at other ports than these. */
+    ClusterFile copyFor(Path folder, Set<Integer> takenPorts) {
+        int port = PortBlock.find(folder, nodes, takenPorts);
+        return new ClusterFile(program, nodes, port, durability, threading, heap, jvmFlags, settings, hosts);
     }
 
     /** The same cluster with what a configuration may change; refuses to change what is fixed. */
@@ -156,7 +164,7 @@ record ClusterFile(
                 .publicKey()
                 .hex();
         node.merge(NodeSettings.Key.BOOTSTRAP_KEY.text, development, (named, own) -> named + "," + own);
-        Path nodeKey = folder.resolve("nodes.key");
+        Path nodeKey = folder.resolve(NODES_KEY);
         SigningKey.readOrCreate(nodeKey);
         node.putIfAbsent(NodeSettings.Key.NODE_KEY.text, nodeKey.toString());
     }

@@ -35,6 +35,9 @@ public final class LocalCluster implements AutoCloseable {
     /** Name of the file, in the cluster's folder, of the key that administers it. */
     public static final String DEVELOPMENT_KEY = "development.key";
 
+    /** Name of the file that a folder has in place of a cluster, if it holds the clusters of shards. */
+    public static final String SHARD_FILE = "shards.properties";
+
     private final Path folder;
     private final List<LocalNode> nodes;
     private final List<NodeProcess> processes;
@@ -82,6 +85,7 @@ public final class LocalCluster implements AutoCloseable {
     public static LocalCluster prepare(LocalClusterConfig config) {
         JvmFlags.checkClient();
         Path folder = config.folder();
+        checkNotSharded(folder);
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
@@ -111,9 +115,18 @@ public final class LocalCluster implements AutoCloseable {
         JvmFlags.checkClient();
         Path absolute = folder.toAbsolutePath().normalize();
         if (!ClusterFile.exists(absolute)) {
+            checkNotSharded(folder);
             throw new LocalClusterException(folder + ": no cluster was started here");
         }
         return new LocalCluster(absolute, ClusterFile.read(absolute).members());
+    }
+
+    private static void checkNotSharded(Path folder) {
+        if (Files.exists(folder.resolve(SHARD_FILE)) && !ClusterFile.exists(folder)) {
+            throw new IllegalStateException(
+                    folder + " holds shards, and this needs one cluster: name its folder, such as "
+                            + folder.resolve("shard-0"));
+        }
     }
 
     /** The settings are checked as the node will check them, before any process starts. */

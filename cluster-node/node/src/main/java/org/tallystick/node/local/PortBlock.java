@@ -5,6 +5,7 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,11 +25,20 @@ final class PortBlock {
 
     /** First port of a free block. Where it looks first depends on the folder, so clusters seldom lose theirs. */
     static int find(Path folder, int nodes) {
-        return find(folder.toString().hashCode(), nodes);
+        return find(folder, nodes, Set.of());
+    }
+
+    /** The same, but none of the blocks that begin at these ports: their clusters may not run yet. */
+    static int find(Path folder, int nodes, Set<Integer> taken) {
+        return find(folder.toString().hashCode(), nodes, taken);
     }
 
     /** First port of a free block, the one with this number or the next after it. */
     static int find(int number, int nodes) {
+        return find(number, nodes, Set.of());
+    }
+
+    private static int find(int number, int nodes, Set<Integer> taken) {
         String range = System.getProperty(RANGE, DEFAULT_RANGE);
         Matcher ends = RANGE_FORM.matcher(range);
         int first = ends.matches() ? Integer.parseInt(ends.group(1)) : 0;
@@ -39,7 +49,8 @@ final class PortBlock {
         }
         for (int i = 0; i < blocks; i++) {
             int port = first + (Math.floorMod(number, blocks) + i) % blocks * LENGTH;
-            if (isFree(port, nodes * PORTS_PER_NODE)) {
+            if (taken.stream().allMatch(other -> Math.abs(other - port) >= LENGTH)
+                    && isFree(port, nodes * PORTS_PER_NODE)) {
                 return port;
             }
         }
