@@ -10,6 +10,7 @@ import org.tallystick.archive.purge.KeptPart;
 import org.tallystick.archive.replay.live.Speed;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.flow.generate.FlowProfile;
+import org.tallystick.node.driver.HostNames;
 import org.tallystick.perf.cluster.Topology;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.terminal.backup.BackupCommand;
@@ -103,6 +104,7 @@ public final class Tally implements Runnable {
      * @param args the command line
      */
     public static void main(final String[] args) {
+        HostNames.shortenJvmCache();
         final List<String> words = new ArrayList<>(List.of(args));
         final CommandLine command = COMMANDS.take(words);
         // The commands keep the stream itself for colours and progress, and escape their own text.

@@ -165,7 +165,7 @@ public final class EventTail {
                     archives.stream().map(ArchiveAddress::channel).toList();
             EventStreamConfig config = EventStreamConfig.of(driver.folder(), channels)
                     .key(archives.get(0).key())
-                    .responsesTo(archives.get(0).replyChannel())
+                    .responsesTo(ArchiveAddress.replyChannel(archives))
                     .topics(EventDump.topics(filter))
                     .startAt(first);
             try (EventStreamReader reader = new EventStreamReader(config, rows, listener)) {

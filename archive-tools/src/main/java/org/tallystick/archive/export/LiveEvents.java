@@ -28,13 +28,13 @@ final class LiveEvents implements EventStreamListener {
 
     private final List<String> archives;
     private final JobProgress progress;
-    private final ArchiveAddress first;
+    private final List<ArchiveAddress> addresses;
     private final IdleStrategy idle = new BackoffIdleStrategy(100, 100, 1_000, TimeUnit.MILLISECONDS.toNanos(1));
     private String node = "the nodes";
     private String lost = "";
 
     LiveEvents(List<ArchiveAddress> archives, JobProgress progress) {
-        this.first = archives.get(0);
+        this.addresses = archives;
         this.archives = archives.stream().map(address -> CHANNEL + address).toList();
         this.progress = progress;
     }
@@ -43,8 +43,8 @@ final class LiveEvents implements EventStreamListener {
     void read(ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
         try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
             EventStreamConfig config = EventStreamConfig.of(driver.folder(), archives)
-                    .responsesTo(first.replyChannel())
-                    .key(first.key());
+                    .responsesTo(ArchiveAddress.replyChannel(addresses))
+                    .key(addresses.get(0).key());
             ExportCheckpoint begin = feed.begin();
             if (begin.lastSeq() > 0) {
                 begin.checkCluster(clusterId(config, isStopped));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.util.List;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.node.Member;
 
@@ -54,6 +55,18 @@ public record ArchiveAddress(String host, int port, ClientKey key) {
         } catch (IOException | UncheckedIOException e) {
             throw new NodeLostException("no way leads to " + this + ": " + e.getMessage(), e);
         }
+    }
+
+    /** The same on the way to the first of several archives that has a route. */
+    public static String replyChannel(List<ArchiveAddress> archives) {
+        for (ArchiveAddress archive : archives) {
+            try {
+                return archive.replyChannel();
+            } catch (NodeLostException e) {
+                // The next may have one.
+            }
+        }
+        return archives.get(0).replyChannel();
     }
 
     @Override

@@ -13,7 +13,6 @@ import org.tallystick.archive.seal.SealTerms;
 import org.tallystick.archive.seal.SealWriter;
 import org.tallystick.archive.seal.Sealer;
 import org.tallystick.archive.source.ArchiveAddress;
-import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
@@ -115,8 +114,9 @@ final class SealRunCommand extends TallyCommand {
         }
         // Nothing is open yet that Ctrl-C would have to close.
         String replies = isFollowing
-                ? new ClusterWait(() -> false, pages::notReady, this::warn).untilRouted(() -> replyChannel(archives))
-                : replyChannel(archives);
+                ? new ClusterWait(() -> false, pages::notReady, this::warn)
+                        .untilRouted(() -> ArchiveAddress.replyChannel(archives))
+                : ArchiveAddress.replyChannel(archives);
         try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
             EventStreamConfig config = EventStreamConfig.of(
                             driver.folder(),
@@ -128,17 +128,6 @@ final class SealRunCommand extends TallyCommand {
     }
 
     /** One host that is unknown at present must not keep the others from being read. */
-    private static String replyChannel(List<ArchiveAddress> archives) {
-        for (ArchiveAddress archive : archives.subList(1, archives.size())) {
-            try {
-                return archive.replyChannel();
-            } catch (NodeLostException e) {
-                // The next may have a route.
-            }
-        }
-        return archives.get(0).replyChannel();
-    }
-
     private void checkFolders() throws IOException {
         Set<Path> seen = new HashSet<>();
         for (Path dir : options.dirs()) {

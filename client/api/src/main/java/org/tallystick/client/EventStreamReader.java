@@ -17,6 +17,7 @@ import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.ArchiveReplay;
 import org.tallystick.client.transport.ClientCredentials;
 import org.tallystick.client.transport.DriverClient;
+import org.tallystick.client.transport.OwnAddress;
 import org.tallystick.client.transport.RecordedStream;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.types.RejectReason;
@@ -48,7 +49,6 @@ public final class EventStreamReader implements AutoCloseable {
     private static final long MIN_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final EventStreamConfig config;
     private final EventStreamListener listener;
     private final FrameChain chain;
     private final ControlledFragmentHandler onFragment = this::onFragment;
@@ -58,6 +58,10 @@ public final class EventStreamReader implements AutoCloseable {
     private final long[] oldestSeqs;
 
     private final ShortStreams shortStreams;
+    /** Null once the configuration names the address for answers. */
+    private OwnAddress ownAddress;
+
+    private EventStreamConfig config;
     private State state = State.WAITING;
     private int node;
     private AeronArchive.AsyncConnect connect;
@@ -102,6 +106,9 @@ public final class EventStreamReader implements AutoCloseable {
         JvmFlags.checkClient();
         config.validate();
         this.config = config;
+        this.ownAddress = OwnAddress.ON_THE_ROUTE.equals(config.responseChannel())
+                ? OwnAddress.ofChannels(config.archives())
+                : null;
         this.listener = listener;
         this.chain = new FrameChain(config, handler);
         this.client = new DriverClient(config.aeronFolder(), "tallystick-events", config.idle());
@@ -203,6 +210,14 @@ public final class EventStreamReader implements AutoCloseable {
             lastFailure = client.lastFailure();
             attemptLater(nowNs);
             return 0;
+        }
+        if (ownAddress != null) {
+            String answers = ownAddress.poll();
+            if (answers == null) {
+                return 0;
+            }
+            config = config.responsesTo(answers);
+            ownAddress = null;
         }
         credentials = ClientCredentials.ofReader(config.key());
         connect = AeronArchive.asyncConnect(new AeronArchive.Context()

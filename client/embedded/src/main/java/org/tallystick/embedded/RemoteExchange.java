@@ -1,10 +1,8 @@
 package org.tallystick.embedded;
 
+import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.TimeoutException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,9 +17,11 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.FeedAddress;
+import org.tallystick.client.transport.OwnAddress;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Member;
 import org.tallystick.node.Threading;
+import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.NodeStatus;
@@ -36,6 +36,8 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     /** Lets a sleeping driver send the closes of its connections, which would else have to time out. */
     private static final long LINGER_NS = 20_000_000;
 
+    private static final long LOOKUP_PAUSE_NS = 1_000_000;
+
     private final List<Member> members;
     private final List<String> feeds;
     private final ClientKey key;
@@ -44,7 +46,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private final int shard;
     private final ClientDriver driver;
     private final String aeronFolder;
-    private volatile String ownAddress;
+    private final String responses;
 
     private RemoteExchange(Builder from) {
         members = from.members;
@@ -53,8 +55,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         timeout = from.timeout;
         threading = from.threading;
         shard = from.shard;
-        // A shard whose names are unknown must not keep a client from the others.
-        ownAddress = from.address == null && shard == ANY_SHARD ? addressTowards(members) : from.address;
+        responses = from.address == null ? responses(members, shard) : "aeron:udp?endpoint=" + from.address + ":0";
         driver = from.aeronFolder == null ? ClientDriver.launch(threading) : null;
         aeronFolder = driver == null ? from.aeronFolder : driver.folder();
     }
@@ -107,19 +108,24 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         return new Builder(members);
     }
 
-    /** This machine's address on the route to the first member that has one. Nothing is sent. */
-    private static String addressTowards(List<Member> members) {
-        Exception failure = null;
-        for (Member member : members) {
-            try (DatagramSocket socket = new DatagramSocket()) {
-                socket.connect(new InetSocketAddress(member.host(), member.basePort()));
-                String own = socket.getLocalAddress().getHostAddress();
-                return own.indexOf(':') >= 0 ? '[' + own + ']' : own;
-            } catch (IOException | UncheckedIOException e) {
-                failure = e;
-            }
+    /** A shard whose names are unknown must not keep a client from the others, so its connections look them up. */
+    private static String responses(List<Member> members, int shard) {
+        HostNames.shortenJvmCache();
+        if (shard != ANY_SHARD && !members.stream().allMatch(member -> HostNames.isAddress(member.host()))) {
+            return OwnAddress.ON_THE_ROUTE;
         }
-        throw new IllegalStateException("none of the hosts of " + members + " is known and has a route", failure);
+        OwnAddress own = new OwnAddress(members.stream().map(Member::ingress).toList());
+        try {
+            while (own.poll() == null) {
+                LockSupport.parkNanos(LOOKUP_PAUSE_NS);
+            }
+            return own.poll();
+        } catch (AeronException e) {
+            if (shard != ANY_SHARD) {
+                return OwnAddress.ON_THE_ROUTE;
+            }
+            throw new IllegalStateException(OwnAddress.unknown(members), new IOException(e));
+        }
     }
 
     @Override
@@ -128,20 +134,13 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
                         aeronFolder,
                         "aeron:udp",
                         Member.ingressEndpoints(members),
-                        responses(),
+                        responses,
                         EGRESS_STREAM_ID,
                         principal,
                         timeout,
                         idleStrategy())
                 .key(key)
                 .shard(shard);
-    }
-
-    private String responses() {
-        if (ownAddress == null) {
-            ownAddress = addressTowards(members);
-        }
-        return "aeron:udp?endpoint=" + ownAddress + ":0";
     }
 
     @Override
@@ -167,7 +166,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
                 .map(member -> "aeron:udp?endpoint=" + member.archive())
                 .toList();
         return EventStreamConfig.of(aeronFolder, archives)
-                .responsesTo(responses())
+                .responsesTo(responses)
                 .feeds(feeds)
                 .key(key);
     }

@@ -1,10 +1,15 @@
 package org.tallystick.node;
 
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import java.time.Duration;
+import org.agrona.SystemUtil;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.driver.DriverRounds;
+import org.tallystick.node.driver.FollowingEndpoint;
+import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.driver.Sockets;
 
@@ -17,6 +22,10 @@ import org.tallystick.node.driver.Sockets;
  */
 public final class ClientDriver implements AutoCloseable {
     private static final int MTU_LENGTH = NodeConfig.Buffers.DEFAULT.mtuLength();
+
+    /** For the address of a name, while all connections of the driver wait. */
+    private static final Duration LONGEST_LOOKUP = Duration.ofMillis(250);
+
     private static final int TERM_LENGTH = 8 << 20;
 
     private final SharedMemory sharedMemory;
@@ -50,9 +59,10 @@ public final class ClientDriver implements AutoCloseable {
 
     private static MediaDriver.Context context() {
         JvmFlags.checkClient();
+        HostNames.shortenJvmCache();
         Sockets.pollTogether();
         int socketBuffer = Sockets.bufferLength();
-        return new MediaDriver.Context()
+        MediaDriver.Context context = new MediaDriver.Context()
                 .aeronDirectoryName(SharedMemory.newFolder())
                 .asyncExecutorEnabled(false)
                 .dirDeleteOnStart(true)
@@ -60,11 +70,13 @@ public final class ClientDriver implements AutoCloseable {
                 .termBufferSparseFile(true)
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
-                .mtuLength(MTU_LENGTH)
+                .mtuLength(SystemUtil.getSizeAsInt(Configuration.MTU_LENGTH_PROP_NAME, MTU_LENGTH))
                 .ipcMtuLength(MTU_LENGTH)
                 .socketSndbufLength(socketBuffer)
                 .socketRcvbufLength(socketBuffer)
                 .initialWindowLength(socketBuffer);
+        FollowingEndpoint.install(context, new HostNames(LONGEST_LOOKUP, warning -> {}));
+        return context;
     }
 
     public String folder() {

@@ -10,6 +10,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,7 @@ import org.tallystick.node.consensus.RulesStatement;
 import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.DriverRounds;
+import org.tallystick.node.driver.LastDatagrams;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.memory.MemoryWatch;
@@ -85,6 +87,7 @@ public final class ExchangeNode implements Agent {
     private final DutyCycle dutyCycle;
     private final Gate gate;
     private MetricsServer metrics;
+    private InetAddress ownAddress;
     private DataFolder folder;
     private SharedMemory sharedMemory;
     private NodeStorage storage;
@@ -120,11 +123,13 @@ public final class ExchangeNode implements Agent {
 
     /**
      * A node of a process that starts it anew where that helps. It says what happens to it to a log, which stays open.
-     * It takes over the page of a wait before its start, unless that is null.
+     * It takes over the page and the address that a wait before its start has left; each may be null.
      */
-    static ExchangeNode startedAnew(NodeConfig config, ServiceFactory service, NodeLog log, MetricsServer page) {
+    static ExchangeNode startedAnew(
+            NodeConfig config, ServiceFactory service, NodeLog log, MetricsServer page, InetAddress own) {
         ExchangeNode node = new ExchangeNode(config, config.storage(), service, log, true);
         node.metrics = page;
+        node.ownAddress = own;
         return node;
     }
 
@@ -170,7 +175,7 @@ public final class ExchangeNode implements Agent {
             // Whoever holds the folder knows that the node that ran here is dead: its shared memory would stay for
             // ever.
             RunningFile.read(config.folder()).map(RunningFile::aeronFolder).ifPresent(SharedMemory::remove);
-            MachineCheck.check(config, Path.of(aeronFolder));
+            ownAddress = MachineCheck.check(config, Path.of(aeronFolder), ownAddress);
             launchMetrics();
             sharedMemory = SharedMemory.take(aeronFolder);
             new RunningFile(ProcessHandle.current().pid(), config.memberId(), Path.of(aeronFolder))
@@ -235,6 +240,16 @@ public final class ExchangeNode implements Agent {
     /** Stops everything and removes the shared memory; the data folder stays. */
     @Override
     public void onClose() {
+        close(null);
+    }
+
+    /** Closes a node that was told to stop, and lets the others know: they need not wait for a timeout. */
+    void handOver() {
+        close(isStarted && config.members().size() > 1 ? new LastDatagrams(driver) : null);
+    }
+
+    private void close(LastDatagrams last) {
+        boolean wasLeader = last != null && isLeader();
         isStarted = false;
         if (folder == null) {
             return;
@@ -243,9 +258,15 @@ public final class ExchangeNode implements Agent {
         dutyCycle.beginClosing(DRIVER, ARCHIVE);
         CloseHelper.closeAll(warn, purgedLog, rules, ownConnection);
         CloseHelper.close(warn, container);
+        if (wasLeader) {
+            CloseHelper.close(warn, last::sendData);
+        }
         CloseHelper.close(warn, consensusModule);
+        if (wasLeader) {
+            CloseHelper.close(warn, last::sendEnds);
+        }
         dutyCycle.end();
-        CloseHelper.closeAll(warn, archive, driver, metrics, sharedMemory);
+        CloseHelper.closeAll(warn, archive, last == null ? null : last::sendEnds, driver, metrics, sharedMemory);
         metrics = null;
         RunningFile.delete(config.folder());
         CloseHelper.closeAll(warn, storage, folder);
@@ -376,7 +397,7 @@ public final class ExchangeNode implements Agent {
 
     /** Each part is driven from its launch on, because the next one's launch waits for it. */
     private void launch(NodeContexts contexts) {
-        driver = MediaDriver.launch(contexts.driver(failStop.network(DRIVER)));
+        driver = MediaDriver.launch(contexts.driver(failStop.network(DRIVER), ownAddress, log::warn));
         if (metrics != null) {
             metrics.onDriverStarted(Path.of(aeronFolder));
         }

@@ -26,8 +26,11 @@ final class MachineCheck {
 
     private MachineCheck() {}
 
-    /** Throws an {@link IllegalStateException} that says what is wrong, and what to do. */
-    static void check(NodeConfig config, Path aeronFolder) {
+    /**
+     * Throws an {@link IllegalStateException} that says what is wrong, and what to do. Returns the address of the node's
+     * host, null where it binds no port; {@code known} is that address, or null to look it up.
+     */
+    static InetAddress check(NodeConfig config, Path aeronFolder, InetAddress known) {
         checkRoom(
                 "the data folder",
                 config.folder(),
@@ -35,10 +38,12 @@ final class MachineCheck {
         checkRoom("shared memory", aeronFolder.toAbsolutePath().getParent(), LEAST_SHARED_MEMORY_BYTES);
         if (config.isSharedMemoryAlone()) {
             config.access().check(null);
-        } else {
-            checkAddresses(config);
-            checkPorts(config.self());
+            return null;
         }
+        InetAddress own = known == null ? resolve(config.self().host()) : known;
+        checkAddresses(config, own);
+        checkPorts(config.self(), own);
+        return own;
     }
 
     private static void checkRoom(String what, Path folder, long leastBytes) {
@@ -57,7 +62,7 @@ final class MachineCheck {
         }
     }
 
-    static void checkAddresses(NodeConfig config) {
+    static void checkAddresses(NodeConfig config, InetAddress own) {
         Set<String> seen = new HashSet<>();
         List<Member> members = config.members();
         for (int id = 0; id < members.size(); id++) {
@@ -69,7 +74,7 @@ final class MachineCheck {
                 }
             }
         }
-        if (!config.isOpenNetwork() && !resolve(config.self().host()).isLoopbackAddress()) {
+        if (!config.isOpenNetwork() && !own.isLoopbackAddress()) {
             throw new IllegalStateException(
                     "this node would bind " + config.self().host() + ", which is no loopback"
                             + " address: its traffic is not encrypted. On a private network, set openNetwork=true");
@@ -85,7 +90,7 @@ final class MachineCheck {
         }
     }
 
-    private static void checkPorts(Member self) {
+    private static void checkPorts(Member self, InetAddress own) {
         int last = self.basePort() + Member.PORTS - 1;
         long firstEphemeral = Sockets.kernelSetting("net/ipv4/ip_local_port_range", 1 << 16);
         if (last >= firstEphemeral) {
@@ -94,7 +99,7 @@ final class MachineCheck {
         }
         for (int port = self.basePort(); port <= last; port++) {
             try (DatagramChannel channel = DatagramChannel.open()) {
-                channel.bind(new InetSocketAddress(resolve(self.host()), port));
+                channel.bind(new InetSocketAddress(own, port));
             } catch (IOException e) {
                 throw new IllegalStateException(
                         "UDP port " + port + " on " + self.host() + " cannot be bound (" + e.getMessage()

@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import io.aeron.archive.client.AeronArchive;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,6 +73,11 @@ public record NodeConfig(
                 throw new IllegalArgumentException(
                         "segmentLength " + segmentLength + " < logTermLength " + logTermLength);
             }
+        }
+
+        /** Of requests to another member's archive, and of its answers. */
+        int controlMtuLength() {
+            return Math.min(mtuLength, AeronArchive.Configuration.controlMtuLength());
         }
 
         private static void checkPowerOfTwo(String name, int length) {

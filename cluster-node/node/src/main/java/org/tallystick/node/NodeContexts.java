@@ -17,11 +17,14 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
@@ -35,6 +38,7 @@ import org.tallystick.node.access.IngressAuthenticator;
 import org.tallystick.node.access.NodeCredentials;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.consensus.TermGuard;
+import org.tallystick.node.driver.FollowingEndpoint;
 import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.driver.KnownSenders;
 import org.tallystick.node.driver.OwnThreadIdle;
@@ -119,7 +123,8 @@ public final class NodeContexts {
                 OWN_EGRESS_STREAM_ID));
     }
 
-    public MediaDriver.Context driver(ErrorHandler errorHandler) {
+    /** {@code own} is the address of the node's host, null where it binds no port. */
+    MediaDriver.Context driver(ErrorHandler errorHandler, InetAddress own, Consumer<String> warnings) {
         Sockets.pollTogether();
         long stallNs = config.stallTimeout().toNanos();
         NodeConfig.Buffers buffers = config.buffers();
@@ -138,16 +143,14 @@ public final class NodeContexts {
                 .publicationUnblockTimeoutNs(stallNs + TimeUnit.SECONDS.toNanos(10));
         if (!config.isSharedMemoryAlone()) {
             KnownSenders.install(context);
+            Duration longestWait = config.heartbeatTimeout().dividedBy(LOOKUPS_IN_HEARTBEAT_TIMEOUT);
+            FollowingEndpoint.install(context, new HostNames(longestWait, warnings).withOwn(self.host(), own));
             int socketBuffer = Sockets.bufferLength();
             context.socketSndbufLength(socketBuffer)
                     .socketRcvbufLength(socketBuffer)
                     .initialWindowLength(socketBuffer);
         }
         if (threads == null) {
-            if (self != null) {
-                context.nameResolver(
-                        new HostNames(self.host(), config.heartbeatTimeout().dividedBy(LOOKUPS_IN_HEARTBEAT_TIMEOUT)));
-            }
             return context.threadingMode(ThreadingMode.INVOKER).asyncExecutorEnabled(false);
         }
         return context.threadingMode(ThreadingMode.DEDICATED)
@@ -209,9 +212,11 @@ public final class NodeContexts {
                         archiveId))
                 .idleStrategySupplier(idle)
                 .archiveClientContext(new AeronArchive.Context()
+                        .controlMtuLength(config.buffers().controlMtuLength())
                         .controlResponseChannel(anyPortChannel())
                         .credentialsSupplier(
                                 NodeCredentials.of("", config.access().nodeKey())))
+                .controlMtuLength(config.buffers().controlMtuLength())
                 .replicationChannel(anyPortChannel())
                 .recordingEventsEnabled(false)
                 .segmentFileLength(config.buffers().segmentLength())

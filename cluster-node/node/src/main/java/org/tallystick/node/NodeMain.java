@@ -106,7 +106,7 @@ public final class NodeMain {
                 log.info("stopped as told");
                 return ExitCode.STOPPED;
             }
-            node = ExchangeNode.startedAnew(config, service, log, wait.takeMetrics());
+            node = ExchangeNode.startedAnew(config, service, log, wait.takeMetrics(), name.address());
         } catch (IllegalStateException e) {
             log.error("refuses to start: " + e.getMessage(), null);
             return ExitCode.REFUSED;
@@ -133,7 +133,7 @@ public final class NodeMain {
         try {
             drive(node);
         } catch (NodeFailedException e) {
-            close(node);
+            close(node::onClose);
             if (e.getCause() instanceof StartAnewException) {
                 log.warn(e.getMessage() + "; it starts anew");
                 return null;
@@ -141,16 +141,16 @@ public final class NodeMain {
             log.error(e.getMessage(), e);
             return codeOf(e);
         } catch (StorageException e) {
-            close(node);
+            close(node::onClose);
             log.error("the node stopped: " + e.getMessage(), null);
             return ExitCode.REFUSED;
         } catch (RuntimeException | Error e) {
             String advice = node.memory().adviceOn(e);
-            close(node);
+            close(node::onClose);
             log.error("the node stopped: " + e + advice, e);
             return ExitCode.FAILED;
         }
-        close(node);
+        close(node::handOver);
         log.info("stopped as told");
         return ExitCode.STOPPED;
     }
@@ -217,9 +217,9 @@ public final class NodeMain {
         }
     }
 
-    private void close(ExchangeNode node) {
+    private void close(Runnable closing) {
         try {
-            node.onClose();
+            closing.run();
         } catch (RuntimeException | OutOfMemoryError e) {
             log.warn("while closing: " + e);
         }

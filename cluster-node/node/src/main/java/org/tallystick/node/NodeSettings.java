@@ -99,7 +99,12 @@ public final class NodeSettings {
                 "0",
                 "0 for no bound",
                 "orders a second above which the leader slows any participant, also one that is alone"),
-        MTU("mtu", "bytes", "8k", "1408 to 65504, by 32", "greatest length of a frame on the network"),
+        MTU(
+                "mtu",
+                "bytes",
+                "8k",
+                "1216 to 65504, by 32",
+                "greatest length of a datagram; the log keeps that of the first start"),
         LOG_TERM_LENGTH(
                 "logTermLength",
                 "bytes",
@@ -262,7 +267,7 @@ public final class NodeSettings {
                     .stallTimeout(durationOf(Key.STALL_TIMEOUT, "60s", "100ms", "1h"))
                     .maxConnections(intOf(Key.MAX_CONNECTIONS, 1024, 1, NodeConfig.MAX_CONNECTIONS))
                     .buffers(new NodeConfig.Buffers(
-                            lengthOf(Key.MTU, buffers.mtuLength(), 1408, 65_504),
+                            lengthOf(Key.MTU, buffers.mtuLength(), 1216, 65_504),
                             lengthOf(Key.LOG_TERM_LENGTH, buffers.logTermLength(), 64 * KIBI, KIBI * KIBI * KIBI),
                             lengthOf(Key.TERM_LENGTH, buffers.termLength(), 64 * KIBI, KIBI * KIBI * KIBI),
                             lengthOf(Key.SEGMENT_LENGTH, buffers.segmentLength(), 64 * KIBI, KIBI * KIBI * KIBI)))

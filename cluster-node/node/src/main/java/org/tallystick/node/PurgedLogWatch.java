@@ -75,6 +75,7 @@ final class PurgedLogWatch implements AutoCloseable {
                 AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
                         .aeron(aeron)
                         .controlRequestChannel(peer)
+                        .controlMtuLength(node.config().buffers().controlMtuLength())
                         .credentialsSupplier(storage.credentials)
                         .controlResponseChannel("aeron:udp?endpoint=" + storage.config.replyEndpoint())
                         .controlResponseStreamId(REPLY_STREAM_ID)

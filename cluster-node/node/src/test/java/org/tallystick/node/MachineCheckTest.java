@@ -55,20 +55,21 @@ class MachineCheckTest {
     void shouldRefuseAnOpenNetworkUnlessToldOtherwise() {
         assertRefused("no loopback address", new Member("0.0.0.0", BASE_PORT));
         // The settings alone: nothing is bound.
+        InetAddress any = new InetSocketAddress(0).getAddress();
         NodeConfig.Builder open = NodeConfig.builder(folder)
                 .member(0, List.of(new Member("0.0.0.0", BASE_PORT)))
                 .isOpenNetwork(true);
-        String refusal = assertThrows(IllegalStateException.class, () -> MachineCheck.checkAddresses(open.build()))
+        String refusal = assertThrows(IllegalStateException.class, () -> MachineCheck.checkAddresses(open.build(), any))
                 .getMessage();
         assertTrue(refusal.contains("beyond loopback") && refusal.contains("requireKeys=false"), refusal);
 
         SigningKey key = SigningKey.generate();
         NodeConfig keyed = open.access(new AccessConfig(null, List.of(key.publicKey()), key))
                 .build();
-        assertDoesNotThrow(() -> MachineCheck.checkAddresses(keyed));
+        assertDoesNotThrow(() -> MachineCheck.checkAddresses(keyed, any));
         assertTrue(keyed.access().areKeysRequired(keyed.self()));
         assertDoesNotThrow(() -> MachineCheck.checkAddresses(
-                open.access(new AccessConfig(false, List.of(), null)).build()));
+                open.access(new AccessConfig(false, List.of(), null)).build(), any));
     }
 
     @Test
@@ -85,6 +86,6 @@ class MachineCheckTest {
     }
 
     private void check(List<Member> members) {
-        MachineCheck.check(NodeConfig.builder(folder).member(0, members).build(), folder.resolve("aeron"));
+        MachineCheck.check(NodeConfig.builder(folder).member(0, members).build(), folder.resolve("aeron"), null);
     }
 }

@@ -26,7 +26,7 @@ public record ClientDriverProcess(Process process, String folder) implements Aut
     }
 
     /** Starts it and waits until it can be used. */
-    static ClientDriverProcess start(NodeHost host, Path in) throws IOException {
+    public static ClientDriverProcess start(NodeHost host, Path in) throws IOException {
         File log = in.resolve("client.log").toFile();
         Process process = new ProcessBuilder(host.command(ClientDriverProcess.class))
                 .directory(in.toFile())

@@ -1,7 +1,12 @@
 package org.tallystick.client.market;
 
+import io.aeron.ControlledFragmentAssembler;
+import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
+import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.FragmentHandler;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -28,6 +33,8 @@ final class PublicFeedReader implements FeedSource {
 
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /** Updates that wait for an earlier one or for a snapshot. Beyond these, the oldest are dropped. */
     private static final int MOST_WAITING = 1 << 18;
 
@@ -40,8 +47,6 @@ final class PublicFeedReader implements FeedSource {
     private final FeedPacketDecoder packet = new FeedPacketDecoder();
     private final NavigableMap<Long, byte[]> waiting = new TreeMap<>();
     private final Parts transaction = new Parts();
-    private final ControlledFragmentHandler onUpdate =
-            (buffer, offset, length, frame) -> onUpdate(buffer, offset, length);
     private boolean isInStep;
     private long nextSeq;
     private long newestSeq;
@@ -77,32 +82,54 @@ final class PublicFeedReader implements FeedSource {
     /** One publisher. Its snapshots are subscribed to only while one is needed, because making them costs it time. */
     private final class Line {
         private final String channel;
-        private final Subscription updateStream;
+
+        /** A publisher with a small MTU sends a packet in two frames. */
+        private final ControlledFragmentHandler onUpdate =
+                new ControlledFragmentAssembler((buffer, offset, length, frame) -> onUpdate(buffer, offset, length));
+
+        private final FragmentHandler onSnapshot =
+                new FragmentAssembler((buffer, offset, length, frame) -> onSnapshot(buffer, offset, length));
+        private long attemptNs = System.nanoTime();
+        private Subscription updateStream;
         private Subscription snapshotStream;
         private Parts snapshot;
         private long snapshotSeq;
 
         Line(String channel) {
             this.channel = channel;
-            updateStream = client.aeron().addSubscription(channel, PublicFeedConfig.UPDATE_STREAM_ID);
+        }
+
+        /** Null while the publisher's name does not resolve: the other publishers serve meanwhile. */
+        private Subscription subscribe(int streamId) {
+            if (System.nanoTime() - attemptNs < 0) {
+                return null;
+            }
+            try {
+                return client.aeron().addSubscription(channel, streamId);
+            } catch (RegistrationException e) {
+                if (!e.getMessage().contains(UnknownHostException.class.getSimpleName())) {
+                    throw e;
+                }
+                attemptNs = System.nanoTime() + RETRY_NS;
+                return null;
+            }
         }
 
         int poll() {
+            if (updateStream == null) {
+                updateStream = subscribe(PublicFeedConfig.UPDATE_STREAM_ID);
+                return updateStream == null ? 0 : 1;
+            }
             int work = state.seq < untilSeq ? updateStream.controlledPoll(onUpdate, FRAGMENT_LIMIT) : 0;
             if (isInStep && snapshotStream != null) {
                 snapshotStream.close();
                 snapshotStream = null;
                 snapshot = null;
             } else if (!isInStep && snapshotStream == null) {
-                snapshotStream = client.aeron().addSubscription(channel, PublicFeedConfig.SNAPSHOT_STREAM_ID);
+                snapshotStream = subscribe(PublicFeedConfig.SNAPSHOT_STREAM_ID);
                 snapshot = new Parts();
             }
-            return snapshotStream == null
-                    ? work
-                    : work
-                            + snapshotStream.poll(
-                                    (buffer, offset, length, frame) -> onSnapshot(buffer, offset, length),
-                                    FRAGMENT_LIMIT);
+            return snapshotStream == null ? work : work + snapshotStream.poll(onSnapshot, FRAGMENT_LIMIT);
         }
 
         private void onSnapshot(DirectBuffer buffer, int offset, int length) {

@@ -8,6 +8,7 @@ import io.aeron.cluster.codecs.EventCode;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -40,6 +41,10 @@ public final class AeronClusterLink implements ClusterLink {
     private final Listener listener;
     private final Egress egress = new Egress();
     private final DriverClient client;
+
+    /** Null where the configuration names the address for answers. */
+    private final OwnAddress ownAddress;
+
     private final long minDelayNs;
     private final long maxDelayNs;
     private State state = State.WAITING;
@@ -62,6 +67,10 @@ public final class AeronClusterLink implements ClusterLink {
         this.config = config;
         this.listener = listener;
         this.client = new DriverClient(config.aeronFolder(), "tallystick-client", config.idle());
+        this.ownAddress = OwnAddress.ON_THE_ROUTE.equals(config.egressChannel()) && config.ingressEndpoints() != null
+                ? new OwnAddress(List.of(
+                        config.ingressEndpoints().replaceAll("\\d+=", "").split(",")))
+                : null;
         this.minDelayNs = config.reconnection().minDelay().toNanos();
         this.maxDelayNs = config.reconnection().maxDelay().toNanos();
         this.delayNs = minDelayNs;
@@ -138,9 +147,13 @@ public final class AeronClusterLink implements ClusterLink {
                 attemptLater(nowNs);
                 return 0;
             }
+            String answers = ownAddress == null ? config.egressChannel() : ownAddress.poll();
+            if (answers == null) {
+                return 0;
+            }
             credentials = new ClientCredentials(
                     isKeyWithheld ? null : config.key(), config.principal(), false, config.shard());
-            connect = AeronCluster.asyncConnect(clusterContext());
+            connect = AeronCluster.asyncConnect(clusterContext().egressChannel(answers));
             state = State.CONNECTING;
         } catch (RuntimeException e) {
             client.onError(e);
@@ -156,7 +169,6 @@ public final class AeronClusterLink implements ClusterLink {
                 .errorHandler(client::onError)
                 .ingressChannel(config.ingressChannel())
                 .ingressEndpoints(config.ingressEndpoints())
-                .egressChannel(config.egressChannel())
                 .egressStreamId(config.egressStreamId())
                 .egressListener(egress)
                 .idleStrategy(config.idle())

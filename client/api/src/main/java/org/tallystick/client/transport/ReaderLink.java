@@ -8,6 +8,7 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,6 +25,7 @@ public final class ReaderLink implements AutoCloseable {
     private static final int MAX_FRAME_LENGTH = 1 << 30;
     private static final int USUAL_LENGTH = 1 << 17;
 
+    private final CompletableFuture<InetSocketAddress> target;
     private final SocketChannel socket;
     private final ClientCredentials credentials;
     private final long timeoutNs;
@@ -35,10 +37,7 @@ public final class ReaderLink implements AutoCloseable {
 
     /** Begins to connect to {@code host:port}. */
     public ReaderLink(String address, EventStreamConfig config, ReaderRequestEncoder request) throws IOException {
-        InetSocketAddress target = FeedAddress.resolve(address);
-        if (target.isUnresolved()) {
-            throw new IOException("its host is not known");
-        }
+        target = HostLookup.of(address);
         credentials = ClientCredentials.ofReader(config.key());
         timeoutNs = config.timeout().toNanos();
         request.publicKey(config.key() == null ? "" : config.key().publicKey().hex());
@@ -47,7 +46,6 @@ public final class ReaderLink implements AutoCloseable {
         try {
             socket.configureBlocking(false);
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            socket.connect(target);
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -86,7 +84,7 @@ public final class ReaderLink implements AutoCloseable {
      */
     public ReaderFrame poll() throws IOException {
         ReaderFrame kind = next();
-        if (kind == null && socket.finishConnect()) {
+        if (kind == null && isConnected()) {
             if (out.hasRemaining()) {
                 socket.write(out);
             }
@@ -94,9 +92,19 @@ public final class ReaderLink implements AutoCloseable {
             kind = next();
         }
         if (kind == null && System.nanoTime() - heardNs > timeoutNs) {
-            throw new IOException("it is silent");
+            throw new IOException(target.isDone() ? "it is silent" : "the name server does not answer");
         }
         return kind == null ? null : take(kind);
+    }
+
+    private boolean isConnected() throws IOException {
+        if (socket.isConnected() || socket.isConnectionPending()) {
+            return socket.finishConnect();
+        }
+        if (target.isDone() && target.join().isUnresolved()) {
+            throw new IOException("its host is not known");
+        }
+        return target.isDone() && socket.connect(target.join());
     }
 
     private ReaderFrame take(ReaderFrame kind) throws IOException {

@@ -5,59 +5,78 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Finds the addresses of hosts on other threads, waiting only a moment: a name server that does not answer would hold
- * up the node's thread for seconds. Behind that a name has its earlier address, or none.
+ * up a media driver for seconds. A name keeps its last address while it has no other, so that a leader can change while
+ * the name server is down. Safe to use from any thread.
  */
 public final class HostNames implements NameResolverAgent {
-    private static final int THREADS = 4;
+    private static final int THREADS = 16;
     private static final long THREAD_IDLE_S = 10;
     private static final int MAX_HOSTS = 1_000;
-    private static final String ADDRESS = "[0-9.]+|.*:.*";
+    private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
-    private final String ownName;
-    private final InetAddress ownAddress;
-    private final Function<String, InetAddress> lookup;
-    private final long longestWaitMs;
-    private final Map<String, Host> hosts = new HashMap<>();
+    /** An answer that is younger is used without another lookup. */
+    private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final Function<String, List<InetAddress>> lookup;
+    private final Consumer<String> warnings;
+    private final long longestWaitNs;
+
+    /** The one that was asked for longest ago comes first. */
+    private final Map<String, Host> hosts = new LinkedHashMap<>(THREADS, 1, true);
+
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS, THREADS, THREAD_IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), HostNames::newThread);
+            THREADS,
+            THREADS,
+            THREAD_IDLE_S,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MAX_HOSTS),
+            HostNames::newThread);
+
+    private volatile Own own = new Own("", null);
+
+    private record Own(String name, InetAddress address) {}
 
     private static final class Host {
         private InetAddress address;
+        private boolean isMissing;
+        private boolean isSlow;
+        private long answeredNs = System.nanoTime() - FRESH_NS;
 
         /** Null where none is under way. */
-        private CompletableFuture<InetAddress> lookup;
+        private CountDownLatch lookup;
     }
 
-    /** Looks up the node's own host, however long that takes: without it, the node cannot start. */
-    public HostNames(String ownName, Duration longestWait) {
-        this(ownName, longestWait, HostNames::addressOf);
+    /** {@code warnings} hears of a name that has lost or changed its address. */
+    public HostNames(Duration longestWait, Consumer<String> warnings) {
+        this(longestWait, warnings, HostNames::addressesOf);
     }
 
-    /** {@code lookup} gives the address of a name, null where it has none. */
-    public HostNames(String ownName, Duration longestWait, Function<String, InetAddress> lookup) {
-        this.ownName = ownName;
-        this.ownAddress = lookup.apply(ownName);
+    /** {@code lookup} gives the addresses of a name, if it has any. */
+    HostNames(Duration longestWait, Consumer<String> warnings, Function<String, List<InetAddress>> lookup) {
         this.lookup = lookup;
-        this.longestWaitMs = longestWait.toMillis();
+        this.warnings = warnings;
+        this.longestWaitNs = longestWait.toNanos();
         threads.allowCoreThreadTimeOut(true);
     }
 
     /** Whether a host is written as a number, which needs no lookup. */
     public static boolean isAddress(String host) {
-        return host.matches(ADDRESS);
+        return ADDRESS.matcher(host).matches();
     }
 
     /**
@@ -75,33 +94,81 @@ public final class HostNames implements NameResolverAgent {
         }
     }
 
+    /** Gives a node's own name one address for good: its sockets are bound to that. */
+    public HostNames withOwn(String name, InetAddress address) {
+        own = new Own(name, address);
+        return this;
+    }
+
     @Override
     public InetAddress resolve(String name, String parameter, boolean isAgain) {
-        if (name.equals(ownName)) {
-            return ownAddress;
+        if (name.equals(own.name)) {
+            return own.address;
         }
         if (isAddress(name)) {
-            return lookup.apply(name);
+            return lookup.apply(name).stream().findFirst().orElse(null);
         }
-        if (hosts.size() >= MAX_HOSTS) {
-            hosts.values().removeIf(host -> host.lookup == null || host.lookup.isDone());
-        }
-        Host host = hosts.computeIfAbsent(name, any -> new Host());
-        boolean isFirst = host.lookup == null;
-        if (isFirst) {
-            host.lookup = CompletableFuture.supplyAsync(() -> lookup.apply(name), threads);
-        }
+        CountDownLatch begun = lookUp(name);
         try {
-            host.address = host.lookup.get(isFirst ? longestWaitMs : 0, TimeUnit.MILLISECONDS);
-            host.lookup = null;
-        } catch (TimeoutException e) {
-            // Whoever asks next finds the answer.
+            if (begun != null) {
+                // Whoever asks next finds a late answer.
+                begun.await(longestWaitNs, TimeUnit.NANOSECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("cannot look up " + name, e);
         }
-        return host.address;
+        return known(name);
+    }
+
+    /** The last address of a name, or null. It never waits: a later call has the answer of the lookup that it begins. */
+    InetAddress poll(String name) {
+        if (name.equals(own.name)) {
+            return own.address;
+        }
+        lookUp(name);
+        return known(name);
+    }
+
+    private synchronized InetAddress known(String name) {
+        Host host = hosts.get(name);
+        return host == null ? null : host.address;
+    }
+
+    /** Begins a lookup where one is due. Returns it if it is worth a wait, since all earlier ones were quick; else null. */
+    private synchronized CountDownLatch lookUp(String name) {
+        Host host = hosts.computeIfAbsent(name, any -> new Host());
+        if (hosts.size() > MAX_HOSTS) {
+            hosts.remove(hosts.keySet().iterator().next());
+        }
+        long beganNs = System.nanoTime();
+        if (host.lookup != null || beganNs - host.answeredNs < FRESH_NS) {
+            return null;
+        }
+        try {
+            threads.execute(() -> onAnswer(name, host, lookup.apply(name), beganNs));
+        } catch (RejectedExecutionException e) {
+            return null;
+        }
+        host.lookup = new CountDownLatch(1);
+        // The JVM's cache answers at once between two slow lookups, so one quick answer proves nothing.
+        return host.isSlow ? null : host.lookup;
+    }
+
+    private synchronized void onAnswer(String name, Host host, List<InetAddress> found, long beganNs) {
+        host.answeredNs = System.nanoTime();
+        host.isSlow |= host.answeredNs - beganNs > longestWaitNs;
+        InetAddress before = host.address;
+        if (!found.isEmpty() && (before == null || !found.contains(before))) {
+            host.address = found.get(0);
+            if (before != null) {
+                warnings.accept("the name " + name + " has the new address " + host.address.getHostAddress());
+            }
+        } else if (found.isEmpty() && before != null && !host.isMissing) {
+            warnings.accept("the name " + name + " does not resolve; its last address is " + before.getHostAddress());
+        }
+        host.isMissing = found.isEmpty();
+        host.lookup.countDown();
+        host.lookup = null;
     }
 
     @Override
@@ -109,11 +176,11 @@ public final class HostNames implements NameResolverAgent {
         threads.shutdownNow();
     }
 
-    private static InetAddress addressOf(String name) {
+    private static List<InetAddress> addressesOf(String name) {
         try {
-            return InetAddress.getByName(name);
-        } catch (UnknownHostException e) {
-            return null;
+            return List.of(InetAddress.getAllByName(name));
+        } catch (UnknownHostException | IllegalArgumentException e) {
+            return List.of();
         }
     }
 

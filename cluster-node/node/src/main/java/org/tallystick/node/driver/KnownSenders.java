@@ -5,7 +5,6 @@ import static java.lang.invoke.MethodType.methodType;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -42,11 +41,9 @@ public final class KnownSenders {
         this.most = most;
     }
 
-    /** Lets a driver read its sockets so, where that is possible and the operator has named no other endpoints. */
+    /** Lets a driver read its receiving sockets so, where that is possible and the operator has named no other endpoints. */
     public static void install(MediaDriver.Context context) {
-        if (!isPossible()
-                || System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) != null
-                || System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) != null) {
+        if (!isPossible() || System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) != null) {
             return;
         }
         context.receiveChannelEndpointSupplier((channel, dispatcher, status, driver) ->
@@ -58,17 +55,11 @@ public final class KnownSenders {
                         return isIpv4(channel) ? known.receive(receiveDatagramChannel, buffer) : super.receive(buffer);
                     }
                 });
-        context.sendChannelEndpointSupplier(
-                (channel, status, driver) -> new SendChannelEndpoint(channel, status, driver) {
-                    private final KnownSenders known = new KnownSenders(MOST);
+    }
 
-                    @Override
-                    public InetSocketAddress receive(ByteBuffer buffer) {
-                        return isIpv4(channel) && connectAddress == null
-                                ? known.receive(receiveDatagramChannel, buffer)
-                                : super.receive(buffer);
-                    }
-                });
+    /** For a sending socket that is not connected; null where it cannot be read so. */
+    static KnownSenders of(UdpChannel channel) {
+        return isPossible() && isIpv4(channel) ? new KnownSenders(MOST) : null;
     }
 
     static boolean isPossible() {

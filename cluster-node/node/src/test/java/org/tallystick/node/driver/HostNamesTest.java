@@ -4,19 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.testing.Polling;
 
 /** A name server that answers when the test says so. */
 @Timeout(30)
 class HostNamesTest {
     private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
 
-    private volatile CompletableFuture<InetAddress> server = CompletableFuture.completedFuture(ADDRESS);
-    private final HostNames names = new HostNames("own.test", Duration.ofMillis(100), name -> server.join());
+    private static final InetAddress OTHER = new InetSocketAddress("127.0.0.2", 0).getAddress();
+
+    private volatile CompletableFuture<List<InetAddress>> server = CompletableFuture.completedFuture(List.of(ADDRESS));
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final HostNames names =
+            new HostNames(Duration.ofMillis(100), warnings::add, name -> server.join()).withOwn("own.test", ADDRESS);
 
     @AfterEach
     void close() {
@@ -33,7 +41,7 @@ class HostNamesTest {
 
         assertNull(resolve("peer.test"));
 
-        server.complete(ADDRESS);
+        server.complete(List.of(ADDRESS));
         while (resolve("peer.test") == null) {
             Thread.onSpinWait();
         }
@@ -41,7 +49,7 @@ class HostNamesTest {
 
     @Test
     void shouldKeepAnAddressWhileTheNameServerDoesNotAnswer() {
-        assertEquals(ADDRESS, resolve("peer.test"));
+        Polling.await(() -> ADDRESS.equals(resolve("peer.test")));
         server = new CompletableFuture<>();
 
         assertEquals(ADDRESS, resolve("peer.test"));
@@ -49,12 +57,20 @@ class HostNamesTest {
     }
 
     @Test
-    void shouldForgetTheAddressOfANameThatIsGone() {
-        assertEquals(ADDRESS, resolve("peer.test"));
-        server = CompletableFuture.completedFuture(null);
+    void shouldKeepTheAddressOfANameThatIsGoneUntilItHasAnother() {
+        Polling.await(() -> ADDRESS.equals(resolve("peer.test")));
+        server = CompletableFuture.completedFuture(List.of());
 
-        while (resolve("peer.test") != null) {
-            Thread.onSpinWait();
-        }
+        Polling.await(() -> !warnings.isEmpty(), () -> assertEquals(ADDRESS, resolve("peer.test")));
+        assertEquals(ADDRESS, resolve("peer.test"));
+
+        server = CompletableFuture.completedFuture(List.of(OTHER));
+        Polling.await(() -> OTHER.equals(names.poll("peer.test")));
+        assertEquals(
+                List.of(
+                        "the name peer.test does not resolve; its last address is 127.0.0.1",
+                        "the name peer.test has the new address 127.0.0.2"),
+                warnings);
+        assertEquals(ADDRESS, resolve("own.test"));
     }
 }

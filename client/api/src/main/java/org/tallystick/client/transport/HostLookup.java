@@ -1,0 +1,22 @@
+package org.tallystick.client.transport;
+
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+
+/** Looks a host up on a thread of its own: a name server can take seconds, and a poll never waits. */
+final class HostLookup {
+    private HostLookup() {}
+
+    /** The answer is unresolved where the name has no address. It is there at once where no name server is needed. */
+    static CompletableFuture<InetSocketAddress> of(String hostAndPort) {
+        FeedAddress.check(hostAndPort);
+        if (hostAndPort.matches("([0-9.]+|.*:.*|localhost):\\d+")) {
+            return CompletableFuture.completedFuture(FeedAddress.resolve(hostAndPort));
+        }
+        return CompletableFuture.supplyAsync(() -> FeedAddress.resolve(hostAndPort), task -> {
+            Thread thread = new Thread(task, "host-lookup");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+}

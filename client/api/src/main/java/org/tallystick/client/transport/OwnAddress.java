@@ -1,0 +1,73 @@
+package org.tallystick.client.transport;
+
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.aeron.exceptions.AeronException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Finds this machine's address on the route to the first member that has one. Nothing is sent, and nothing waits. */
+public final class OwnAddress {
+    /** A channel for answers whose address is found when it is first needed. */
+    public static final String ON_THE_ROUTE = "aeron:udp?endpoint=0.0.0.0:0";
+
+    private final List<String> members;
+    private final List<CompletableFuture<InetSocketAddress>> lookups = new ArrayList<>();
+    private Exception failure;
+    private String found;
+
+    /** Each member is {@code host:port}. */
+    public OwnAddress(List<String> members) {
+        this.members = members;
+    }
+
+    /** Of members that are named by Aeron's channels. */
+    public static OwnAddress ofChannels(List<String> channels) {
+        return new OwnAddress(channels.stream()
+                .map(channel -> ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME))
+                .toList());
+    }
+
+    /**
+     * The channel for answers; null while names are being looked up.
+     *
+     * @throws AeronException where no member has a name and a route; the next call asks again
+     */
+    public String poll() {
+        if (found == null && lookups.isEmpty()) {
+            members.forEach(member -> lookups.add(HostLookup.of(member)));
+        }
+        for (int i = 0; found == null && i < lookups.size(); i++) {
+            if (lookups.get(i).isDone()) {
+                found = channelTowards(lookups.get(i).join());
+                lookups.remove(i);
+                break;
+            }
+        }
+        if (found == null && lookups.isEmpty()) {
+            throw new AeronException(unknown(members), failure);
+        }
+        return found;
+    }
+
+    /** Says that no member can be reached. */
+    public static String unknown(List<?> members) {
+        return "none of the hosts of " + members + " is known and has a route";
+    }
+
+    private String channelTowards(InetSocketAddress member) {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(member);
+            String own = socket.getLocalAddress().getHostAddress();
+            return "aeron:udp?endpoint=" + (own.indexOf(':') >= 0 ? '[' + own + ']' : own) + ":0";
+        } catch (IOException | UncheckedIOException e) {
+            failure = e;
+            return null;
+        }
+    }
+}
