@@ -84,6 +84,11 @@ final class NodeCopy implements AutoCloseable {
         if (holdsData(folder.path())) {
             throw new StorageException(folder.path() + " holds data, which is never overwritten");
         }
+        beginAnew();
+    }
+
+    /** The same for a folder whose data is only a part of what other members have. */
+    void beginAnew() throws IOException {
         CopyNote.write(folder.path());
         IoUtil.delete(folder.archive().toFile(), false);
         Files.deleteIfExists(new LogEntries(folder.cluster()).file());

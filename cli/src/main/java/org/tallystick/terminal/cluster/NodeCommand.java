@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.agrona.CloseHelper;
+import org.tallystick.archive.restore.PeerCopier;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeLostException;
@@ -53,7 +54,8 @@ public final class NodeCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            return NodeMain.run(new String[] {config}, System.err).number();
+            return NodeMain.runWithCopier(new String[] {config}, new PeerCopier(), System.err)
+                    .number();
         }
     }
 

@@ -108,9 +108,11 @@ public final class ExchangeNode implements Agent {
     private RulesStatement rules;
     private SnapshotSchedule schedule;
     private PurgedLogWatch purgedLog;
+    private boolean isCopied;
     private long beganNs;
     private volatile boolean isStarted;
     private volatile Duration startTime;
+    private volatile String waiting;
 
     public ExchangeNode(NodeConfig config) {
         this(config, config.storage());
@@ -123,13 +125,20 @@ public final class ExchangeNode implements Agent {
 
     /**
      * A node of a process that starts it anew where that helps. It says what happens to it to a log, which stays open.
-     * It takes over the page and the address that a wait before its start has left; each may be null.
+     * It takes over the page and the address that a wait before its start has left; each may be null. {@code isCopied}
+     * is that of {@link EmptyStart}.
      */
     static ExchangeNode startedAnew(
-            NodeConfig config, ServiceFactory service, NodeLog log, MetricsServer page, InetAddress own) {
+            NodeConfig config,
+            ServiceFactory service,
+            NodeLog log,
+            MetricsServer page,
+            InetAddress own,
+            boolean isCopied) {
         ExchangeNode node = new ExchangeNode(config, config.storage(), service, log, true);
         node.metrics = page;
         node.ownAddress = own;
+        node.isCopied = isCopied;
         return node;
     }
 
@@ -298,6 +307,11 @@ public final class ExchangeNode implements Agent {
         return isReady() && consensusModule.context().clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
     }
 
+    /** What a node that has started empty waits for; null for nothing. */
+    public String waiting() {
+        return waiting;
+    }
+
     public NodeFailedException failure() {
         return failStop.failure();
     }
@@ -458,6 +472,9 @@ public final class ExchangeNode implements Agent {
         if (storage.isCatchingUp()) {
             holdBack(consensus);
         }
+        if (otherService == null) {
+            new EmptyStart(config, isCopied, failStop, log, this::onWaiting).guard(consensus);
+        }
         consensusModule = IngressGuard.launch(consensus, gate);
         failStop.check();
         AgentInvoker consensusInvoker = consensusModule.conductorAgentInvoker();
@@ -483,6 +500,13 @@ public final class ExchangeNode implements Agent {
         return service instanceof ExchangeService exchange
                 && exchange.isInFrame()
                 && ElectionState.get(consensusModule.context().electionStateCounter()) != ElectionState.CLOSED;
+    }
+
+    private void onWaiting(String reason) {
+        waiting = reason;
+        if (metrics != null) {
+            metrics.onWaiting(reason);
+        }
     }
 
     private OwnConnection connect(NodeContexts contexts, String principal) {

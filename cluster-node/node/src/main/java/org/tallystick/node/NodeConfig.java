@@ -28,6 +28,7 @@ public record NodeConfig(
         long diskWarning,
         long diskReserve,
         long acceptLoss,
+        WhenEmpty whenEmpty,
         String metricsAddress,
         Path logFile,
         AccessConfig access) {
@@ -165,6 +166,7 @@ public record NodeConfig(
         private long diskWarning;
         private long diskReserve;
         private long acceptLoss = StorageConfig.NO_LOSS;
+        private WhenEmpty whenEmpty = WhenEmpty.JOIN;
         private String metricsAddress;
         private Path logFile;
         private AccessConfig access = AccessConfig.DEFAULT;
@@ -247,6 +249,11 @@ public record NodeConfig(
             return this;
         }
 
+        public Builder whenEmpty(WhenEmpty action) {
+            whenEmpty = action;
+            return this;
+        }
+
         /** Where the metrics page is, {@code host:port}; null for none. */
         public Builder metricsAddress(String address) {
             metricsAddress = address;
@@ -279,6 +286,7 @@ public record NodeConfig(
                     diskWarning,
                     diskReserve,
                     acceptLoss,
+                    whenEmpty,
                     metricsAddress,
                     logFile,
                     access);

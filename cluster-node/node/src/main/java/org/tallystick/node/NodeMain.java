@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
@@ -19,20 +20,28 @@ import org.tallystick.node.driver.FollowerNaps;
 import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.driver.QuietRest;
 import org.tallystick.node.log.NodeLog;
+import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.DiskRoom;
+import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.StorageException;
 
 /** A process that is one node, until it is told to stop (SIGTERM, SIGINT) or fails; ends with an {@link ExitCode}. */
 public final class NodeMain {
     private final NodeConfig config;
     private final ServiceFactory service;
+
+    /** Null unless the node reseeds itself. */
+    private final RecordCopier copier;
+
     private final NodeLog log;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean isStopping;
     private volatile ExitCode exitCode;
+    private boolean hasFailedToCatchUp;
 
-    private NodeMain(NodeConfig config, ServiceFactory service, PrintStream out) {
+    private NodeMain(NodeConfig config, ServiceFactory service, RecordCopier copier, PrintStream out) {
         this.config = config;
+        this.copier = config.whenEmpty() == WhenEmpty.RESEED ? copier : null;
         this.service = service;
         this.log = NodeLog.toStream(config.memberId(), out);
     }
@@ -43,11 +52,20 @@ public final class NodeMain {
     }
 
     public static ExitCode run(String[] arguments, PrintStream out) {
-        return run(arguments, null, out);
+        return run(arguments, null, null, out);
+    }
+
+    /** Runs a node that can reseed itself by a copy. Without a copier, it can only get the log from its leader. */
+    public static ExitCode runWithCopier(String[] arguments, RecordCopier copier, PrintStream out) {
+        return run(arguments, null, copier, out);
     }
 
     /** Runs a node with another service than the exchange on the calling thread until it stops. */
     public static ExitCode run(String[] arguments, ServiceFactory service, PrintStream out) {
+        return run(arguments, service, null, out);
+    }
+
+    private static ExitCode run(String[] arguments, ServiceFactory service, RecordCopier copier, PrintStream out) {
         HostNames.shortenJvmCache();
         NodeConfig config;
         try {
@@ -60,7 +78,7 @@ public final class NodeMain {
             out.println("tallystick node: " + e.getMessage());
             return ExitCode.CONFIGURATION;
         }
-        return new NodeMain(config, service, out).run();
+        return new NodeMain(config, service, copier, out).run();
     }
 
     private ExitCode run() {
@@ -102,16 +120,37 @@ public final class NodeMain {
         ExchangeNode node;
         try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
             OwnName name = new OwnName(config);
-            if (!name.await(wait)) {
+            if (!name.await(wait) || !awaitCopy(wait)) {
                 log.info("stopped as told");
                 return ExitCode.STOPPED;
             }
-            node = ExchangeNode.startedAnew(config, service, log, wait.takeMetrics(), name.address());
+            node = ExchangeNode.startedAnew(config, service, log, wait.takeMetrics(), name.address(), copier != null);
         } catch (IllegalStateException e) {
             log.error("refuses to start: " + e.getMessage(), null);
             return ExitCode.REFUSED;
         }
         return run(node);
+    }
+
+    /** Reseeds a node that has started empty, unless it has a copy to go on with. False where it is told to stop before. */
+    private boolean awaitCopy(StartWait wait) {
+        Path folder = config.folder();
+        if (!isReseeding() || !hasFailedToCatchUp && !CopyNote.exists(folder) && Reseed.hasLog(folder)) {
+            return true;
+        }
+        hasFailedToCatchUp = false;
+        String first = "waits for a reseed: asks the other members";
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        return wait.await(first, () -> {
+            if (isFirst.getAndSet(false)) {
+                wait.say(first);
+            }
+            return copier.copy(config, wait::say);
+        });
+    }
+
+    private boolean isReseeding() {
+        return copier != null && Reseed.hasStartedEmpty(config.folder());
     }
 
     /** Runs a node to its end; null where it is to start anew. */
@@ -134,8 +173,10 @@ public final class NodeMain {
             drive(node);
         } catch (NodeFailedException e) {
             close(node::onClose);
-            if (e.getCause() instanceof StartAnewException) {
-                log.warn(e.getMessage() + "; it starts anew");
+            // The others may have purged what follows its copy.
+            hasFailedToCatchUp = e.getCause() instanceof StorageException && isReseeding();
+            if (e.getCause() instanceof StartAnewException || hasFailedToCatchUp) {
+                log.warn((isReseeding() ? e.getCause() : e).getMessage() + "; it starts anew");
                 return null;
             }
             log.error(e.getMessage(), e);

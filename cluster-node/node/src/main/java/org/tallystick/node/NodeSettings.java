@@ -151,6 +151,12 @@ public final class NodeSettings {
                 "none",
                 "the one that the node names when it refuses to start",
                 "accepts the loss of all log after this position; remove it after the start"),
+        WHEN_EMPTY(
+                "whenEmpty",
+                "",
+                "join",
+                "join, reseed, refuse",
+                "what a member does whose folder is empty; only with join can a majority of them begin a new cluster"),
         METRICS("metrics", "host:port", "none", "a loopback address unless openNetwork", "where the metrics page is"),
         LOG(
                 "log",
@@ -282,6 +288,7 @@ public final class NodeSettings {
                             Key.ACCEPT_LOSS,
                             StorageConfig.NO_LOSS,
                             value -> within(Long.parseLong(value), 0, Long.MAX_VALUE)))
+                    .whenEmpty(of(Key.WHEN_EMPTY, WhenEmpty.JOIN, value -> oneOf(WhenEmpty.values(), value)))
                     .metricsAddress(of(Key.METRICS, null, Function.identity()))
                     .logFile(of(
                             Key.LOG,

@@ -219,7 +219,7 @@ final class TermAdoption {
         return publication != null && publication.offer(message, 0, message.capacity()) > 0;
     }
 
-    private long listedTerm() {
+    long listedTerm() {
         RecordingLog.Entry last = context.recordingLog().findLastTerm();
         return last == null ? NO_TERM : last.leadershipTermId;
     }

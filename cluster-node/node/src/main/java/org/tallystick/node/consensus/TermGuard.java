@@ -61,6 +61,10 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     private AeronInternals aeron;
     private TermAdoption adoption;
     private long[] toldNs;
+
+    /** Null unless the member has started empty, and lacks the cluster's log. */
+    private EmptyMember empty;
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newLeadershipTerm = new NewLeadershipTermDecoder();
     private final CommitPositionDecoder commitPosition = new CommitPositionDecoder();
@@ -104,6 +108,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         this.rules = rules;
     }
 
+    /** Adds the rules for a member without a log, before the module's first round. */
+    public void add(EmptyMember member) {
+        empty = member;
+    }
+
     /** Guards a consensus module that its caller drives, before its first round. Throws for another Aeron. */
     public void install(Agent agent) {
         aeron = new AeronInternals(agent, context, this);
@@ -125,6 +134,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     private void update() {
         adoption.update(state(), nowNs);
+        if (empty != null && !empty.update(state(), aeron, adoption)) {
+            empty = null;
+        }
         ElectionPhase phase = phase();
         if (lastPhase.isFollowing() && phase == ElectionPhase.BEGINNING && rules.contains(TIME_FOR_ANOTHER_CANDIDATE)) {
             avoidedTerm = adoption.leaderTerm();
@@ -150,11 +162,13 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
                 onAnnouncement(newLeadershipTerm.wrap(buffer, body, block, version));
             case CommitPositionDecoder.TEMPLATE_ID -> {
                 commitPosition.wrap(buffer, body, block, version);
-                onLeader(commitPosition.leadershipTermId(), commitPosition.leaderMemberId());
+                onCommit(commitPosition.leadershipTermId(), commitPosition.leaderMemberId());
             }
             case RequestVoteDecoder.TEMPLATE_ID -> {
                 requestVote.wrap(buffer, body, block, version);
-                onCandidate(requestVote.candidateTermId(), requestVote.candidateMemberId());
+                if (mayVote(requestVote)) {
+                    onCandidate(requestVote.candidateTermId(), requestVote.candidateMemberId());
+                }
             }
             case CanvassPositionDecoder.TEMPLATE_ID -> onCanvass(canvassPosition.wrap(buffer, body, block, version));
             case AppendPositionDecoder.TEMPLATE_ID ->
@@ -164,8 +178,25 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         update();
     }
 
+    /** An empty member leaves a request unanswered, since one refusal ends a ballot that others could decide. */
+    private boolean mayVote(RequestVoteDecoder candidate) {
+        return empty == null
+                || candidate.logLeadershipTermId() == NO_LOG_TERM
+                || empty.onCandidate(
+                        candidate.candidateMemberId(), candidate.logLeadershipTermId(), candidate.logPosition());
+    }
+
+    private void onCommit(long term, int leaderId) {
+        if (empty == null || empty.onCommit(leaderId, term, commitPosition.logPosition())) {
+            onLeader(term, leaderId);
+        }
+    }
+
     private void onAnnouncement(NewLeadershipTermDecoder announcement) {
         long term = announcement.leadershipTermId();
+        if (empty != null && !empty.onAnnouncement(announcement.leaderMemberId(), term, announcement.logPosition())) {
+            return;
+        }
         if (announcement.logLeadershipTermId() == term && rules.contains(NO_CUT_IN_OWN_TERM)) {
             removePosition(NewLeadershipTermDecoder.nextTermBaseLogPositionEncodingOffset());
         }
@@ -227,6 +258,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     /** The leader answers every canvass, but counts only the position of one that names its term. */
     private void onCanvass(CanvassPositionDecoder canvass) {
+        if (empty != null) {
+            empty.onCanvass(canvass.followerMemberId(), canvass.logLeadershipTermId(), canvass.logPosition());
+        }
         if (isLeader() && !counts(canvass.leadershipTermId())) {
             removePosition(CanvassPositionDecoder.logPositionEncodingOffset());
         }

@@ -22,6 +22,7 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.storage.LogEntries;
 
 /**
  * A cluster whose nodes are processes of this machine, described by a folder: {@code cluster.properties}, and of each
@@ -226,7 +227,7 @@ public final class LocalCluster implements AutoCloseable {
                 if (!process.isRunning()) {
                     process.clean();
                     writeSettings(file, nodes.get(id));
-                    process.start(file.command(nodes.get(id)));
+                    process.start(file.command(nodes.get(id)), whenEmpty(file));
                     started.add(id);
                 }
             }
@@ -407,6 +408,18 @@ public final class LocalCluster implements AutoCloseable {
             kill(all);
             throw e;
         }
+    }
+
+    /** Where any node has a log, empty ones must not begin a new cluster while that node is slow to start. */
+    private Map<String, String> whenEmpty(ClusterFile file) {
+        NodeSettings.Key key = NodeSettings.Key.WHEN_EMPTY;
+        boolean hasLog = nodes.stream()
+                .anyMatch(node -> new LogEntries(node.folder().resolve("cluster"))
+                                .file()
+                                .toFile()
+                                .length()
+                        > 0);
+        return hasLog && !file.settings().containsKey(key.text) ? Map.of(key.variable(), "reseed") : Map.of();
     }
 
     private int checked(int id) {

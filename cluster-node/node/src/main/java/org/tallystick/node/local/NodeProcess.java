@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.node.NodeSettings;
@@ -54,6 +55,11 @@ final class NodeProcess {
 
     /** Starts it, detached from the terminal of the caller and from its process group. */
     void start(List<String> command) {
+        start(command, Map.of());
+    }
+
+    /** The same with settings in its environment. Older builds ignore those that they do not know. */
+    void start(List<String> command, Map<String, String> variables) {
         try {
             Files.createDirectories(folder);
             if (Files.exists(log) && Files.size(log) > (16L << 20)) {
@@ -69,6 +75,7 @@ final class NodeProcess {
                 builder.environment().remove(key.variable());
             }
             builder.environment().keySet().removeIf(variable -> variable.startsWith("TALLY_"));
+            builder.environment().putAll(variables);
             Files.writeString(pidFile, Long.toString(builder.start().pid()));
         } catch (IOException e) {
             throw new LocalClusterException("cannot start " + title + ": " + e.getMessage(), e);

@@ -16,6 +16,9 @@ import org.tallystick.codecs.HighWaterMarkFormat;
  * has again what it had, it stands for no election.
  */
 public final class Reseed {
+    /** Says that the node has started empty in a cluster with a log, and does not have that log yet. */
+    private static final String EMPTY_START = "started-empty.txt";
+
     private Reseed() {}
 
     /**
@@ -41,6 +44,7 @@ public final class Reseed {
             moveInto(aside, folder.resolve(HighWaterMarkFormat.FILE_NAME));
             moveInto(aside, folder.resolve(LostLog.FILE_NAME));
             CopyNote.remove(folder);
+            endEmptyStart(folder);
             return aside;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot move the data of " + folder + " aside: " + e.getMessage(), e);
@@ -50,7 +54,40 @@ public final class Reseed {
     /** Whether a folder has data with which another node could be filled: it was not emptied, or is full again. */
     public static boolean mayBeSource(Path folder) {
         return Files.isDirectory(folder.resolve("archive"))
-                && !ReseedNote.read(folder).exists();
+                && !ReseedNote.read(folder).exists()
+                && !hasStartedEmpty(folder);
+    }
+
+    /** Whether a folder has no log, and no operator has emptied it. */
+    public static boolean isEmpty(Path folder) {
+        return !hasLog(folder) && !ReseedNote.read(folder).exists();
+    }
+
+    public static boolean hasLog(Path folder) {
+        return !new LogEntries(folder.resolve("cluster")).terms().isEmpty();
+    }
+
+    /** Leaves a note, forced to the disk. Without it, a part of the log would pass for all that the node ever had. */
+    public static void noteEmptyStart(Path folder) {
+        try {
+            Files.writeString(folder.resolve(EMPTY_START), "This node started empty, and has not caught up yet.\n");
+            DataFolder.force(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    public static boolean hasStartedEmpty(Path folder) {
+        return Files.exists(folder.resolve(EMPTY_START));
+    }
+
+    /** Takes the note away; answers whether there was one. */
+    public static boolean endEmptyStart(Path folder) {
+        try {
+            return Files.deleteIfExists(folder.resolve(EMPTY_START));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
+        }
     }
 
     /** Deletes the data of a stopped node, as {@link #moveAside} moves it. */

@@ -1,0 +1,75 @@
+package org.tallystick.archive.source;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.agrona.CloseHelper;
+import org.tallystick.client.access.ClientKey;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.node.Member;
+import org.tallystick.node.NodeConfig;
+
+/** The archives of those members of a cluster that answer. */
+public final class MemberArchives implements AutoCloseable {
+    private static final int NOBODY = -1;
+
+    private final Map<Integer, NodeArchive> archives = new TreeMap<>();
+    private final List<Integer> silent = new ArrayList<>();
+
+    private MemberArchives() {}
+
+    /** Connects to all members, with a key that may be null. Throws where one refuses it. */
+    public static MemberArchives of(List<Member> members, ClientKey key) {
+        return connect(members, NOBODY, key);
+    }
+
+    /** Connects to the other members of a node, with the key of its settings. */
+    public static MemberArchives ofPeers(NodeConfig node) {
+        SigningKey key = node.access().nodeKey();
+        return connect(node.members(), node.memberId(), key == null ? null : ClientKey.of(key));
+    }
+
+    private static MemberArchives connect(List<Member> members, int leftOut, ClientKey key) {
+        MemberArchives all = new MemberArchives();
+        try {
+            for (int id = 0; id < members.size(); id++) {
+                if (id != leftOut) {
+                    all.connect(id, ArchiveAddress.of(members.get(id), key));
+                }
+            }
+            return all;
+        } catch (RuntimeException e) {
+            all.close();
+            throw e;
+        }
+    }
+
+    private void connect(int id, ArchiveAddress address) {
+        try {
+            archives.put(id, NodeArchive.connect(address));
+        } catch (NodeLostException e) {
+            silent.add(id);
+        }
+    }
+
+    /** In the order of the members' ids. */
+    public List<NodeArchive> answering() {
+        return List.copyOf(archives.values());
+    }
+
+    /** Null for a member that does not answer. */
+    public NodeArchive get(int id) {
+        return archives.get(id);
+    }
+
+    /** Ids of the members that do not answer. */
+    public List<Integer> silent() {
+        return List.copyOf(silent);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(archives.values());
+    }
+}

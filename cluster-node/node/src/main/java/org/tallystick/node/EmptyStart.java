@@ -1,0 +1,65 @@
+package org.tallystick.node;
+
+import io.aeron.cluster.ConsensusModule;
+import java.util.function.Consumer;
+import org.tallystick.node.consensus.EmptyMember;
+import org.tallystick.node.consensus.TermGuard;
+import org.tallystick.node.log.NodeLog;
+import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.StorageException;
+
+/**
+ * Does what {@link WhenEmpty} says.
+ *
+ * @param isCopied whether the node's process copies a record into the folder before it starts the node anew
+ * @param waiting  hears what the node waits for, and null once that has come
+ */
+record EmptyStart(NodeConfig config, boolean isCopied, FailStop failStop, NodeLog log, Consumer<String> waiting)
+        implements EmptyMember.Listener {
+    private static final String PART = "the check of its folder";
+
+    /** Guards the member if it is empty, or was and has not caught up. Call it before the consensus module runs. */
+    void guard(ConsensusModule.Context consensus) {
+        boolean knowsOfLog = Reseed.hasStartedEmpty(config.folder());
+        if (consensus.dutyCycleTracker() instanceof TermGuard guard
+                && (knowsOfLog || Reseed.isEmpty(config.folder()))) {
+            guard.add(new EmptyMember(
+                    consensus, config.members().size(), config.whenEmpty() != WhenEmpty.JOIN, knowsOfLog, this));
+        }
+    }
+
+    @Override
+    public boolean onClusterHasLog() {
+        String found = "the folder " + config.folder() + " is empty, and the cluster has a log";
+        if (config.whenEmpty() == WhenEmpty.REFUSE) {
+            failStop.fail(
+                    PART,
+                    new StorageException(found + " (whenEmpty=refuse). While all other members run, reseed this one:"
+                            + " 'tally node reseed FILE' with its settings, or 'tally cluster reseed --node "
+                            + config.memberId() + "'"));
+            return false;
+        }
+        Reseed.noteEmptyStart(config.folder());
+        if (isCopied) {
+            failStop.fail(PART, new StartAnewException(found));
+            return false;
+        }
+        log.info(found + ": the node gets it from the leader");
+        return true;
+    }
+
+    @Override
+    public void onWaiting(String reason) {
+        waiting.accept(reason);
+        if (reason != null) {
+            log.info(reason);
+        }
+    }
+
+    @Override
+    public void onComplete() {
+        if (Reseed.endEmptyStart(config.folder())) {
+            log.info("the node has the cluster's log, and may be elected");
+        }
+    }
+}

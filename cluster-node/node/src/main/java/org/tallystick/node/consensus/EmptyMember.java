@@ -1,0 +1,223 @@
+package org.tallystick.node.consensus;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Guards a member that has started without a log. It may have had one, so it may have forgotten votes and acknowledgements. It
+ * first learns from the messages of elections which log covers all of those: the <em>needed log</em>. Either of two things shows
+ * it:
+ *
+ * <ul>
+ *   <li>A leader commits without this member. A majority is then in that leader's term, and has its log.
+ *   <li>Every other member has stated its log. The best of them is needed.
+ * </ul>
+ *
+ * Until then the member neither votes, stands nor follows. Afterwards it follows, and votes only for a candidate that has the
+ * needed log. Once it has that log itself, it is a member like any other. At a cluster's first start, the needed log is empty.
+ */
+public final class EmptyMember {
+    private static final long SLOWEST_CANVASS_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final int SLOWING = 4;
+
+    private final ConsensusModule.Context context;
+    private final int members;
+    private final boolean needsAll;
+    private final Listener listener;
+    private final long canvassIntervalNs;
+    private final Map<Integer, Log> stated = new TreeMap<>();
+    private boolean knowsOfLog;
+    private boolean isStopped;
+
+    /** The first commit position that was heard in the latest term. */
+    private Log firstCommit;
+
+    /** Null while it is not known. */
+    private Log needed;
+
+    private String said;
+
+    /** Called on the thread of the consensus module. */
+    public interface Listener {
+        /** The cluster has a log that this member lacks. Answers whether the member goes on. */
+        boolean onClusterHasLog();
+
+        /** What the member waits for; null for nothing. */
+        void onWaiting(String reason);
+
+        /** The member needs no guard any more. */
+        void onComplete();
+    }
+
+    /** A member's log, ordered as votes order it. */
+    record Log(int memberId, long term, long position) implements Comparable<Log> {
+        @Override
+        public int compareTo(Log other) {
+            return term == other.term ? Long.compare(position, other.position) : Long.compare(term, other.term);
+        }
+    }
+
+    /**
+     * @param needsAll   false lets the member elect as usual while nobody has told of a log
+     * @param knowsOfLog whether an earlier run has heard that the cluster has a log
+     */
+    public EmptyMember(
+            ConsensusModule.Context context, int members, boolean needsAll, boolean knowsOfLog, Listener listener) {
+        this.context = context;
+        this.members = members;
+        this.needsAll = needsAll;
+        this.knowsOfLog = knowsOfLog;
+        this.listener = listener;
+        this.canvassIntervalNs = context.electionStatusIntervalNs();
+        onChange();
+    }
+
+    void onCanvass(int memberId, long logTerm, long position) {
+        Log log = new Log(memberId, logTerm, position);
+        if (needed != null && needed.memberId == memberId && log.compareTo(needed) < 0) {
+            // That member has lost its log too. No candidate might ever have it, so the question is asked anew.
+            needed = null;
+            firstCommit = null;
+            stated.clear();
+        }
+        onStated(log);
+    }
+
+    /** Answers whether the member may consider the request. */
+    boolean onCandidate(int memberId, long logTerm, long position) {
+        Log log = new Log(memberId, logTerm, position);
+        onStated(log);
+        boolean mayVote = mayFollow() && (isFree() || log.compareTo(needed) >= 0);
+        if (!mayVote) {
+            // Each canvass of this member lets that candidate stand in vain, and every member must later list all those
+            // terms.
+            context.electionStatusIntervalNs(
+                    Math.min(SLOWEST_CANVASS_NS, SLOWING * context.electionStatusIntervalNs()));
+        }
+        return mayVote;
+    }
+
+    /** Answers whether the member may follow. */
+    boolean onAnnouncement(int leaderId, long term, long position) {
+        onStated(new Log(leaderId, term, position));
+        return mayFollow() && (needed == null || term >= needed.term);
+    }
+
+    /** Answers whether the member may follow. */
+    boolean onCommit(int leaderId, long term, long position) {
+        Log log = new Log(leaderId, term, position);
+        notice(log);
+        if (firstCommit == null || term > firstCommit.term) {
+            firstCommit = log;
+        } else if (term == firstCommit.term && position > firstCommit.position) {
+            context.electionStatusIntervalNs(canvassIntervalNs);
+            if (needed == null) {
+                need(log);
+            }
+        }
+        return mayFollow();
+    }
+
+    /** Runs before each round and after each message. Answers whether the guard is still needed. */
+    boolean update(ElectionState state, AeronInternals aeron, TermAdoption adoption) {
+        ElectionPhase phase = ElectionPhase.of(state);
+        if (needed != null && needed.term > adoption.knownTerm()) {
+            adoption.noteTerm(needed.term);
+        }
+        boolean isComplete = switch (phase) {
+            case BEGINNING -> false;
+            case SEEKING ->
+                needed != null
+                        && new Log(context.clusterMemberId(), adoption.listedTerm(), aeron.logEnd.get())
+                                        .compareTo(needed)
+                                >= 0;
+            case CLOSED -> true;
+            default -> isFree();
+        };
+        if (isComplete && !isStopped) {
+            context.appointedLeaderId(Aeron.NULL_VALUE).electionStatusIntervalNs(canvassIntervalNs);
+            listener.onWaiting(null);
+            listener.onComplete();
+            return false;
+        }
+        if (!isFree() && (state == ElectionState.NOMINATE || state == ElectionState.CANDIDATE_BALLOT)) {
+            aeron.restartElection("another member has a log, so this empty one stands no more");
+        }
+        return true;
+    }
+
+    private boolean isFree() {
+        return !needsAll && !knowsOfLog;
+    }
+
+    private boolean mayFollow() {
+        return !isStopped && (isFree() || needed != null);
+    }
+
+    private void onStated(Log log) {
+        if (log.memberId < 0 || log.memberId >= members || log.memberId == context.clusterMemberId()) {
+            return;
+        }
+        notice(log);
+        boolean isNew = stated.put(log.memberId, log) == null;
+        if (needed == null && stated.size() == members - 1) {
+            need(Collections.max(stated.values()));
+        } else if (isNew) {
+            onChange();
+        }
+    }
+
+    private void notice(Log log) {
+        if (log.position > 0 && !knowsOfLog) {
+            knowsOfLog = true;
+            // Also if the listener throws.
+            isStopped = true;
+            isStopped = !listener.onClusterHasLog();
+            onChange();
+        }
+    }
+
+    private void need(Log log) {
+        needed = log;
+        context.electionStatusIntervalNs(canvassIntervalNs);
+        onChange();
+    }
+
+    private void onChange() {
+        // Aeron's candidates are those for whom no other leader is appointed.
+        context.appointedLeaderId(isFree() ? Aeron.NULL_VALUE : (context.clusterMemberId() + 1) % members);
+        String reason = reason();
+        if (!isStopped && !Objects.equals(reason, said)) {
+            said = reason;
+            listener.onWaiting(reason);
+        }
+    }
+
+    private String reason() {
+        if (isFree() || needed != null && !knowsOfLog) {
+            return null;
+        }
+        if (needed != null) {
+            return "started empty, and waits for the log up to position " + needed.position + ", which member "
+                    + needed.memberId + " has";
+        }
+        List<Integer> silent = IntStream.range(0, members)
+                .filter(id -> id != context.clusterMemberId() && !stated.containsKey(id))
+                .boxed()
+                .toList();
+        return "started empty, and waits for a working leader or for " + (silent.size() == 1 ? "member " : "members ")
+                + silent.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                + (knowsOfLog
+                        ? ". If that is lost for good, see 'An empty folder' in docs/failures.md"
+                        : ": only all members together begin a new cluster");
+    }
+}
