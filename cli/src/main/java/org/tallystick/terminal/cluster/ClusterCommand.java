@@ -19,7 +19,8 @@ import picocli.CommandLine.Command;
             PurgeCommand.class,
             ClusterViewCommands.Verify.class,
             ClusterTrialCommands.Torture.class,
-            ClusterTrialCommands.Soak.class
+            ClusterTrialCommands.Soak.class,
+            UpgradeTrialCommand.class
         },
         description = {
             "Runs a cluster on this machine, each node a process of its own.",

@@ -37,7 +37,7 @@ import picocli.CommandLine.ParameterException;
 final class ClusterTrialCommands {
     private ClusterTrialCommands() {}
 
-    /** What both take. */
+    /** What all take. */
     @Command
     abstract static class Trial extends TallyCommand {
         @Option(names = "--nodes", paramLabel = "N", description = "3 or 5; default: ${DEFAULT-VALUE}.")
@@ -57,10 +57,28 @@ final class ClusterTrialCommands {
                 description = "Folder of the cluster and of the results; must hold no cluster yet.")
         Path out;
 
-        /** Checks what both take; the rate is null where none was named. */
+        /** Checks what all take; the rate is null where none was named. */
         final void checkTerms(Long rate) {
             check(rate == null || rate > 0, "--rate must be 1 or more but was " + rate);
             check(nodes == 3 || nodes == 5, "--nodes must be 3 or 5 but was " + nodes);
+        }
+
+        /** Checks all that the nodes have recorded, as {@code log verify} does, and prints what is wrong. */
+        final boolean isClean(List<Path> folders) throws IOException {
+            VerifyReport records;
+            try (Progress progress = progress("verifying", "bytes")) {
+                records = new RecordVerification(folders, false, progress).run();
+            }
+            if (records.verdict() != VerifyReport.Verdict.CLEAN) {
+                sayAll(ReportText.lines(records));
+            }
+            return records.verdict() == VerifyReport.Verdict.CLEAN;
+        }
+
+        static String verdict(List<String> doubts) {
+            return doubts.isEmpty()
+                    ? "nothing lost, nothing twice, all nodes say the same"
+                    : "NOT as promised, " + doubts.size() + " doubts";
         }
     }
 
@@ -148,20 +166,13 @@ final class ClusterTrialCommands {
                     return ExitCodes.FAILED;
                 }
                 run(torture);
-                VerifyReport records = new RecordVerification(torture.folders(), false, progress).run();
-                progress.close();
-                if (records.verdict() != VerifyReport.Verdict.CLEAN) {
-                    sayAll(ReportText.lines(records));
+                if (!isClean(torture.folders())) {
                     doubt("the nodes' folders are not clean, see above");
                 }
             } finally {
                 progress.close();
             }
-            say(
-                    "verdict: %s",
-                    doubts.isEmpty()
-                            ? "nothing lost, nothing twice, all nodes say the same"
-                            : "NOT as promised, " + doubts.size() + " doubts");
+            say("verdict: %s", verdict(doubts));
             return doubts.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
 

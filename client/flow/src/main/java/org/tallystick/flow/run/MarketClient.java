@@ -103,6 +103,11 @@ public final class MarketClient extends BlockingClient<IOException> {
     /** Opens a market: genesis, a session, an account, and instruments from id 1 on in continuous trading. */
     public void open(String name, int instruments, SessionListener listener) throws IOException {
         sendGenesis(1 << 20);
+        openAfterGenesis(name, instruments, listener);
+    }
+
+    /** The same on an exchange that has its genesis. */
+    public void openAfterGenesis(String name, int instruments, SessionListener listener) throws IOException {
         attach(name, listener);
         ExchangeSession session = session();
         send(() -> session.defineAccount(ACCOUNT, 1, ""));
