@@ -15,6 +15,7 @@ import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.net.InetAddress;
@@ -36,6 +37,7 @@ import org.tallystick.node.access.ArchiveAuthenticator;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.access.IngressAuthenticator;
 import org.tallystick.node.access.NodeCredentials;
+import org.tallystick.node.consensus.NominationDelay;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.driver.FollowingEndpoint;
@@ -137,7 +139,7 @@ public final class NodeContexts {
                 .publicationTermBufferLength(buffers.termLength())
                 .ipcTermBufferLength(buffers.termLength())
                 .mtuLength(buffers.mtuLength())
-                .ipcMtuLength(buffers.mtuLength())
+                .ipcMtuLength(Math.max(buffers.mtuLength(), Configuration.MTU_LENGTH_DEFAULT))
                 .counterValuesBufferLength(1 << 20)
                 .clientLivenessTimeoutNs(stallNs)
                 .publicationUnblockTimeoutNs(stallNs + TimeUnit.SECONDS.toNanos(10));
@@ -323,6 +325,13 @@ public final class NodeContexts {
             context.leaderHeartbeatTimeoutNs(stallNs).startupCanvassTimeoutNs(2 * stallNs);
         }
         TermGuard guard = config.members().size() > 1 ? new TermGuard(context, archive, correctTerms) : null;
+        if (guard != null) {
+            context.random(new NominationDelay(
+                    config.memberId(),
+                    config.members().size(),
+                    guard::stoppedLeaderId,
+                    () -> context.electionCounter().getPlain()));
+        }
         if (threads == null) {
             return context.useAgentInvoker(true);
         }

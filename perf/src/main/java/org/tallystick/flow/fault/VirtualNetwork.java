@@ -109,6 +109,18 @@ final class VirtualNetwork implements AutoCloseable {
         nft("add rule " + CHAIN + " meta protocol ip numgen random mod 100 < " + percent + " drop");
     }
 
+    /** Gives every link an MTU. */
+    void narrow(int bytes) {
+        for (int host = 0; host <= nodes; host++) {
+            ip(host, "link", "set", "eth0", "mtu", Integer.toString(bytes));
+            ip(HUB, "link", "set", port(host), "mtu", Integer.toString(bytes));
+        }
+    }
+
+    void dropFragments() {
+        nft("add rule " + CHAIN + " ip frag-off & 0x3fff != 0 drop");
+    }
+
     /** Delays what each host sends. */
     void delay(int milliseconds) {
         isDelayed = true;

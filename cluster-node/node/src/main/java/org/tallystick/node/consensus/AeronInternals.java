@@ -43,6 +43,7 @@ final class AeronInternals {
     private final Field archive = AeronFields.of(MODULE, "archive");
     private final Field recoveryPlan = AeronFields.of(MODULE, "recoveryPlan");
     private final Field leader = AeronFields.of(ELECTION, "leaderMember");
+    private final Field stoppedLeader = AeronFields.of(ELECTION, "gracefulClosedLeaderId");
     private final Method setModuleTerm = AeronFields.method(MODULE, "leadershipTermId", long.class);
     private final Method handleError = AeronFields.method(ELECTION, "handleError", long.class, Throwable.class);
     private final Method listTerm = AeronFields.method(
@@ -71,6 +72,10 @@ final class AeronInternals {
 
     ClusterMember leader() {
         return AeronFields.get(leader, election());
+    }
+
+    int stoppedLeaderId() {
+        return (int) AeronFields.getLong(stoppedLeader, election());
     }
 
     /** A member without any log may have no recording yet. It can list no term then. */

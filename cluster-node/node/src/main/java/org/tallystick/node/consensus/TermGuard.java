@@ -125,6 +125,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         return AeronFields.beforeStart(threads, this::install);
     }
 
+    /** During an election: the leader whose orderly stop began it, or -1. */
+    public int stoppedLeaderId() {
+        return aeron == null ? Aeron.NULL_VALUE : aeron.stoppedLeaderId();
+    }
+
     /** The consensus module calls this before every round. */
     @Override
     public void reportMeasurement(long durationNs) {
