@@ -1,9 +1,13 @@
 # An image of the archive that `mvn package` leaves; docs/install.md tells how to build and run it.
 FROM eclipse-temurin:17-jdk
 ADD target/tallystick-*.tar.gz /opt/
+# A new Docker volume takes its owner from the folder that it covers.
 RUN ln -s /opt/tallystick-*/bin/tally /usr/local/bin/tally \
-    && useradd --uid 10001 --home-dir /data --create-home tally
-USER 10001
+    && groupadd --gid 10001 tally \
+    && useradd --uid 10001 --gid 10001 --home-dir /data --no-create-home tally \
+    && install -d -o tally -g tally /data /keys
+# Numbers, so that Kubernetes can tell that the user is not root.
+USER 10001:10001
 WORKDIR /data
 VOLUME /data
 ENTRYPOINT ["tally"]

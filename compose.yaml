@@ -1,0 +1,100 @@
+# Three nodes and a gateway on one machine. docs/deployment.md goes from here to the first trade.
+name: tallystick
+
+x-process: &process
+  image: tallystick
+  pull_policy: never
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  shm_size: 512m
+  # DuckDB unpacks its library here, and loads it.
+  tmpfs: ["/tmp:exec,mode=1777"]
+
+x-node: &node
+  <<: *process
+  command: ["node", "run", "/keys/node.properties"]
+  depends_on:
+    keys: {condition: service_completed_successfully}
+  restart: unless-stopped
+  stop_grace_period: 60s
+  mem_limit: 6g
+  networks: [cluster]
+  healthcheck: &ready
+    # The image has Bash, but need not have curl.
+    test:
+      - CMD
+      - bash
+      - -c
+      - exec 3<>/dev/tcp/127.0.0.1/$$PROBE_PORT && printf 'GET /ready HTTP/1.0\r\n\r\n' >&3 && head -n 1 <&3 | grep -q ' 200'
+    interval: 5s
+    timeout: 5s
+    start_period: 2m
+
+x-node-environment: &node-environment
+  TALLY_JAVA_OPTS: -Xms256m -Xmx4g -XX:+UseSerialGC
+  TALLYSTICK_FOLDER: /data/node
+  TALLYSTICK_MEMBERS: node-0:20000,node-1:20000,node-2:20000
+  TALLYSTICK_OPEN_NETWORK: "true"
+  TALLYSTICK_NODE_KEY: /keys/nodes.key
+  TALLYSTICK_METRICS: 0.0.0.0:9100
+  TALLYSTICK_THREADING: quiet
+  TALLYSTICK_WHEN_EMPTY: reseed
+  PROBE_PORT: "9100"
+
+services:
+  # Makes the keys at the first start. All services share them, like the folder of `tally cluster start`.
+  keys:
+    <<: *process
+    build: .
+    network_mode: none
+    volumes: ["keys:/keys"]
+    entrypoint:
+      - bash
+      - -euc
+      - |
+        cd /keys
+        [[ -f nodes.key ]] || tally keys new nodes.key
+        [[ -f operator.key ]] || tally keys new operator.key
+        public=$$(tally keys show operator.key | grep -oE '[0-9a-f]{64}')
+        echo "bootstrapKey=$$public" >node.properties
+        echo shard.0.members=node-0:20000,node-1:20000,node-2:20000 >shards.properties
+
+  node-0:
+    <<: *node
+    environment: {<<: *node-environment, TALLYSTICK_MEMBER_ID: "0"}
+    volumes: ["node-0:/data", "keys:/keys:ro"]
+  node-1:
+    <<: *node
+    environment: {<<: *node-environment, TALLYSTICK_MEMBER_ID: "1"}
+    volumes: ["node-1:/data", "keys:/keys:ro"]
+  node-2:
+    <<: *node
+    environment: {<<: *node-environment, TALLYSTICK_MEMBER_ID: "2"}
+    volumes: ["node-2:/data", "keys:/keys:ro"]
+
+  gateway:
+    <<: *process
+    command: ["gateway", "--data=/data/gateway", "--bind=0.0.0.0", "--allow-plain-http", "--url=http://localhost:8080"]
+    environment:
+      TALLY_SHARD_FILE: /keys/shards.properties
+      TALLY_KEY: /keys/operator.key
+      PROBE_PORT: "8080"
+    depends_on: [node-0, node-1, node-2]
+    restart: unless-stopped
+    stop_grace_period: 30s
+    healthcheck: *ready
+    networks: [cluster, default]
+    ports: ["127.0.0.1:8080:8080"]
+    volumes: ["gateway:/data", "keys:/keys:ro"]
+
+networks:
+  # The members' ports check neither key nor sender.
+  cluster: {internal: true}
+
+volumes:
+  keys:
+  node-0:
+  node-1:
+  node-2:
+  gateway:

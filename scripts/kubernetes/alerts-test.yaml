@@ -1,0 +1,77 @@
+# Cases for `promtool test rules`. Each asks for all alerts that fire, so a false alarm fails it too.
+rule_files: [tallystick/files/alerts.yaml]
+evaluation_interval: 30s
+tests:
+  - name: a failover and a restart raise nothing
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_healthy{shard="0",member="0"}', values: 1x10 stale _ 1x20}
+      - {series: 'tallystick_healthy{shard="0",member="1"}', values: 1x33}
+      - {series: 'tallystick_ready{shard="0",member="0"}', values: 1x10 stale _ 0 1x19}
+      - {series: 'tallystick_cluster_role{shard="0",member="0"}', values: 2x10 stale _ 0x20}
+      - {series: 'tallystick_cluster_role{shard="0",member="1"}', values: 0x11 2x21}
+      - {series: 'tallystick_cluster_term{shard="0",member="1"}', values: 0x11 1x21}
+      - {series: 'tallystick_trade_busts_total{shard="0",member="0"}', values: 4x10 stale _ 0 4x19}
+      - {series: 'tallystick_trade_busts_total{shard="0",member="1"}', values: 4x33}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[16m])', eval_time: 16m, exp_samples: []}
+
+  - name: all of one shard is gone
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_healthy{shard="0",member="0"}', values: 1x20}
+      - {series: 'tallystick_cluster_role{shard="0",member="0"}', values: 2x20}
+      - {series: 'tallystick_healthy{shard="1",member="0"}', values: 1x4 stale}
+      - {series: 'tallystick_cluster_role{shard="1",member="0"}', values: 2x4 stale}
+    promql_expr_test:
+      - expr: &firing count by (alertname, shard) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: [{labels: '{alertname="TallystickNoLeader",shard="1"}', value: 1}]
+
+  - name: a follower's pod is gone
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_healthy{shard="0",member="0"}', values: 1x20}
+      - {series: 'tallystick_cluster_role{shard="0",member="0"}', values: 2x20}
+      - {series: 'tallystick_healthy{shard="0",member="1"}', values: 1x4 stale}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 7m
+        exp_samples: [{labels: '{alertname="TallystickMemberMissing",shard="0"}', value: 1}]
+
+  - name: the first reject at a bound counts, although its series begins at 1
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_rejects_total{shard="0",member="0",reason="BOUND_REACHED"}', values: _x10 1x30}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="TallystickBoundReached",shard="0"}', value: 1}]
+      - {expr: *firing, eval_time: 15m, exp_samples: []}
+
+  - name: disk, bounds and calendar run short
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_disk_free_bytes{shard="0",member="0"}', values: 9x30}
+      - {series: 'tallystick_disk_warning_bytes{shard="0",member="0"}', values: 10x30}
+      - {series: 'tallystick_bound_orders_ratio{shard="0",member="0"}', values: 0.85x30}
+      - {series: 'tallystick_bound_pegs_ratio{shard="0",member="0"}', values: 0.85x30}
+      - {series: 'tallystick_calendar_left_seconds{shard="0",member="0"}', values: 86400x30}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="TallystickDiskLow",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickBoundNear",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickCalendarRunsOut",shard="0"}', value: 1}
+
+  - name: one backup follows, and one stands still
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_backup_record_timestamp_seconds{shard="0"}', values: 0+30x30}
+      - {series: 'tallystick_backup_record_timestamp_seconds{shard="1"}', values: 60x30}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - expr: *firing
+        eval_time: 14m
+        exp_samples: [{labels: '{alertname="TallystickBackupOld",shard="1"}', value: 1}]

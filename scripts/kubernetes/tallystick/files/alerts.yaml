@@ -1,0 +1,299 @@
+# Alerts for Prometheus, from the tables in docs/operations.md and docs/backup.md.
+# They expect the job `tallystick`. If Prometheus watches several clusters, their targets must differ in one of the
+# labels `namespace`, `exchange` and `shard`.
+# A node that starts counts its log again. So rules on what all members count take the least of them.
+#
+# Metrics of those tables without a rule:
+#   commands_total: only you know your trading hours.
+#   cluster_commit_position_bytes, archive_position_bytes: scrapes are not simultaneous. TallystickNodeLags covers them.
+#   messages_delayed_total: a short burst raises it. TallystickFlood covers a flood.
+#   live_orders: TallystickBoundNear compares them with their bound.
+#   snapshot_timestamp_seconds: by default, snapshots follow the length of the log, as TallystickSnapshotOld does.
+#   leader: it names the leader. TallystickNoLeader asks for its role.
+#   backup_last_run_timestamp_seconds, backup_last_event, backup_size_bytes, backup_snapshots: no value is wrong.
+#   backup_read_bytes_total, backup_written_bytes_total: no value is wrong.
+groups:
+  - name: tallystick-cluster
+    rules:
+      - alert: TallystickNoLeader
+        expr: |-
+          max by (namespace, exchange, shard) (max_over_time(tallystick_healthy[1d]))
+          unless max by (namespace, exchange, shard) (tallystick_cluster_role == 2)
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "No member leads, so the exchange takes no orders. Start the missing nodes."}
+      - alert: TallystickTwoLeaders
+        expr: count by (namespace, exchange, shard) (tallystick_cluster_role == 2) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "Two members believe that they lead. Check the network between them."}
+      - alert: TallystickMemberMissing
+        expr: |-
+          count by (namespace, exchange, shard) (max by (namespace, exchange, shard, member) (max_over_time(tallystick_healthy[1d])))
+          > count by (namespace, exchange, shard) (tallystick_healthy)
+        for: 3m
+        labels: {severity: critical}
+        annotations: {summary: "A member is gone. Another failure may stop the exchange."}
+      - alert: TallystickProcessDown
+        expr: up{job="tallystick"} == 0
+        for: 3m
+        labels: {severity: warning}
+        annotations: {summary: "The process does not serve its metrics."}
+      - alert: TallystickNodeUnhealthy
+        expr: tallystick_healthy == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The node has failed or is stuck. Read its log."}
+      - alert: TallystickNodeNotReady
+        expr: tallystick_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The node takes no part in its cluster. Its /ready gives the reason."}
+      - alert: TallystickElectionHangs
+        expr: tallystick_cluster_election_state != 17
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "The node is still in an election, or still catches up."}
+      - alert: TallystickElectionsRepeat
+        expr: |-
+          max by (namespace, exchange, shard) (delta(tallystick_cluster_term[15m])) > 4
+          or max by (namespace, exchange, shard) (increase(tallystick_cluster_elections_total[15m])) > 4
+        labels: {severity: warning}
+        annotations: {summary: "There were more elections than an update needs. Look for stalled machines."}
+      - alert: TallystickTimerSilent
+        expr: rate(tallystick_transactions_total[2m]) < 5 and tallystick_ready == 1 and tallystick_rules_version > 0
+        for: 3m
+        labels: {severity: critical}
+        annotations: {summary: "The node applies less than half of the ten timer events a second."}
+      - alert: TallystickMemberStandsStill
+        expr: |-
+          changes(tallystick_event_sequence[2m]) == 0 and tallystick_ready == 1
+          and on (namespace, exchange, shard) changes(tallystick_event_sequence[2m]) > 1
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The events of a ready member stand still while those of another go on."}
+      - alert: TallystickNodeLags
+        expr: tallystick_log_lag_bytes > 2 ^ 20 or tallystick_event_recording_lag_bytes > 2 ^ 20
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "The node or its disk is too slow."}
+      - alert: TallystickNodeStalled
+        expr: increase(tallystick_stalls_total[5m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "The node took part, but applied nothing. Keep its log, and report a bug."}
+      - alert: TallystickNodeErrors
+        expr: |-
+          increase(tallystick_cluster_errors_total[5m]) > 0
+          or increase(tallystick_service_errors_total[5m]) > 0
+          or increase(tallystick_archive_errors_total[5m]) > 0
+          or increase(tallystick_driver_errors_total[5m]) > 0
+          or increase(tallystick_driver_client_timeouts_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The node keeps counting errors. Read its log."}
+      - alert: TallystickPacketsLost
+        expr: rate(tallystick_driver_naks_sent_total[5m]) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The network loses packets or IP fragments."}
+      - alert: TallystickRulesNotUpgraded
+        expr: min by (namespace, exchange, shard) (tallystick_rules_version_known) > max by (namespace, exchange, shard) (tallystick_rules_version > 0)
+        for: 1d
+        labels: {severity: info}
+        annotations: {summary: "All nodes know newer rules than are in force. See tally cluster upgrade."}
+  - name: tallystick-resources
+    rules:
+      - alert: TallystickDiskLow
+        expr: tallystick_disk_free_bytes < tallystick_disk_warning_bytes
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The node will stop when its disk is full. Purge, or grow the volume."}
+      - alert: TallystickDiskFullInADay
+        expr: predict_linear(tallystick_disk_free_bytes[6h], 86400) < 0
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "At this rate the disk is full within a day."}
+      - alert: TallystickMemoryTooSmall
+        expr: tallystick_heap_needed_bytes > tallystick_heap_max_bytes or tallystick_heap_needed_bytes > tallystick_machine_memory_bytes
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The bounds of the genesis allow more than the memory holds. /ready names the heap to set."}
+      - alert: TallystickHeapFull
+        expr: min_over_time(tallystick_heap_used_bytes[15m]) > 0.6 * tallystick_heap_max_bytes
+        labels: {severity: critical}
+        annotations: {summary: "The heap stays nearly full. Restart the nodes one by one with a larger one."}
+      - alert: TallystickBoundNear
+        expr: |-
+          tallystick_bound_orders_ratio > 0.8
+          or tallystick_bound_sessions_ratio > 0.8
+          or tallystick_bound_connections_ratio > 0.8
+          or tallystick_bound_alerts_ratio > 0.8
+          or tallystick_bound_pegs_ratio > 0.8
+          or tallystick_bound_trailing_stops_ratio > 0.8
+          or tallystick_bound_auction_orders_ratio > 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A bound of the genesis is {{ $value | humanizePercentage }} used. From 90 % on, large participants are refused."}
+      - alert: TallystickBoundReached
+        expr: |-
+          max by (namespace, exchange, shard) (
+            increase(tallystick_rejects_total{reason="BOUND_REACHED"}[5m]) > 0
+            or (tallystick_rejects_total{reason="BOUND_REACHED"} unless tallystick_rejects_total{reason="BOUND_REACHED"} offset 5m)
+          )
+        labels: {severity: warning}
+        annotations: {summary: "A request was refused at a bound."}
+      - alert: TallystickReportRingsFull
+        expr: max by (namespace, exchange, shard) (tallystick_ring_bytes >= tallystick_ring_bytes_bound > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Sessions keep fewer reports than they should. Remove idle sessions."}
+      - alert: TallystickReplaysNearBound
+        expr: tallystick_archive_replays > 56
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The archive serves at most 64 readers at once."}
+      - alert: TallystickWorkPending
+        expr: max by (namespace, exchange, shard) (min_over_time(tallystick_pending_work[5m])) > 0
+        labels: {severity: warning}
+        annotations: {summary: "Long work has not ended for five minutes."}
+      - alert: TallystickApplySlow
+        expr: histogram_quantile(0.99, rate(tallystick_apply_time_seconds_bucket[5m])) > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "One message in a hundred holds the market up for over 100 ms."}
+      - alert: TallystickLongPause
+        expr: |-
+          tallystick_apply_time_max_seconds > 0.5 and delta(tallystick_apply_time_max_seconds[10m]) > 0
+          or tallystick_timer_time_max_seconds > 0.1 and delta(tallystick_timer_time_max_seconds[10m]) > 0
+          or tallystick_snapshot_duration_seconds > 0.5 and changes(tallystick_snapshot_duration_seconds[10m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "The market stood still for {{ $value | humanizeDuration }}."}
+      - alert: TallystickSnapshotOld
+        expr: tallystick_log_position_bytes - tallystick_snapshot_log_position_bytes > 2 * 128 * 2 ^ 20
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The log since the last snapshot is twice the default snapshotLogLength. The next start will be slow."}
+  - name: tallystick-clients
+    rules:
+      - alert: TallystickAnswersLost
+        expr: increase(tallystick_duplicates_total[5m]) > 0 and changes(tallystick_cluster_term[10m]) == 0 and tallystick_cluster_role == 2
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Clients repeat messages without an election, so answers do not reach them."}
+      - alert: TallystickClientsGone
+        expr: |-
+          max by (namespace, exchange, shard) (tallystick_connections) < 0.5 * max by (namespace, exchange, shard) (tallystick_connections offset 5m > 10)
+          or max by (namespace, exchange, shard) (tallystick_sessions_attached) < 0.5 * max by (namespace, exchange, shard) (tallystick_sessions_attached offset 5m > 10)
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Half of the connections or sessions have gone within five minutes."}
+      - alert: TallystickClientsTimeOut
+        expr: increase(tallystick_cluster_client_timeouts_total[5m]) > 0
+        for: 15m
+        labels: {severity: info}
+        annotations: {summary: "Connections keep ending without a word from their clients."}
+      - alert: TallystickAccessRefused
+        expr: |-
+          increase(tallystick_access_refused_total[5m]) > 0
+          or increase(tallystick_rejects_total{reason=~"BAD_TOKEN|NOT_AUTHORIZED"}[5m]) > 0 and on (instance) tallystick_cluster_role == 2
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "A client keeps using a wrong or revoked key. The node's log names it."}
+      - alert: TallystickForeignMessages
+        expr: tallystick_foreign_messages_total > 0
+        labels: {severity: critical}
+        annotations: {summary: "Somebody has sent messages in another's name. The node's log has the address."}
+      - alert: TallystickManyRejects
+        expr: max by (namespace, exchange, shard, reason) (rate(tallystick_rejects_total{reason=~"LIMIT_EXCEEDED|PRICE_COLLAR|BLOCKED"}[2m])) > 10
+        for: 3m
+        labels: {severity: warning}
+        annotations: {summary: "Many orders get {{ $labels.reason }}. A program runs wild, or a limit is wrong."}
+      - alert: TallystickFlood
+        expr: |-
+          min_over_time(tallystick_messages_waiting[1m]) > 0
+          or increase(tallystick_messages_shed_total[5m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "A participant floods, or needs a higher rate. The leader's log names it."}
+      - alert: TallystickClientDoesNotRead
+        expr: |-
+          tallystick_sessions_blocked > 0
+          or increase(tallystick_sessions_skipped_total[1m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A client does not read its reports."}
+  - name: tallystick-market
+    rules:
+      - alert: TallystickOwnerStopped
+        expr: max by (namespace, exchange, shard) (delta(tallystick_owners_blocked[5m]) > 0 or delta(tallystick_owners_killed[5m]) > 0)
+        labels: {severity: info}
+        annotations: {summary: "An owner was blocked or killed. If no operator did it, it needs a release."}
+      - alert: TallystickKillUnfinished
+        expr: max by (namespace, exchange, shard) (tallystick_kills_unfinished) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "A killed owner's orders can still trade."}
+      - alert: TallystickInstrumentHalted
+        expr: max by (namespace, exchange, shard) (tallystick_instruments_halted) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "An instrument is still halted."}
+      - alert: TallystickAuctionsRepeat
+        expr: |-
+          min by (namespace, exchange, shard) (increase(tallystick_volatility_auctions_total[30m])) > 3
+          or min by (namespace, exchange, shard) (min_over_time(tallystick_instruments_in_volatility_auction[15m])) > 0
+        labels: {severity: warning}
+        annotations: {summary: "Volatility auctions follow each other. Check the bands and the reference price."}
+      - alert: TallystickTradeBusted
+        expr: min by (namespace, exchange, shard) (increase(tallystick_trade_busts_total[10m])) > 0
+        for: 1m
+        labels: {severity: info}
+        annotations: {summary: "A trade was busted. Check that an operator announced it."}
+      - alert: TallystickMarksStopped
+        expr: |-
+          max by (namespace, exchange, shard) (increase(tallystick_runs_total[15m])) == 0
+          and max by (namespace, exchange, shard) (increase(tallystick_runs_total[1h])) > 3
+        labels: {severity: warning}
+        annotations: {summary: "Marks have stopped. If a derivative still trades, its losses are not collected."}
+      - alert: TallystickManyCloseOuts
+        expr: min by (namespace, exchange, shard) (increase(tallystick_close_outs_total[5m])) > 10
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Many positions were closed out. Check the mark and the pools."}
+      - alert: TallystickCalendarRunsOut
+        expr: min by (namespace, exchange, shard) (tallystick_calendar_left_seconds) < 21 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "A calendar ends in {{ $value | humanizeDuration }}. Load it again."}
+  - name: tallystick-backup
+    rules:
+      - alert: TallystickBackupOld
+        expr: time() - tallystick_backup_record_timestamp_seconds > 600
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "The backup ends more than ten minutes ago."}
+      - alert: TallystickBackupBehind
+        expr: time() - tallystick_backup_checked_timestamp_seconds > 120
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The backup has not caught up with a running node."}
+      - alert: TallystickBackupFails
+        expr: increase(tallystick_backup_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "No node can be read, or the backup cannot be written."}
+      - alert: TallystickBackupMissing
+        expr: max by (namespace, exchange, shard) (max_over_time(tallystick_backup_runs[1d])) unless max by (namespace, exchange, shard) (tallystick_backup_runs)
+        for: 10m
+        labels: {severity: critical}
+        annotations: {summary: "The backup process is gone."}
+  - name: tallystick-fix
+    rules:
+      - alert: TallystickFixDisconnected
+        expr: tallystick_fix_exchange_connected == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The FIX gateway has lost the exchange."}
+      - alert: TallystickFixReportsMissed
+        expr: increase(tallystick_fix_recoveries_failed_total[15m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "A resend may have lacked reports. Check the feed processes."}

@@ -1,0 +1,27 @@
+{{- if .Values.gateway.enabled }}
+{{- $values := .Values.gateway }}
+{{- $part := dict "root" $ "component" "gateway" "values" $values "keys" (list "gateway.key" "cookie.secret") }}
+{{- $url := printf "%s://%s:8080" (empty $values.tlsSecret | ternary "http" "https") (include "tallystick.host" $part) }}
+{{- $args := list "gateway" "--shard-file=/etc/tallystick/shards.properties" "--key=/keys/gateway.key" }}
+{{- $args = concat $args (list "--cookie-secret=/keys/cookie.secret" "--data=/data/gateway" "--bind=0.0.0.0" "--port=8080") }}
+{{- $args = append $args (printf "--url=%s" ($values.url | default $url)) }}
+{{- $args = append $args (empty $values.tlsSecret | ternary "--allow-plain-http" "--tls-keystore=/keys/keystore.p12") }}
+{{- range $values.trustedProxies }}
+{{- $args = append $args (printf "--trusted-proxy=%s" .) }}
+{{- end }}
+{{- $_ := set $part "args" $args }}
+{{ include "tallystick.deployment" $part }}
+      {{- include "tallystick.antiAffinity" $part | nindent 6 }}
+      containers:
+        - {{ include "tallystick.container" $part | indent 10 | trim }}
+          ports:
+            - {name: web, containerPort: 8080}
+          {{- include "tallystick.probes" (dict "port" "web" "isTls" $values.tlsSecret) | nindent 10 }}
+      volumes:
+        {{- include "tallystick.volumes" $part | nindent 8 }}
+        - {name: data, emptyDir: {}}
+---
+{{ include "tallystick.service" (dict "root" $ "component" "gateway" "service" $values.service "portName" "web" "port" 8080) }}
+---
+{{ include "tallystick.budget" $part }}
+{{- end }}

@@ -1,0 +1,64 @@
+{{- range $shard := until (int .Values.shards) }}
+{{- $values := $.Values.node }}
+{{- $part := dict "root" $ "component" "node" "shard" $shard "values" $values "keys" (list "nodes.key") }}
+{{- $_ := set $part "isRequired" (eq $values.antiAffinity "required") }}
+{{- $_ = set $part "args" (list "node" "run" "/etc/tallystick/node.properties") }}
+{{- $index := dict "fieldRef" (dict "fieldPath" "metadata.labels['apps.kubernetes.io/pod-index']") }}
+{{- $_ = set $part "env" (list (dict "name" "TALLYSTICK_MEMBER_ID" "valueFrom" $index)) }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "tallystick.metadata" $part | nindent 2 }}
+spec:
+  clusterIP: None
+  # No member is ready before it has found the others.
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "tallystick.selector" $part | nindent 4 }}
+  ports:
+    - {name: orders, port: 20000, protocol: UDP}
+    - {name: archive, port: 20004, protocol: UDP}
+    - {name: metrics, port: 9100}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  {{- include "tallystick.metadata" $part | nindent 2 }}
+  annotations:
+    tallystick.org/members: {{ $values.replicas | quote }}
+spec:
+  serviceName: {{ include "tallystick.name" $part }}
+  replicas: {{ $values.replicas }}
+  podManagementPolicy: Parallel
+  minReadySeconds: {{ $values.minReadySeconds }}
+  updateStrategy: {type: RollingUpdate}
+  selector:
+    matchLabels:
+      {{- include "tallystick.selector" $part | nindent 6 }}
+  template:
+    {{- include "tallystick.pod" $part | nindent 4 }}
+      terminationGracePeriodSeconds: {{ $values.terminationGracePeriodSeconds }}
+      {{- with $values.priorityClassName }}
+      priorityClassName: {{ . | quote }}
+      {{- end }}
+      {{- include "tallystick.antiAffinity" $part | nindent 6 }}
+      containers:
+        - {{ include "tallystick.container" $part | indent 10 | trim }}
+          ports:
+            - {name: orders, containerPort: 20000, protocol: UDP}
+            - {name: archive, containerPort: 20004, protocol: UDP}
+            - {name: metrics, containerPort: 9100}
+          {{- include "tallystick.probes" (dict "port" "metrics") | nindent 10 }}
+      volumes:
+        {{- include "tallystick.volumes" $part | nindent 8 }}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        {{- include "tallystick.claimSpec" $values.storage | nindent 8 }}
+---
+{{ include "tallystick.budget" $part }}
+{{- end }}

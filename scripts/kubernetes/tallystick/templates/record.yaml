@@ -1,0 +1,52 @@
+{{- $backup := .Values.backup }}
+{{- $seal := .Values.seal }}
+{{- if or $backup.enabled $seal.enabled }}
+{{- range $shard := until (int .Values.shards) }}
+{{- $part := dict "root" $ "component" "record" "shard" $shard "values" dict "hasClaim" true }}
+{{- $members := printf "--members=%s" (include "tallystick.members" $part) }}
+{{- $keys := list "reader.key" }}
+---
+{{ include "tallystick.deployment" $part }}
+      containers:
+        {{- if $backup.enabled }}
+        {{- $args := list "backup" "create" "--follow" $members "--to=/data/backup" "--metrics=0.0.0.0:9100" "--open-network" }}
+        {{- if $backup.retention }}
+        {{- $keys = append $keys "purge.key" }}
+        {{- $args = concat $args (list "--key=/keys/purge.key" (printf "--retention=%s" $backup.retention)) }}
+        {{- $args = append $args (printf "--feed=%s" (include "tallystick.feeds" $part)) }}
+        {{- if $seal.enabled }}{{ $args = append $args "--seal=/seal/seal" }}{{ end }}
+        {{- else }}
+        {{- $args = append $args "--key=/keys/reader.key" }}
+        {{- end }}
+        - {{ include "tallystick.container" (dict "root" $ "container" "backup" "data" "backup" "values" $backup "args" $args) | indent 10 | trim }}
+            {{- if $seal.enabled }}
+            - {name: seal, mountPath: /seal, readOnly: true}
+            {{- end }}
+          ports:
+            - {name: metrics, containerPort: 9100}
+          {{- include "tallystick.probes" (dict "port" "metrics") | nindent 10 }}
+        {{- end }}
+        {{- if $seal.enabled }}
+        {{- $keys = append $keys "seal.key" }}
+        {{- $args := list "seal" "run" "--follow" $members "--key=/keys/reader.key" "--seal=/data/seal" "--signing-key=/keys/seal.key" }}
+        {{- $args = concat $args (list (printf "--name=%s" $seal.name) "--metrics=0.0.0.0:9101" "--open-network") }}
+        - {{ include "tallystick.container" (dict "root" $ "container" "seal" "data" "seal" "values" $seal "args" $args) | indent 10 | trim }}
+          ports:
+            - {name: seal-metrics, containerPort: 9101}
+          {{- include "tallystick.probes" (dict "port" "seal-metrics") | nindent 10 }}
+        {{- end }}
+      volumes:
+        {{- include "tallystick.volumes" (set $part "keys" $keys) | nindent 8 }}
+        {{- range $name := list "backup" "seal" }}
+        {{- if (get $.Values $name).enabled }}
+        - {name: {{ $name }}, persistentVolumeClaim: {claimName: {{ include "tallystick.name" (dict "root" $ "component" $name "shard" $shard) }}}}
+        {{- end }}
+        {{- end }}
+{{- range $name := list "backup" "seal" }}
+{{- if (get $.Values $name).enabled }}
+---
+{{ include "tallystick.claim" (dict "root" $ "component" $name "shard" $shard "storage" (get $.Values $name).storage) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,159 @@
+# docs/deployment.md goes from these values to the first trade. values.schema.json refuses any other key.
+
+image:
+  # Build it from the Dockerfile, and push it to a registry of yours.
+  repository: tallystick
+  # Empty for the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# Independent clusters, numbered from 0. The number can grow, but not shrink.
+shards: 1
+
+keys:
+  # The public key of operator.key, as `tally keys new` prints it. Nodes do not start without one.
+  bootstrap: []
+  # The Secret with the processes' keys. Each pod mounts only its own. Empty for RELEASE-keys.
+  secret: ""
+  # The Secret with operator.key, for `setup` and `terminal`. Empty for RELEASE-operator.
+  operatorSecret: ""
+
+# A Job for each shard. It sends the genesis, and registers the processes' keys for the operator.
+setup:
+  enabled: true
+  # With admin, the gateways can act for every participant. Leave it empty to register gateway.key yourself.
+  gatewayRoles: [admin, view, trade, risk, market, money]
+
+# A pod for `kubectl exec`, in which `tally` acts as the operator.
+terminal:
+  enabled: true
+  resources:
+    requests: {cpu: 50m, memory: 256Mi}
+    limits: {memory: 1Gi}
+
+node:
+  # Members of each shard. It is fixed at the first installation.
+  replicas: 3
+  heap: 4g
+  javaOptions: >-
+    -Xms256m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:GuaranteedSafepointInterval=0
+    -XX:PretenureSizeThreshold=1m -XX:+UseTransparentHugePages --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
+  # Settings of docs/operations.md, such as `threading: quiet`.
+  settings: {}
+  # The memory holds the heap, the shared memory and the copy for a snapshot.
+  # A CPU limit would pause the node, and cause elections.
+  resources:
+    requests: {cpu: 2, memory: 6Gi}
+    limits: {memory: 6Gi}
+  storage: {size: 100Gi, className: ""}
+  # `required` gives each member of a shard a machine of its own. `preferred` lets them share one.
+  antiAffinity: required
+  # How long a new node must be ready before an update stops the next.
+  minReadySeconds: 10
+  terminationGracePeriodSeconds: 60
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+
+# HTTP, WebSocket and the trading page, for all shards.
+gateway:
+  enabled: true
+  replicas: 2
+  heap: 1g
+  # The address that users call. Empty for that of the Service.
+  url: ""
+  # A Secret with `keystore.p12` and `password`. Without it, put a proxy with TLS in front.
+  tlsSecret: ""
+  trustedProxies: []
+  extraArgs: []
+  service: {type: ClusterIP, annotations: {}}
+  resources:
+    requests: {cpu: 500m, memory: 2Gi}
+    limits: {memory: 2Gi}
+
+# FIX gateways for each shard.
+fix:
+  enabled: true
+  replicas: 2
+  heap: 1g
+  tlsSecret: ""
+  extraArgs: []
+  service: {type: ClusterIP, annotations: {}}
+  resources:
+    requests: {cpu: 500m, memory: 1536Mi}
+    limits: {memory: 1536Mi}
+
+# Feed processes for each shard. Each has its own Deployment, name and volume.
+feed:
+  replicas: 2
+  heap: 1g
+  # How long past reports are kept, such as 30d. Empty for ever.
+  keep: ""
+  extraArgs: []
+  storage: {size: 100Gi, className: ""}
+  resources:
+    requests: {cpu: 250m, memory: 1536Mi}
+    limits: {memory: 1536Mi}
+
+# Backup and seal of a shard share a pod, because a purge must know what is sealed.
+backup:
+  enabled: true
+  heap: 512m
+  # Purges the nodes down to a size or an age, such as 50G or 30d. It needs purge.key. Empty for no purge.
+  retention: ""
+  extraArgs: []
+  storage: {size: 500Gi, className: ""}
+  resources:
+    requests: {cpu: 100m, memory: 1Gi}
+    limits: {memory: 1Gi}
+
+seal:
+  enabled: true
+  heap: 256m
+  # Begins the origin of the checkpoints, such as exchange.example.com.
+  name: tallystick
+  extraArgs: []
+  storage: {size: 10Gi, className: ""}
+  resources:
+    requests: {cpu: 100m, memory: 768Mi}
+    limits: {memory: 768Mi}
+
+# Relays transfers where there are several shards.
+relay:
+  replicas: 1
+  heap: 512m
+  extraArgs: []
+  resources:
+    requests: {cpu: 100m, memory: 1Gi}
+    limits: {memory: 1Gi}
+
+# Each list holds peers as in a NetworkPolicy's `from`.
+networkPolicy:
+  enabled: true
+  # Who reaches order entry, archive and feed, beside pods of this namespace with the label tallystick.org/client=RELEASE.
+  clients: []
+  # Who reaches the HTTP and FIX gateways. Empty for everybody.
+  users: []
+  # Who reads the metrics.
+  monitoring:
+    - namespaceSelector:
+        matchLabels: {kubernetes.io/metadata.name: monitoring}
+
+monitoring:
+  # These two need the Prometheus Operator.
+  podMonitor: false
+  rules: false
+  # A ConfigMap with the label that Grafana's sidecar looks for.
+  dashboard: false
+  labels: {}
+
+# For all pods but the nodes, which have their own.
+javaOptions: -XX:+UseSerialGC
+nodeSelector: {}
+tolerations: []
+
+# For all pods.
+podAnnotations: {}
+sharedMemory: 512Mi
+clusterDomain: cluster.local
