@@ -1,0 +1,111 @@
+"""Two clients that send resting orders, one after the other, and note each acknowledgement."""
+
+from __future__ import annotations
+
+import http.client
+import itertools
+import json
+import random
+import subprocess
+import threading
+import time
+from abc import ABC, abstractmethod
+from pathlib import Path
+
+from .names import NameServer
+from .system import in_background, require, wait_for
+
+PAUSE_SECONDS = 0.05
+
+
+class Load(ABC):
+    def __init__(self, name: str, participant: str, symbols: list[str]) -> None:
+        self.name = name
+        self.participant = participant
+        self.acknowledged: list[str] = []
+        self._times: list[float] = []
+        self._symbols = symbols
+        self._stopping = threading.Event()
+        self._thread = in_background(self._send_all)
+
+    @abstractmethod
+    def _send(self, symbol: str, own_id: str) -> None:
+        """Returns once the order is acknowledged."""
+
+    def await_more(self) -> None:
+        count = len(self._times) + 10
+        wait_for(f"acknowledgements for the {self.name} client", lambda: len(self._times) >= count)
+
+    def longest_silence(self, since: float) -> float:
+        times = list(self._times)
+        return max(later - earlier for earlier, later in zip(times, times[1:]) if later > since)
+
+    def stop(self) -> None:
+        self._stopping.set()
+        wait_for(f"the last order of the {self.name} client", lambda: not self._thread.is_alive())
+
+    def _send_all(self) -> None:
+        for number, symbol in enumerate(itertools.cycle(self._symbols)):
+            own_id = f"{self.name}-{number}"
+            self._send(symbol, own_id)
+            self.acknowledged.append(own_id)
+            self._times.append(time.monotonic())
+            if self._stopping.wait(PAUSE_SECONDS):
+                return
+
+
+class BinaryLoad(Load):
+    """One `tally shell` in a client's pod. It stays connected while all members change their addresses."""
+
+    def __init__(self, enter: list[str], log: Path, participant: str, symbols: list[str]) -> None:
+        self._log = log
+        with log.open("w") as errors:
+            command = [*enter, "tally", "shell", "--as", participant, "--timeout", "120"]
+            pipe = subprocess.PIPE
+            self._shell = subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=errors, text=True, bufsize=1)
+        super().__init__("binary", participant, symbols)
+
+    def _send(self, symbol: str, own_id: str) -> None:
+        assert self._shell.stdin and self._shell.stdout
+        self._shell.stdin.write(f"order buy 1 {symbol} at 9.00 gtc id {own_id} --json\n")
+        answer = self._shell.stdout.readline()
+        require(answer and "orders" in json.loads(answer), f"{own_id} got '{answer.strip()}': see {self._log}")
+
+    def stop(self) -> None:
+        super().stop()
+        self._shell.communicate(timeout=60)
+
+
+class HttpLoad(Load):
+    """Calls any ready gateway of the Service, and repeats a request whose outcome is unknown."""
+
+    def __init__(self, names: NameServer, host: str, token: str, participant: str, symbols: list[str]) -> None:
+        self._names = names
+        self._host = host
+        self._headers = {"Host": f"{host}:8080", "Authorization": f"Bearer {token}"}
+        super().__init__("http", participant, symbols)
+
+    def _send(self, symbol: str, own_id: str) -> None:
+        order = {"side": "sell", "type": "limit", "qty": 1, "limit": "11", "timeInForce": "gtc", "clientOrderID": own_id}
+        while True:
+            status, text = self._post(f"/api/v1/assets/{symbol}/orders/makeOrder", json.dumps(order))
+            if status == 200:
+                return
+            require(status in (0, 503, 504), f"{own_id} got {status}: {text}")
+            time.sleep(PAUSE_SECONDS)
+
+    def _post(self, path: str, body: str) -> tuple[int, str]:
+        addresses = self._names.resolve(self._host)
+        if not addresses:
+            return 0, "no gateway is ready"
+        connection = http.client.HTTPConnection(random.choice(addresses), 8080, timeout=1)
+        try:
+            connection.connect()
+            connection.sock.settimeout(15)
+            connection.request("POST", path, body, self._headers)
+            response = connection.getresponse()
+            return response.status, response.read().decode()
+        except (OSError, http.client.HTTPException) as failure:
+            return 0, str(failure)
+        finally:
+            connection.close()

@@ -1,0 +1,10 @@
+# The trial runs all pods on two cores.
+node:
+  heap: 512m
+  javaOptions: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+  settings: {threading: quiet, heartbeatTimeout: 2s, diskWarning: 0}
+gateway: {heap: 384m}
+fix: {replicas: 1, heap: 256m}
+feed: {heap: 256m}
+backup: {heap: 256m}
+javaOptions: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
