@@ -7,4 +7,4 @@ gateway: {heap: 384m}
 fix: {replicas: 1, heap: 256m}
 feed: {heap: 256m}
 backup: {heap: 256m}
-javaOptions: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+javaOptions: -XX:+UseSerialGC -XX:+PerfDisableSharedMem -Daeron.mtu.length=1344 -XX:TieredStopAtLevel=1

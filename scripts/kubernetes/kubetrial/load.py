@@ -86,7 +86,14 @@ class HttpLoad(Load):
         super().__init__("http", participant, symbols)
 
     def _send(self, symbol: str, own_id: str) -> None:
-        order = {"side": "sell", "type": "limit", "qty": 1, "limit": "11", "timeInForce": "gtc", "clientOrderID": own_id}
+        order = {
+            "side": "sell",
+            "type": "limit",
+            "qty": 1,
+            "limit": "11",
+            "timeInForce": "gtc",
+            "clientOrderID": own_id,
+        }
         while True:
             status, text = self._post(f"/api/v1/assets/{symbol}/orders/makeOrder", json.dumps(order))
             if status == 200:

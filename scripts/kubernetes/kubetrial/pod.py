@@ -57,7 +57,9 @@ class Pod:
         home = self._folder / "pods" / self.network.name
         home.mkdir(parents=True)
         group = spec["securityContext"]["fsGroup"]
-        mounts = {each["name"]: volumes.prepare(self._api, each, home / each["name"], group) for each in spec["volumes"]}
+        mounts = {
+            each["name"]: volumes.prepare(self._api, each, home / each["name"], group) for each in spec["volumes"]
+        }
         place = Place(self._pod, self.network, home, mounts, self._folder / "build")
         place.write_etc()
         self._report("Pending", False)

@@ -11,7 +11,7 @@ from pathlib import Path
 from . import probes
 from .api import Api, Json, is_ready
 from .kubelet import Kubelet
-from .system import CHECKOUT, call, in_background, require, wait_for
+from .system import CHECKOUT, call, in_background, wait_for
 
 # With this name, the variables that Kubernetes makes for Services would look like a node's settings.
 NAME = "tallystick"
@@ -92,11 +92,7 @@ class Release:
         command = ["helm", verb, NAME, HERE / "tallystick", "--wait", "--wait-for-jobs", "--timeout=10m", *options]
         helm = in_background(lambda: call(*command, seconds=660))
 
-        def is_done() -> bool:
-            require(not self._kubelet.mishaps, "; ".join(self._kubelet.mishaps))
-            return not helm.is_alive()
-
-        wait_for(f"helm {verb}", is_done, 700)
+        wait_for(f"helm {verb}", lambda: not helm.is_alive(), 700)
         self.await_ready()
 
     def _new_key(self, name: str) -> bytes:

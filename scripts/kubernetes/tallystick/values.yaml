@@ -40,7 +40,9 @@ node:
     -Xms256m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:GuaranteedSafepointInterval=0
     -XX:PretenureSizeThreshold=1m -XX:+UseTransparentHugePages --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
   # Settings of docs/operations.md, such as `threading: quiet`.
-  settings: {}
+  settings:
+    # Fits a link of 1,400 bytes. `javaOptions` below has the same for the clients.
+    mtu: 1344
   # The memory holds the heap, the shared memory and the copy for a snapshot.
   # A CPU limit would pause the node, and cause elections.
   resources:
@@ -149,7 +151,7 @@ monitoring:
   labels: {}
 
 # For all pods but the nodes, which have their own.
-javaOptions: -XX:+UseSerialGC
+javaOptions: -XX:+UseSerialGC -XX:+PerfDisableSharedMem -Daeron.mtu.length=1344
 nodeSelector: {}
 tolerations: []
 

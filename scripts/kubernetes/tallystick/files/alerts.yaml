@@ -39,6 +39,11 @@ groups:
         for: 3m
         labels: {severity: warning}
         annotations: {summary: "The process does not serve its metrics."}
+      - alert: TallystickProcessNotReady
+        expr: tallystick_process_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A gateway, feed, backup, seal or relay cannot do its job. Its /ready gives the reason."}
       - alert: TallystickNodeUnhealthy
         expr: tallystick_healthy == 0
         for: 1m

@@ -40,11 +40,19 @@ labels:
   {{- include "tallystick.labels" . | nindent 2 }}
 {{- end }}
 
+{{/*
+The first port of a shard's members. Aeron's messages do not name their cluster, and the address of a dead pod may go to
+a member of another shard. So no two shards have the same ports.
+*/}}
+{{- define "tallystick.port" -}}
+{{ add 20000 (mul 10 .shard) }}
+{{- end }}
+
 {{/* The setting `members` of a part's shard. */}}
 {{- define "tallystick.members" -}}
 {{- $nodes := dict "root" .root "component" "node" "shard" .shard -}}
 {{- range $id := until (int .root.Values.node.replicas) -}}
-{{ if $id }},{{ end }}{{ include "tallystick.name" $nodes }}-{{ $id }}.{{ include "tallystick.host" $nodes }}:20000
+{{ if $id }},{{ end }}{{ include "tallystick.name" $nodes }}-{{ $id }}.{{ include "tallystick.host" $nodes }}:{{ include "tallystick.port" $nodes }}
 {{- end -}}
 {{- end }}
 

@@ -31,6 +31,7 @@ spec:
 {{- if .Values.networkPolicy.enabled }}
 {{- range $shard := until (int .Values.shards) }}
 {{- $nodes := dict "root" $ "component" "node" "shard" $shard }}
+{{- $port := include "tallystick.port" $nodes | int }}
 ---
 {{ include "tallystick.policy" $nodes }}
     # Elections and the log check neither key nor sender. Members also send to ports that the system assigns.
@@ -41,9 +42,9 @@ spec:
     - from:
         {{- include "tallystick.clients" $ | nindent 8 }}
       ports:
-        - {protocol: UDP, port: 20000}
-        - {protocol: TCP, port: 20000}
-        - {protocol: UDP, port: 20004}
+        - {protocol: UDP, port: {{ $port }}}
+        - {protocol: TCP, port: {{ $port }}}
+        - {protocol: UDP, port: {{ add $port 4 }}}
 {{- end }}
 ---
 {{ include "tallystick.policy" (dict "root" $ "component" "feed") }}

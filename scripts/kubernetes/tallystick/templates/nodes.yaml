@@ -5,6 +5,7 @@
 {{- $_ = set $part "args" (list "node" "run" "/etc/tallystick/node.properties") }}
 {{- $index := dict "fieldRef" (dict "fieldPath" "metadata.labels['apps.kubernetes.io/pod-index']") }}
 {{- $_ = set $part "env" (list (dict "name" "TALLYSTICK_MEMBER_ID" "valueFrom" $index)) }}
+{{- $port := include "tallystick.port" $part | int }}
 ---
 apiVersion: v1
 kind: Service
@@ -17,8 +18,8 @@ spec:
   selector:
     {{- include "tallystick.selector" $part | nindent 4 }}
   ports:
-    - {name: orders, port: 20000, protocol: UDP}
-    - {name: archive, port: 20004, protocol: UDP}
+    - {name: orders, port: {{ $port }}, protocol: UDP}
+    - {name: archive, port: {{ add $port 4 }}, protocol: UDP}
     - {name: metrics, port: 9100}
 ---
 apiVersion: apps/v1
@@ -46,8 +47,8 @@ spec:
       containers:
         - {{ include "tallystick.container" $part | indent 10 | trim }}
           ports:
-            - {name: orders, containerPort: 20000, protocol: UDP}
-            - {name: archive, containerPort: 20004, protocol: UDP}
+            - {name: orders, containerPort: {{ $port }}, protocol: UDP}
+            - {name: archive, containerPort: {{ add $port 4 }}, protocol: UDP}
             - {name: metrics, containerPort: 9100}
           {{- include "tallystick.probes" (dict "port" "metrics") | nindent 10 }}
       volumes:

@@ -1,0 +1,67 @@
+package org.tallystick.terminal;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.testing.MonitoringFiles;
+import picocli.CommandLine;
+
+/** The chart and the Compose file use only the options and settings that there are. */
+final class HelmChartTest {
+    private static final Path ROOT = Path.of(System.getProperty("tallystick.root"));
+    private static final Path CHART = ROOT.resolve("scripts/kubernetes/tallystick");
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @Test
+    void shouldRenderCommandsThatAreUnderstood() throws IOException {
+        Path rendered = ROOT.resolve("target/kubernetes/commands.jsonl");
+        assumeTrue(Files.exists(rendered), "run scripts/lint-kubernetes.sh first");
+        List<String> commands = Files.readAllLines(rendered);
+        CommandLine tally = Tally.commandLine();
+
+        assertTrue(commands.size() > 20, () -> "found only " + commands.size());
+        for (String command : commands) {
+            String[] words = JSON.readValue(command, String[].class);
+            assertDoesNotThrow(() -> tally.parseArgs(words), command);
+        }
+    }
+
+    @Test
+    void shouldSetOrOfferEachSettingOfANode() throws IOException {
+        Set<String> keys =
+                MonitoringFiles.find("(?m)^(\\w+)=", Files.readString(CHART.resolve("templates/_helpers.tpl")));
+        JSON.readTree(CHART.resolve("values.schema.json").toFile())
+                .at("/properties/node/properties/settings/properties")
+                .fieldNames()
+                .forEachRemaining(keys::add);
+        // The first comes from the pod's label. The second stays at its default, which is true beyond loopback.
+        keys.addAll(List.of("memberId", "requireKeys"));
+
+        List<String> known =
+                Arrays.stream(NodeSettings.Key.values()).map(key -> key.text).toList();
+        assertEquals(new TreeSet<>(known), keys);
+    }
+
+    @Test
+    void shouldHaveTheVersionOfTheBuild() throws IOException {
+        String version = MonitoringFiles.find("(?m)^appVersion: (.*)", Files.readString(CHART.resolve("Chart.yaml")))
+                .iterator()
+                .next();
+
+        assertEquals(
+                Set.of(version),
+                MonitoringFiles.find("(?m)^ {4}<version>([\\d.]+)", Files.readString(ROOT.resolve("pom.xml"))));
+    }
+}
