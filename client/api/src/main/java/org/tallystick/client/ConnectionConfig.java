@@ -5,7 +5,6 @@ import java.util.Objects;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ClientKey;
-import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
 
 /**
@@ -22,7 +21,7 @@ import org.tallystick.codecs.MessageLimits;
  * @param newLeaderTimeout how long the connection waits for a new leader before it is lost
  * @param reconnection     what follows when the connection is lost
  * @param key              proves who the connection is; null for none
- * @param shard            that the cluster's genesis must have, or {@link ExchangeEndpoint#ANY_SHARD}
+ * @param shard            that the cluster's genesis must have, or {@link #ANY_SHARD}
  */
 public record ConnectionConfig(
         String aeronFolder,
@@ -37,6 +36,9 @@ public record ConnectionConfig(
         Reconnection reconnection,
         ClientKey key,
         int shard) {
+    /** Stands for the number of a cluster that no shard file names. */
+    public static final int ANY_SHARD = -1;
+
     /** Election and start of a new leader take less, with heartbeats of up to a second. */
     private static final Duration NEW_LEADER_TIMEOUT = Duration.ofSeconds(5);
 
@@ -81,7 +83,7 @@ public record ConnectionConfig(
                 newLeaderTimeout,
                 reconnection,
                 key,
-                ExchangeEndpoint.ANY_SHARD);
+                ANY_SHARD);
     }
 
     /**
@@ -233,7 +235,7 @@ public record ConnectionConfig(
     /**
      * Makes the connection refuse a cluster of another shard. A genesis that it sends gets this number.
      *
-     * @param number of the shard, or {@link ExchangeEndpoint#ANY_SHARD}
+     * @param number of the shard, or {@link #ANY_SHARD}
      * @return the changed configuration
      */
     public ConnectionConfig shard(int number) {
@@ -279,7 +281,7 @@ public record ConnectionConfig(
         Objects.requireNonNull(newLeaderTimeout, "newLeaderTimeout");
         Objects.requireNonNull(reconnection, "reconnection");
         reconnection.validate();
-        if (shard < ExchangeEndpoint.ANY_SHARD || shard > MessageLimits.MAX_SHARD) {
+        if (shard < ANY_SHARD || shard > MessageLimits.MAX_SHARD) {
             throw new IllegalArgumentException("shard " + shard + " is not within 0 to " + MessageLimits.MAX_SHARD);
         }
     }

@@ -11,7 +11,6 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
-import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.AeronClusterLink;
 import org.tallystick.client.transport.BundlingSender;
 import org.tallystick.client.transport.ClusterLink;
@@ -43,7 +42,7 @@ public final class ExchangeConnection implements AutoCloseable {
     private final Link events;
     private final ClusterLink link;
     private final BundlingSender sender;
-    private int shard = ExchangeEndpoint.ANY_SHARD;
+    private int shard = ConnectionConfig.ANY_SHARD;
     private long nowNs;
     private long lastAttachId;
     private boolean hasBeenConnected;
@@ -168,7 +167,7 @@ public final class ExchangeConnection implements AutoCloseable {
      */
     public long sendGenesis(GenesisParameters genesis) {
         endBundle();
-        return pendingGenesis.send(shard == ExchangeEndpoint.ANY_SHARD ? genesis : genesis.withShard(shard), link, out);
+        return pendingGenesis.send(shard == ConnectionConfig.ANY_SHARD ? genesis : genesis.withShard(shard), link, out);
     }
 
     /**

@@ -11,8 +11,8 @@ import org.tallystick.client.market.PublicFeedConfig;
 
 /** An exchange as its clients reach it, embedded or a cluster alike. Any thread may call it. */
 public interface ExchangeEndpoint {
-    /** Stands for the number of a cluster that no shard file names. */
-    int ANY_SHARD = -1;
+    /** {@link ConnectionConfig#ANY_SHARD}. */
+    int ANY_SHARD = ConnectionConfig.ANY_SHARD;
 
     /**
      * {@return the configuration of one connection, to be refined}

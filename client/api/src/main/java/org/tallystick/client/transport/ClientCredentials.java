@@ -5,9 +5,9 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
-import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.KeyPrincipal;
@@ -31,12 +31,12 @@ public final class ClientCredentials implements CredentialsSupplier {
     }
 
     public static ClientCredentials ofReader(ClientKey key) {
-        return new ClientCredentials(key, "", true, ExchangeEndpoint.ANY_SHARD);
+        return new ClientCredentials(key, "", true, ConnectionConfig.ANY_SHARD);
     }
 
     /** As {@link #ofReader}, but the archive asks for the proof even where it requires no keys. */
     public static ClientCredentials ofAdministrator(ClientKey key) {
-        return new ClientCredentials(key, key == null ? "" : "administrator", true, ExchangeEndpoint.ANY_SHARD);
+        return new ClientCredentials(key, key == null ? "" : "administrator", true, ConnectionConfig.ANY_SHARD);
     }
 
     /** The refusal behind a failure to connect to an archive, or null. */
@@ -54,7 +54,7 @@ public final class ClientCredentials implements CredentialsSupplier {
         byte[] credentials = key == null
                 ? name.getBytes(StandardCharsets.US_ASCII)
                 : new Handshake.Hello(key.publicKey().hex(), name).encode();
-        return shard == ExchangeEndpoint.ANY_SHARD ? credentials : new Handshake.ForShard(shard, credentials).encode();
+        return shard == ConnectionConfig.ANY_SHARD ? credentials : new Handshake.ForShard(shard, credentials).encode();
     }
 
     @Override
