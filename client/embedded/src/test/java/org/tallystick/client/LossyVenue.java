@@ -72,6 +72,11 @@ final class LossyVenue implements ExchangeEndpoint, IdleStrategy {
     }
 
     @Override
+    public int shard() {
+        return 0;
+    }
+
+    @Override
     public IdleStrategy idleStrategy() {
         return this;
     }

@@ -22,6 +22,11 @@ public final class OrderNumber {
         return text.toString();
     }
 
+    /** The shard that gave an id. */
+    public static int shardOf(long id) {
+        return (int) (id >>> SHARD_SHIFT);
+    }
+
     /** Reads {@code 17}, {@code #17} or {@code 3-17}; an {@link IllegalArgumentException} for others. */
     public static long parse(String text) {
         String number = text.startsWith("#") ? text.substring(1) : text;

@@ -3,17 +3,20 @@ package org.tallystick.client.trading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** One status for the cancels of several orders. It follows them while the trader is polled. */
 public final class CancelGroup {
     private final int size;
     private final CompletableFuture<CancelGroup> done;
     private final List<Dialog> failed = new ArrayList<>();
+    private final VenueSession[] venues;
     private int cancelled;
     private int endedOtherwise;
 
     CancelGroup(Trader trader, long[] ids) {
         size = ids.length;
+        venues = trader.venues;
         done = trader.newFuture();
         for (long id : ids) {
             Dialog order = trader.dialog(id);
@@ -66,6 +69,17 @@ public final class CancelGroup {
     /** Orders that may still be live: the cancel was refused, or the session has ended. */
     public List<Dialog> failed() {
         return List.copyOf(failed);
+    }
+
+    /**
+     * The venues or shards of a router that are away now. Cancels for them are held. One that was never connected may have orders
+     * that this client does not know.
+     */
+    public List<String> venuesAway() {
+        return Stream.of(venues)
+                .filter(venue -> !venue.isReady() && !venue.catalogue.venue.isEmpty())
+                .map(venue -> venue.catalogue.venue)
+                .toList();
     }
 
     /** Completes when nothing is pending. It never fails: see {@link #failed}. */

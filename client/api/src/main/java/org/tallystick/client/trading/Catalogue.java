@@ -12,7 +12,7 @@ final class Catalogue {
 
     final String venue;
 
-    /** What follows each name: a dot and the venue at a router, else nothing. */
+    /** What follows each name: a dot and the venue at a router of venues, else nothing. */
     final String suffix;
 
     final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
@@ -21,9 +21,9 @@ final class Catalogue {
     private final Int2ObjectHashMap<Tradable> byId = new Int2ObjectHashMap<>();
     private final Map<String, Integer> accounts = new LinkedHashMap<>();
 
-    Catalogue(String venue) {
+    Catalogue(String venue, boolean isShard) {
         this.venue = venue;
-        suffix = venue.isEmpty() ? "" : "." + venue;
+        suffix = venue.isEmpty() || isShard ? "" : "." + venue;
     }
 
     /** Returns whether it is new. */
@@ -51,6 +51,10 @@ final class Catalogue {
     String symbol(int instrumentId) {
         Tradable instrument = byId.get(instrumentId);
         return instrument == null ? "#" + instrumentId + suffix : instrument.symbol();
+    }
+
+    boolean hasAccount(String name) {
+        return accounts.containsKey(name);
     }
 
     int accountId(String name) {

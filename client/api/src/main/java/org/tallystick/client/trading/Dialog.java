@@ -28,7 +28,7 @@ public interface Dialog {
 
     int accountId();
 
-    /** The instrument; with its venue, as in {@code ABC.XTAL}, if the order went through a router. */
+    /** The instrument; with its venue, as in {@code ABC.XTAL}, at a router of venues. */
     String symbol();
 
     Side side();

@@ -47,6 +47,9 @@ final class PollLoop {
                 callbacks.keep(e);
             }
         }
+        if (trader.shards != null) {
+            trader.shards.poll();
+        }
         isPolling = false;
         if (isCloseDue) {
             close();
@@ -56,9 +59,15 @@ final class PollLoop {
     }
 
     void idle(int work) {
-        for (VenueSession venue : trader.venues) {
-            venue.idle(work);
+        for (int i = 0; i < trader.venues.length; i++) {
+            // One pause is enough for all shards. The others are called because they may drive an exchange.
+            trader.venues[i].idle(i > 0 && trader.shards != null ? Math.max(1, work) : work);
         }
+    }
+
+    /** Whether the call comes from a listener or a stage of a future, which must not wait. */
+    boolean isInCallback() {
+        return isPolling;
     }
 
     void await(BooleanSupplier condition) {

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.tallystick.client.ExchangeSession;
 
 /** A future that polls its trader where the trader's own thread waits for it. So do the stages that are made from it. */
 final class PolledFuture<T> extends CompletableFuture<T> {
@@ -16,7 +17,11 @@ final class PolledFuture<T> extends CompletableFuture<T> {
     /** Has failed, for a result of a builder that names no dialog. */
     static <T> CompletableFuture<T> ofResult(Trader trader, long result) {
         CompletableFuture<T> future = trader.newFuture();
-        future.completeExceptionally(TradingException.ofResult(result));
+        boolean isShardAway = trader.shards != null
+                && trader.lastAway != null
+                && (result == ExchangeSession.NOT_CONNECTED || result == ExchangeSession.CLOSED);
+        future.completeExceptionally(
+                isShardAway ? ShardRoutes.away("not sent: ", trader.lastAway) : TradingException.ofResult(result));
         return future;
     }
 

@@ -90,9 +90,11 @@ final class RequestWriter extends ExchangeCommands {
     @Override
     protected long refusal() {
         if (venue.failure() != null || venue.trader.loop.isClosed) {
+            venue.trader.lastAway = venue;
             return ExchangeSession.CLOSED;
         }
         if (!venue.takesRequests()) {
+            venue.trader.lastAway = venue;
             return ExchangeSession.NOT_CONNECTED;
         }
         return queue.isFull() ? ExchangeSession.BACK_PRESSURED : 0;

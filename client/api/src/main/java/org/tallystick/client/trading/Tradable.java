@@ -7,7 +7,7 @@ import org.tallystick.codecs.types.TradingPhase;
 
 /**
  * An instrument as the exchange listed it. Phase and last price are those of that moment; the last price is
- * {@link Dialog#ABSENT} before the first trade. At a router, the symbol has its venue.
+ * {@link Dialog#ABSENT} before the first trade. At a router of venues, the symbol has its venue.
  */
 public record Tradable(
         int id,

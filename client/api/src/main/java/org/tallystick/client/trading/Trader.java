@@ -40,11 +40,19 @@ public sealed class Trader implements AutoCloseable permits Router {
     /** Result of a change that does nothing, because its order is unknown, has ended or is being cancelled. */
     public static final long IGNORED = 0;
 
+    private static final String NAME_SHARD = "each shard has its own money: call funds(shard) or funds(shard, account)";
+
     final Callbacks callbacks;
     final PollLoop loop;
     final Map<Long, CompletableFuture<PriceAlert>> alertFutures = new HashMap<>();
     final Map<Long, CompletableFuture<CancelCounts>> cancelFutures = new HashMap<>();
     VenueSession[] venues = {};
+
+    /** Null unless it is a router over shards. */
+    ShardRoutes shards;
+
+    /** The venue that last took no request because it is away; it is named in the failure of a future. */
+    VenueSession lastAway;
 
     /** For the orders that are being sent. */
     DialogListener orderListener;
@@ -110,27 +118,31 @@ public sealed class Trader implements AutoCloseable permits Router {
                 .toList();
     }
 
-    /** An unknown symbol is an {@link IllegalArgumentException}, also for an order or an alert. */
+    /** An unknown symbol is an {@link IllegalArgumentException}, also for an order or an alert. Over shards, see {@link Router}. */
     public final Tradable instrument(String symbol) {
         return venueOf(symbol).catalogue.instrument(symbol);
     }
 
-    /** The id of an account of the participant, for a builder. At a router, the name has its venue like a symbol. */
+    /** The id of an account of the participant, for a builder. At a router of venues, the name has its venue like a symbol. */
     public final int accountId(String name) {
-        return venueOf(name).catalogue.accountId(name);
+        return (shards == null ? venueOf(name) : shards.ofAccount(name)).catalogue.accountId(name);
     }
 
     /** Balances, positions and statement of the default account. A router with several venues needs the account's name. */
     public final Funds funds() {
         if (venues.length != 1) {
-            throw new IllegalStateException("say which account, with its venue: funds(account)");
+            throw new IllegalStateException(
+                    shards == null ? "say which account, with its venue: funds(account)" : NAME_SHARD);
         }
         return venues[0].funds(0);
     }
 
     /** The same for an account of the participant, named as for {@link #accountId}. */
     public final Funds funds(String account) {
-        return venueOf(account).funds(accountId(account));
+        if (shards != null && venues.length != 1) {
+            throw new IllegalStateException(NAME_SHARD);
+        }
+        return (shards == null ? venueOf(account) : venues[0]).funds(accountId(account));
     }
 
     /** Reads instruments, accounts, alerts and live orders again. A router leaves out the venues that are down. */
@@ -243,7 +255,10 @@ public sealed class Trader implements AutoCloseable permits Router {
      */
     public final MassCancelBuilder cancelWhere() {
         if (venues.length != 1) {
-            throw new IllegalStateException("say at which venue: cancelAt(venue) or cancelWhere(symbol)");
+            throw new IllegalStateException(
+                    shards == null
+                            ? "say at which venue: cancelAt(venue) or cancelWhere(symbol)"
+                            : "say where: cancelOnAllShards(conditions) or cancelWhere(symbol)");
         }
         return venues[0].writer.cancelWhere();
     }
@@ -400,6 +415,12 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     VenueSession venueOf(String name) {
         return venues[0];
+    }
+
+    final void onNewSymbol(String symbol, VenueSession venue) {
+        if (shards != null) {
+            shards.add(symbol, venue);
+        }
     }
 
     /** Any venue ignores an unknown id. */

@@ -51,6 +51,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     final VenueBooks books;
     final VenueMoney money;
     final ExchangeConnection connection;
+    final ShardRoutes.Search search;
 
     /** As of the last comparison. */
     Rules rules = new Rules(0);
@@ -82,7 +83,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
         this.trader = trader;
         this.config = config;
         callbacks = trader.callbacks;
-        catalogue = new Catalogue(name);
+        catalogue = new Catalogue(name, trader.shards != null);
         dialogs = new Dialogs(catalogue, callbacks, config.maxEnded);
         alerts = new WaitingAlerts(catalogue, callbacks, trader.alertFutures);
         books = new VenueBooks(endpoint, catalogue.suffix);
@@ -101,6 +102,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
             throw e;
         }
         listing = session.listing();
+        search = new ShardRoutes.Search(session.listing());
         queue = new RequestQueue(trader, connection, session, dialogs, alerts, config.maxHeld);
         quotes = new Quotes(dialogs, queue);
         writer = new RequestWriter(this, session, callbacks);
@@ -113,7 +115,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
             close();
             return work;
         }
-        work += queue.flush(maySend()) + money.poll();
+        work += queue.flush(maySend()) + money.poll() + search.poll(maySend());
         if (wantedRefresh != null && maySend()) {
             runningRefresh = wantedRefresh;
             wantedRefresh = null;
@@ -211,6 +213,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     private void compare() {
+        search.onLoss();
         dialogs.beginRound();
         alerts.beginRound();
         read(lists.get(0));
@@ -226,6 +229,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     public void onListedInstrument(ListedInstrumentDecoder report) {
         Tradable instrument = Tradable.of(report, catalogue.suffix);
         if (catalogue.add(instrument)) {
+            trader.onNewSymbol(instrument.symbol(), this);
             callbacks.tell(listener -> listener.onInstrument(instrument));
         }
     }
@@ -245,6 +249,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     @Override
     public void onListEnd(ListEndDecoder end) {
         queue.onListEnd(end);
+        search.onListEnd(end);
         if (list == null || !listing.advance(end)) {
             return;
         }
