@@ -29,6 +29,7 @@ import picocli.CommandLine.Command;
             ClusterBenchCommands.Flood.class,
             ClusterBenchCommands.GatewayLoad.class,
             FixBenchCommand.class,
+            ShardsBenchCommand.class,
             ReaderBenchCommands.Feed.class,
             ReaderBenchCommands.Age.class,
             SuiteCommands.Report.class,

@@ -176,7 +176,14 @@ abstract class BenchmarkCommand extends TallyCommand {
         }
 
         private void breakOff() {
-            File[] clusters = folder.toFile().listFiles(file -> new File(file, "cluster.properties").exists());
+            stopClustersIn(folder.toFile());
+            IoUtil.delete(folder.toFile(), true);
+        }
+
+        private static void stopClustersIn(File parent) {
+            File[] sharded = parent.listFiles(file -> new File(file, LocalCluster.SHARD_FILE).exists());
+            Stream.of(sharded == null ? new File[0] : sharded).forEach(BenchFolder::stopClustersIn);
+            File[] clusters = parent.listFiles(file -> new File(file, "cluster.properties").exists());
             for (File cluster : clusters == null ? new File[0] : clusters) {
                 try {
                     LocalCluster.open(cluster.toPath()).close();
@@ -184,7 +191,6 @@ abstract class BenchmarkCommand extends TallyCommand {
                     System.err.println("tally: " + cluster + ": " + e.getMessage());
                 }
             }
-            IoUtil.delete(folder.toFile(), true);
         }
 
         @Override

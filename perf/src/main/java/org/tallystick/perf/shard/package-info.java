@@ -1,0 +1,2 @@
+/** The benchmark of shards. */
+package org.tallystick.perf.shard;
