@@ -248,17 +248,20 @@ public final class ConnectionOptions extends SharedOptions {
         if (key != null && !key.participant().isEmpty()) {
             return key.participant();
         }
-        if (key != null && challenge == null) {
+        // Each shard has its own answer, and they may be asked at the same time.
+        Handshake.Challenge told = exchange.shard() == ExchangeEndpoint.ANY_SHARD ? challenge : null;
+        if (key != null && told == null) {
             try (ExchangeConnection connection = exchange.connect("", new ConnectionListener() {})) {
-                challenge = connection.challenge();
+                told = connection.challenge();
+                challenge = told;
             }
         }
-        return challenge == null || challenge.name().isEmpty() ? OPERATOR : challenge.name();
+        return told == null || told.name().isEmpty() ? OPERATOR : told.name();
     }
 
     /** Gives an empty exchange its genesis, with the clock of the log; returns whether it was empty. */
     public boolean ensureGenesis(ExchangeEndpoint exchange) {
-        if (exchange.shard() == ExchangeEndpoint.ANY_SHARD && hasGenesis()) {
+        if (exchange.shard() == ExchangeEndpoint.ANY_SHARD && hasGenesis(challenge)) {
             return false;
         }
         GenesisParameters genesis =
@@ -271,7 +274,7 @@ public final class ConnectionOptions extends SharedOptions {
                 why -> new IllegalStateException(
                         "no answer to the genesis within " + timeout + " s; the command is safe to repeat"))) {
             challenge = client.connection().challenge();
-            if (hasGenesis()) {
+            if (hasGenesis(client.connection().challenge())) {
                 return false;
             }
             answer = client.sendGenesis(genesis);
@@ -282,7 +285,7 @@ public final class ConnectionOptions extends SharedOptions {
         return answer == RejectReason.NONE;
     }
 
-    private boolean hasGenesis() {
-        return challenge != null && challenge.clusterId() != 0;
+    private static boolean hasGenesis(Handshake.Challenge told) {
+        return told != null && told.clusterId() != 0;
     }
 }

@@ -52,7 +52,7 @@ public abstract class TallyCommand implements Callable<Integer> {
     }
 
     /** Prints a line to standard error that the user should know of. */
-    protected final void warn(String text) {
+    protected void warn(String text) {
         err().println("tally: " + text);
         err().flush();
     }

@@ -3,8 +3,12 @@ package org.tallystick.terminal.console;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Rows of text as columns of equal width. */
 public final class TextTable {
@@ -28,6 +32,37 @@ public final class TextTable {
             return String.valueOf(cell);
         }
         return number.longValue() < 0 ? "-" : String.format(Locale.ROOT, "%,d", number.longValue());
+    }
+
+    /**
+     * One table of the tables of several shards, with a column for the shard. A cell that a table lacks is a dash.
+     *
+     * @param joinsEqualRows whether a row that several shards have is shown once
+     */
+    public static TextTable united(SortedMap<Integer, TextTable> shards, boolean joinsEqualRows) {
+        List<String> headings = shards.values().stream()
+                .flatMap(table -> table.rows.get(0).stream())
+                .distinct()
+                .toList();
+        TextTable all = new TextTable(Stream.concat(Stream.of(joinsEqualRows ? "shards" : "shard"), headings.stream())
+                .toArray(String[]::new));
+        Map<List<String>, List<String>> shown = new HashMap<>();
+        shards.forEach((shard, table) -> table.rows.stream().skip(1).forEach(row -> {
+            List<String> cells = headings.stream()
+                    .map(table.rows.get(0)::indexOf)
+                    .map(column -> column < 0 ? "-" : row.get(column))
+                    .toList();
+            List<String> earlier = shown.get(cells);
+            if (earlier != null && joinsEqualRows) {
+                earlier.set(0, earlier.get(0) + "," + shard);
+            } else {
+                List<String> line = new ArrayList<>(cells);
+                line.add(0, shard.toString());
+                shown.put(cells, line);
+                all.rows.add(line);
+            }
+        }));
+        return all;
     }
 
     public boolean isEmpty() {

@@ -1,9 +1,11 @@
 package org.tallystick.terminal.desk;
 
 import java.util.Collection;
+import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Failures;
 
 /** Why a command ends without its result: a code for scripts, and a message for people. */
 public final class CommandFailure extends RuntimeException {
@@ -32,6 +34,30 @@ public final class CommandFailure extends RuntimeException {
 
     static CommandFailure of(AccessRefusedException refused) {
         return new CommandFailure(refused.reason(), refused.getMessage());
+    }
+
+    /** Any failure of a command as it is told. */
+    static CommandFailure of(Exception failure) {
+        if (failure instanceof ContradictingNodesException) {
+            return new CommandFailure(
+                    "OTHER_HISTORY",
+                    ExitCodes.FAILED,
+                    failure.getMessage() + ". What was shown may be lost: run the command again.");
+        }
+        return failure instanceof CommandFailure known
+                ? known
+                : new CommandFailure("FAILED", ExitCodes.FAILED, Failures.messageOf(failure));
+    }
+
+    /** The same failure in other words. */
+    CommandFailure saying(String message) {
+        CommandFailure other = new CommandFailure(code, exitCode, message);
+        other.refusal = refusal;
+        return other;
+    }
+
+    static CommandFailure unavailable(IllegalStateException cause) {
+        return unavailable(cause.getMessage());
     }
 
     static CommandFailure unavailable(String message) {

@@ -3,14 +3,15 @@ package org.tallystick.terminal.desk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jline.terminal.Terminal;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
@@ -43,8 +44,21 @@ public abstract class DeskCommand extends TallyCommand {
     private Terminal terminal;
     private boolean isInShell;
 
+    /** Null unless the command asks several shards. */
+    private ShardSearch shards;
+
+    /** Null unless the command runs once for each of several shards. */
+    private UnitedAnswer united;
+
+    private SharedIds ids;
+
     /** Does the job. An {@link IllegalArgumentException} is wrong usage. */
     protected abstract int run() throws IOException;
+
+    /** Where the job is done if the exchange has shards. It may be done once for each, on the same object. */
+    protected ShardScope scope() {
+        return ShardScope.NAMED;
+    }
 
     /** Lets the command use the connections of a shell, and its terminal, which is null in a script. */
     public final void within(Desks shared, Terminal shellTerminal) {
@@ -56,6 +70,8 @@ public abstract class DeskCommand extends TallyCommand {
     @Override
     public final Integer call() throws Exception {
         desk = null;
+        shards = null;
+        ids = null;
         if (desks != null) {
             return answer();
         }
@@ -72,7 +88,8 @@ public abstract class DeskCommand extends TallyCommand {
 
     private int answer() {
         try {
-            return run();
+            ShardFile file = connection.shardFile();
+            return file == null || file.entries().size() == 1 ? run() : run(scope());
         } catch (ParameterException e) {
             throw e;
         } catch (IllegalArgumentException e) {
@@ -82,15 +99,130 @@ public abstract class DeskCommand extends TallyCommand {
         } catch (ContradictingNodesException e) {
             // A shell must not go on with the names and numbers that it has learnt.
             desks.close();
-            return fail(
-                    new JsonFields(),
-                    new CommandFailure(
-                            "OTHER_HISTORY",
-                            ExitCodes.FAILED,
-                            e.getMessage() + ". What was shown may be lost: run the command again."));
+            return fail(new JsonFields(), CommandFailure.of(e));
         } catch (IOException | RuntimeException e) {
-            return fail(new JsonFields(), new CommandFailure("FAILED", ExitCodes.FAILED, Failures.messageOf(e)));
+            return fail(new JsonFields(), CommandFailure.of(e));
         }
+    }
+
+    private int run(ShardScope scope) throws IOException {
+        if (scope.mode == ShardScope.Mode.NAMED || !connection.isSharded() && !scope.asksAllAlways) {
+            return run();
+        }
+        shards = desks.shards(connection, givesGenesis());
+        return switch (scope.mode) {
+            case LIST, SHARED_LIST -> runOnEach(scope, shards.askBriefly(any -> true));
+            case DEFINITION -> define(scope);
+            case ONE, CHANGE -> runOn(scope, scope.shards.apply(shards));
+            default -> run();
+        };
+    }
+
+    private int define(ShardScope scope) throws IOException {
+        Integer chosen = connection.shard();
+        var known = shards.askAll(each -> SharedIds.read(each, scope.kinds));
+        ids = new SharedIds(known.values(), shards.file().numbers().get(0), chosen != null);
+        if (chosen == null) {
+            return runOnEach(scope, known);
+        }
+        known.requireFrom(chosen);
+        return runOn(scope, List.of(chosen));
+    }
+
+    /** A change does not wait for a shard that is away before it goes to the others. */
+    private int runOn(ShardScope scope, List<Integer> numbers) throws IOException {
+        if (numbers.size() == 1) {
+            desk = shards.desk(numbers.get(0));
+            return run();
+        }
+        return unite(scope, () -> shards.asTheyAnswer(numbers, this::runAt));
+    }
+
+    private int runOnEach(ShardScope scope, ShardAnswers<?> answers) {
+        return unite(scope, () -> {
+            answers.values().keySet().forEach(shard -> runAt(shards.desk(shard)));
+            return answers.failures();
+        });
+    }
+
+    /** The runs return the shards that they did not reach. */
+    private int unite(ShardScope scope, Supplier<Map<Integer, CommandFailure>> runs) {
+        UnitedAnswer all = new UnitedAnswer(scope.mode);
+        united = all;
+        try {
+            runs.get().forEach(all::fail);
+        } finally {
+            united = null;
+            desk = null;
+            // Also after Ctrl-C: the user must know what was done.
+            sayAll(all.lines());
+        }
+        all.warnings().forEach(this::warn);
+        CommandFailure failure = all.failure();
+        if (failure != null) {
+            return fail(all.json(), failure);
+        }
+        return all.hasJson() ? print(all.json()) : ExitCodes.DONE;
+    }
+
+    private void runAt(TerminalSession shard) {
+        desk = shard;
+        try {
+            run();
+        } catch (ParameterException | IllegalArgumentException e) {
+            if (!united.hasDoneAny()) {
+                throw e;
+            }
+            united.fail(shard.shard(), CommandFailure.of(e));
+        } catch (ContradictingNodesException e) {
+            shard.close();
+            united.fail(shard.shard(), CommandFailure.of(e));
+        } catch (IOException | RuntimeException e) {
+            CommandFailure failure = CommandFailure.of(e);
+            if (failure.exitCode() == CommandFailure.INTERRUPTED) {
+                throw failure;
+            }
+            united.fail(shard.shard(), failure);
+        }
+        united.end(shard.shard());
+    }
+
+    /** The way to all shards; null for one cluster, and for a shard that the user has named. */
+    protected final ShardSearch shards() {
+        return shards;
+    }
+
+    /** Null unless the scope is {@link ShardScope#defining} and the exchange has shards. */
+    protected final SharedIds sharedIds() {
+        return ids;
+    }
+
+    /** Whether this run is one of several, whose answers are united. */
+    protected final boolean isUnited() {
+        return united != null;
+    }
+
+    /** Whether this run is the one for an instrument. */
+    protected final boolean isHere(String symbol) {
+        return united == null || shards.ofSymbol(symbol) == desk.shard();
+    }
+
+    /** From now on, {@link #desk} is at the shard of this instrument. */
+    protected final void turnTo(String symbol) {
+        if (shards != null) {
+            try {
+                desk = shards.desk(shards.ofSymbol(symbol));
+            } catch (CommandFailure e) {
+                // The search may have left the last desk with its shard's thread.
+                desk = shards.desk(desk.shard());
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    protected final void warn(String text) {
+        super.warn(united == null ? text : "shard " + desk.shard() + ": " + text);
     }
 
     @Override
@@ -103,6 +235,13 @@ public abstract class DeskCommand extends TallyCommand {
 
     /** Tells a failure on standard error, and in JSON beside the given fields. */
     protected final int fail(JsonFields fields, CommandFailure failure) {
+        if (united != null) {
+            if (isJson) {
+                print(fields);
+            }
+            united.fail(desk.shard(), failure);
+            return failure.exitCode();
+        }
         if (isJson) {
             print(fields.optional("refusal", failure.refusal()).error(failure.code(), failure.getMessage()));
         }
@@ -164,19 +303,31 @@ public abstract class DeskCommand extends TallyCommand {
     }
 
     protected final int print(JsonFields fields) {
-        say("%s", fields);
+        if (united != null) {
+            united.add(desk.shard(), fields);
+        } else {
+            say("%s", shards == null || desk == null ? fields : fields.put("shard", desk.shard()));
+        }
         return ExitCodes.DONE;
     }
 
     /** Prints sentences. */
     protected final int print(String text) {
-        sayAll(Wording.wrapped(text));
+        if (united != null) {
+            united.add(desk.shard(), text);
+        } else {
+            sayAll(Wording.wrapped(text));
+        }
         return ExitCodes.DONE;
     }
 
     /** Prints a table whose named columns begin at the left, or a sentence where it has no rows. */
     protected final int print(TextTable table, String none, String... left) {
-        sayAll(table.isEmpty() ? List.of(none) : table.lines(left));
+        if (united != null) {
+            united.add(desk.shard(), table, none, List.of(left));
+        } else {
+            sayAll(table.isEmpty() ? List.of(none) : table.lines(left));
+        }
         return ExitCodes.DONE;
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.desk;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerListing;
@@ -54,8 +56,19 @@ public final class DeskDirectory {
         OPERATOR
     }
 
-    /** A participant. */
-    public record Firm(int id, String name, int roles) {
+    /** A participant, with the ids of those for whom it may open sessions. */
+    public record Firm(int id, String name, int roles, List<Integer> represented) {
+        public Firm(int id, String name, int roles) {
+            this(id, name, roles, List.of());
+        }
+
+        static Firm of(ListedParticipantDecoder listed) {
+            Firm firm = new Firm(
+                    listed.participantId(), listed.name(), listed.roles().getRaw(), new ArrayList<>());
+            listed.represents().forEach(each -> firm.represented.add(each.participantId()));
+            return firm;
+        }
+
         public boolean has(FirmRole role) {
             return (roles & 1 << role.ordinal()) != 0;
         }
@@ -79,6 +92,9 @@ public final class DeskDirectory {
     /** Stands for the account without a name. */
     public static final String ANONYMOUS = "-";
 
+    /** Anonymous accounts of shards have their numbers from here downwards; it is the default bound. */
+    private static final int HIGHEST_ANONYMOUS = 10_000;
+
     private final TerminalSession desk;
     private final Map<Integer, Tradable> instruments = new HashMap<>();
     private final Map<Integer, FirmAccount> accounts = new HashMap<>();
@@ -97,10 +113,7 @@ public final class DeskDirectory {
                         .map(each -> Tradable.of(each, ""))
                         .toList();
             case PARTICIPANTS ->
-                page.all(ListedParticipantDecoder::new).stream()
-                        .map(each -> new Firm(
-                                each.participantId(), each.name(), each.roles().getRaw()))
-                        .toList();
+                page.all(ListedParticipantDecoder::new).stream().map(Firm::of).toList();
             case ACCOUNTS ->
                 page.all(ListedAccountDecoder::new).stream()
                         .map(each -> new FirmAccount(each.accountId(), each.participantId(), each.name()))
@@ -331,11 +344,22 @@ public final class DeskDirectory {
                 this::accounts,
                 FirmAccount::id,
                 each -> each.participantId == owner.id && each.name.equals(name),
+                wantedId(owner, name),
                 id -> desk.session().defineAccount(id, owner.id, name));
     }
 
-    /** Returns its number, which no asset has, or 0 where an instrument or an asset has the symbol. */
-    public int addInstrument(String symbol, IntToLongFunction define) {
+    /**
+     * The number that a new account should have, or 0. An operator's first order on a shard makes the anonymous one, and must not
+     * need the other shards. So its number follows from its owner's, far from those of named accounts.
+     */
+    public int wantedId(Firm owner, String name) {
+        return name.isEmpty() && desk.shard() != ExchangeEndpoint.ANY_SHARD
+                ? Math.max(0, Math.min(desk.maxAccounts(), HIGHEST_ANONYMOUS) + 1 - owner.id)
+                : 0;
+    }
+
+    /** Returns its number, which no asset has, or 0 where an instrument or an asset has the symbol. It prefers the wanted one. */
+    public int addInstrument(String symbol, int wanted, IntToLongFunction define) {
         return add(
                 "instrument",
                 () -> Stream.concat(
@@ -344,6 +368,7 @@ public final class DeskDirectory {
                         .toList(),
                 Map.Entry::getKey,
                 each -> each.getValue().equals(symbol),
+                wanted <= desk.maxInstruments() ? wanted : 0,
                 define);
     }
 
@@ -357,6 +382,16 @@ public final class DeskDirectory {
             ToIntFunction<T> idOf,
             Predicate<T> hasName,
             IntToLongFunction define) {
+        return add(what, list, idOf, hasName, 0, define);
+    }
+
+    private <T> int add(
+            String what,
+            Supplier<List<T>> list,
+            ToIntFunction<T> idOf,
+            Predicate<T> hasName,
+            int wanted,
+            IntToLongFunction define) {
         int tried = 0;
         while (true) {
             List<T> all = list.get();
@@ -365,7 +400,7 @@ public final class DeskDirectory {
             }
             BitSet taken = new BitSet();
             all.forEach(each -> taken.set(idOf.applyAsInt(each)));
-            int id = taken.nextClearBit(1);
+            int id = wanted > 0 && !taken.get(wanted) ? wanted : taken.nextClearBit(1);
             ReasonFacts facts = desk.facts().with("event.entityId", id);
             RequestOutcome answer = desk.request(() -> define.applyAsLong(id), () -> what + " list");
             if (id == tried || answer.reason() != RejectReason.DUPLICATE_ID) {

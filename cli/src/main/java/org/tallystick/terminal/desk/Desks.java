@@ -7,7 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.terminal.console.ConnectionOptions;
@@ -19,19 +21,54 @@ public final class Desks implements AutoCloseable {
     /** The one that was used last comes last. */
     private final Map<List<Object>, TerminalSession> open = new LinkedHashMap<>();
 
+    private final Map<List<Object>, ShardDesks> sharded = new LinkedHashMap<>();
+
+    /** Null unless these are the desks of one shard. */
+    private final Desks parent;
+
+    private final BooleanSupplier hasOwnThread;
     private volatile boolean isInterrupted;
+
+    public Desks() {
+        this(null, () -> true);
+    }
+
+    /** For one shard. While the parent's thread uses it, its waiting keeps all the parent's connections alive. */
+    Desks(Desks parent, BooleanSupplier hasOwnThread) {
+        this.parent = parent;
+        this.hasOwnThread = hasOwnThread;
+    }
 
     /** A desk that has just heard from its exchange. Only who asks for it gives an empty exchange its genesis. */
     public TerminalSession of(ConnectionOptions options, boolean givesGenesis) {
-        TerminalSession desk = open.remove(options.identity());
+        return of(options.identity(), () -> new TerminalSession(this, options), options, givesGenesis);
+    }
+
+    /** The way to all shards that the options name, for one command. */
+    public ShardSearch shards(ConnectionOptions options, boolean givesGenesis) {
+        ShardDesks shards = sharded.remove(options.identity());
+        if (shards == null || !shards.file().equals(options.shardFile())) {
+            CloseHelper.quietClose(shards);
+            shards = new ShardDesks(this, options);
+        }
+        if (sharded.size() == MOST) {
+            sharded.remove(sharded.keySet().iterator().next()).close();
+        }
+        sharded.put(options.identity(), shards);
+        return new ShardSearch(this, shards, options, givesGenesis);
+    }
+
+    TerminalSession of(
+            List<Object> identity, Supplier<TerminalSession> another, ConnectionOptions options, boolean givesGenesis) {
+        TerminalSession desk = open.remove(identity);
         if (desk == null || !desk.isUsable()) {
             CloseHelper.quietClose(desk);
-            desk = new TerminalSession(this, options);
+            desk = another.get();
         }
         if (open.size() == MOST) {
             open.remove(open.keySet().iterator().next()).close();
         }
-        open.put(options.identity(), desk);
+        open.put(identity, desk);
         try {
             desk.begin(options, givesGenesis);
         } catch (RuntimeException e) {
@@ -43,7 +80,14 @@ public final class Desks implements AutoCloseable {
 
     /** Keeps all connections alive; returns how much there was to do. */
     public int poll() {
+        return hasOwnThread.getAsBoolean() ? pollOwn() : parent.poll();
+    }
+
+    int pollOwn() {
         int work = 0;
+        for (ShardDesks shards : sharded.values()) {
+            work += shards.poll();
+        }
         for (TerminalSession desk : open.values()) {
             work += desk.poll();
         }
@@ -52,7 +96,10 @@ public final class Desks implements AutoCloseable {
 
     /** What others did to the orders and alerts of these sessions since the last call. */
     public List<String> news() {
-        return open.values().stream().flatMap(desk -> desk.news().stream()).toList();
+        return Stream.concat(
+                        open.values().stream().flatMap(desk -> desk.news().stream()),
+                        sharded.values().stream().flatMap(shards -> shards.news().stream()))
+                .toList();
     }
 
     /** Ctrl-C: the command ends where it next waits. Any thread may call it. */
@@ -66,7 +113,7 @@ public final class Desks implements AutoCloseable {
     }
 
     public void checkInterrupt() {
-        if (isInterrupted) {
+        if (isInterrupted || parent != null && parent.isInterrupted) {
             throw new CommandFailure("INTERRUPTED", CommandFailure.INTERRUPTED, "Interrupted.");
         }
     }
@@ -99,5 +146,7 @@ public final class Desks implements AutoCloseable {
     public void close() {
         open.values().forEach(TerminalSession::close);
         open.clear();
+        sharded.values().forEach(ShardDesks::close);
+        sharded.clear();
     }
 }

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.EngineTime;
 
@@ -25,6 +26,20 @@ public final class JsonFields {
     public JsonFields put(String name, Object value) {
         fields.put(name, value);
         return this;
+    }
+
+    Set<String> names() {
+        return fields.keySet();
+    }
+
+    Object get(String name) {
+        return fields.get(name);
+    }
+
+    JsonFields copy() {
+        JsonFields copy = new JsonFields();
+        copy.fields.putAll(fields);
+        return copy;
     }
 
     /** Leaves the field out where it is null. */

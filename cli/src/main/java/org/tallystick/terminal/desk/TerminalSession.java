@@ -54,11 +54,17 @@ public final class TerminalSession implements AutoCloseable {
 
     private final Desks desks;
     private final RemoteExchange exchange;
+
+    /** Null unless it is one of the desks at all shards, which have the session's name and the media driver in common. */
+    private final String sharedName;
+
     private final IdleStrategy idle;
     private final DeskDirectory directory = new DeskDirectory(this);
     private final ReasonFacts bounds = new ReasonFacts();
     private Inbox inbox = new Inbox();
     private SessionLease lease;
+    private int maxInstruments;
+    private int maxAccounts;
     private ExchangeConnection connection;
     private ExchangeSession session;
     private RequestClient requests;
@@ -74,20 +80,29 @@ public final class TerminalSession implements AutoCloseable {
     private ListsFromEvents oldLists;
 
     TerminalSession(Desks desks, ConnectionOptions options) {
+        this(desks, open(options), null);
+    }
+
+    TerminalSession(Desks desks, RemoteExchange exchange, String sharedName) {
         this.desks = desks;
-        try {
-            exchange = options.open();
-        } catch (IllegalStateException e) {
-            throw CommandFailure.unavailable(e.getMessage());
-        }
+        this.exchange = exchange;
+        this.sharedName = sharedName;
         idle = exchange.idleStrategy();
+    }
+
+    private static RemoteExchange open(ConnectionOptions options) {
+        try {
+            return options.open();
+        } catch (IllegalStateException e) {
+            throw CommandFailure.unavailable(e);
+        }
     }
 
     /** Prepares for a command. */
     void begin(ConnectionOptions options, boolean givesGenesis) {
         timeout = options.timeout();
         if (session == null) {
-            lease = exchange.leaseSession("tally");
+            lease = sharedName == null ? exchange.leaseSession("tally") : null;
             RejectReason refusal = attach(desks.interruptibly(() -> options.participant(exchange)));
             if (refusal == RejectReason.NO_GENESIS && givesGenesis) {
                 desks.interruptibly(() -> options.ensureGenesis(exchange));
@@ -107,7 +122,7 @@ public final class TerminalSession implements AutoCloseable {
         participant = name;
         inbox = new Inbox();
         connection = desks.interruptibly(() -> exchange.connect(name, inbox));
-        session = connection.openSession(SessionConfig.of(name, lease.name()), inbox);
+        session = connection.openSession(SessionConfig.of(name, lease == null ? sharedName : lease.name()), inbox);
         // Each command has a time-out of its own, which read() keeps.
         requests = new RequestClient(session, SessionConfig.UNLIMITED, SystemNanoClock.INSTANCE);
         read(() -> 0, () -> 0, () -> session.isEstablished() || inbox.refusal != null);
@@ -169,6 +184,8 @@ public final class TerminalSession implements AutoCloseable {
     private void learn(ListEndDecoder end) {
         rulesVersion = end.rulesVersion();
         eventSeq = end.eventSeq();
+        maxInstruments = end.maxInstruments();
+        maxAccounts = end.maxAccounts();
         timeNs = end.header().transactTime();
         if (end.clockMode() == ClockMode.FLOW) {
             // The time belongs to the flows: the terminal leaves it where it is.
@@ -267,13 +284,17 @@ public final class TerminalSession implements AutoCloseable {
             }
             // Else a shell would send it again whenever the exchange comes back.
             close();
-            throw CommandFailure.outcomeUnknown(e.getMessage(), findOut.get(), participant);
+            throw CommandFailure.outcomeUnknown(e.getMessage(), onShard(findOut), participant);
         }
         RequestOutcome outcome = RequestClient.outcomeOf(pending);
         if (outcome.status() == RequestOutcome.Status.UNKNOWN) {
-            throw CommandFailure.outcomeUnknown("The session has lost its reports.", findOut.get(), participant);
+            throw CommandFailure.outcomeUnknown("The session has lost its reports.", onShard(findOut), participant);
         }
         return outcome;
+    }
+
+    private String onShard(Supplier<String> command) {
+        return command.get() + (sharedName == null ? "" : " --shard " + shard());
     }
 
     /** As {@link #request} for several requests at once. Their reports must fit into the smallest ring together. */
@@ -429,6 +450,19 @@ public final class TerminalSession implements AutoCloseable {
         return exchange;
     }
 
+    /** The number that the user's file or option gives this cluster, or {@link ExchangeEndpoint#ANY_SHARD}. */
+    public int shard() {
+        return exchange.shard();
+    }
+
+    int maxInstruments() {
+        return maxInstruments;
+    }
+
+    int maxAccounts() {
+        return maxAccounts;
+    }
+
     public DeskDirectory directory() {
         return directory;
     }
@@ -464,7 +498,7 @@ public final class TerminalSession implements AutoCloseable {
     public void close() {
         if (!isClosed) {
             isClosed = true;
-            CloseHelper.quietCloseAll(connection, exchange, lease);
+            CloseHelper.quietCloseAll(connection, sharedName == null ? exchange : null, lease);
         }
     }
 }

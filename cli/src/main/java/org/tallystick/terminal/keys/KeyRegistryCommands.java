@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -20,6 +21,8 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.keys.KeyFileCommands.KeyFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -75,8 +78,8 @@ final class KeyRegistryCommands {
         }
 
         /** Sends a request; a refusal is thrown, with what to do about it. */
-        final RequestOutcome request(LongSupplier request, String otherwise) {
-            RequestOutcome answer = desk().request(request, () -> "keys list");
+        static RequestOutcome request(TerminalSession desk, LongSupplier request, String otherwise) {
+            RequestOutcome answer = desk.request(request, () -> "keys list");
             if (answer.status() != RequestOutcome.Status.REFUSED) {
                 return answer;
             }
@@ -94,11 +97,11 @@ final class KeyRegistryCommands {
             throw new CommandFailure(answer.reason(), otherwise + ": " + why + " (" + answer.reason() + ")");
         }
 
-        final KeyTable keys() {
+        static KeyTable keys(TerminalSession desk) {
             KeyTable table = new KeyTable();
             for (int next = 1; next > 0; ) {
                 int from = next;
-                List<KeyReportDecoder> page = request(() -> desk().session().listKeys(from), "no list of keys")
+                List<KeyReportDecoder> page = request(desk, () -> desk.session().listKeys(from), "no list of keys")
                         .all(KeyReportDecoder::new);
                 page.forEach(table::onKeyReport);
                 next = page.isEmpty() ? 0 : page.get(page.size() - 1).keyId() + 1;
@@ -156,6 +159,11 @@ final class KeyRegistryCommands {
         private Set<KeyRole> roles;
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.CHANGE;
+        }
+
+        @Override
         protected boolean givesGenesis() {
             return true;
         }
@@ -174,7 +182,10 @@ final class KeyRegistryCommands {
                 desk().requireRules(READ_RULES);
             }
             KeyRow row = new KeyRow(publicKey, directory().participant(owner).name(), client, roles, "live");
-            request(() -> desk().session().registerKey(row.participant(), client, publicKey, roles), "not registered");
+            request(
+                    desk(),
+                    () -> desk().session().registerKey(row.participant(), client, publicKey, roles),
+                    "not registered");
             if (roles.contains(KeyRole.VIEW)) {
                 warn("the role view opens " + VIEW_OPENS + ". A trader needs only trade or read");
             }
@@ -199,16 +210,35 @@ final class KeyRegistryCommands {
         @Option(names = "--unregistered", description = "Also if it was never registered, like a bootstrap key.")
         private boolean isUnregistered;
 
+        /** The key as any shard knows it, or null. It is revoked on a shard that missed its registration, too. */
+        private KeyTable.Entry elsewhere;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.change(shards -> {
+                String name = key.matches(FINGERPRINT) ? key : keyOf(key).hex();
+                elsewhere = shards
+                        .askUntil(desk -> Optional.ofNullable(keys(desk).find(name)), Optional::isPresent)
+                        .values()
+                        .values()
+                        .stream()
+                        .flatMap(Optional::stream)
+                        .findFirst()
+                        .orElse(null);
+                return shards.file().numbers();
+            });
+        }
+
         @Override
         protected int run() {
             VerifyingKey given = key.matches(FINGERPRINT) ? null : keyOf(key);
-            KeyTable.Entry known = keys().find(given == null ? key : given.hex());
+            KeyTable.Entry known = elsewhere == null ? keys(desk()).find(given == null ? key : given.hex()) : elsewhere;
             KeyRow row = known == null
                     ? new KeyRow(unregistered(given), "", "", Set.of(), "revoked")
                     : new KeyRow(known, true);
             VerifyingKey revoked = new VerifyingKey(row.publicKey());
             try {
-                request(() -> desk().session().revokeKey(revoked), "not revoked");
+                request(desk(), () -> desk().session().revokeKey(revoked), "not revoked");
             } catch (CommandFailure e) {
                 // A key that revokes itself is cut off before the answer.
                 if (!desk().isRevoked()
@@ -247,6 +277,11 @@ final class KeyRegistryCommands {
             },
             footer = "  tally keys list --cluster target/c3")
     static final class ListKeys extends KeyJob {
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.SHARED_LIST;
+        }
+
         @Override
         protected int run() {
             List<KeyRow> rows = orNone(this::rows);
@@ -289,7 +324,7 @@ final class KeyRegistryCommands {
 
         private List<KeyRow> rows() {
             List<KeyRow> rows = new ArrayList<>();
-            KeyTable keys = keys();
+            KeyTable keys = keys(desk());
             VerifyingKey development = developmentKey();
             // Others would not see that it was revoked.
             boolean seesAll = directory().self().has(DeskDirectory.FirmRole.OPERATOR);

@@ -8,6 +8,7 @@ import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
 
@@ -20,6 +21,11 @@ import picocli.CommandLine.Command;
         },
         footer = "  tally account balances --as ALICE")
 public final class BalancesCommand extends AboutAccounts {
+    @Override
+    protected ShardScope scope() {
+        return ShardScope.LIST;
+    }
+
     @Override
     protected int run() {
         List<DeskDirectory.FirmAccount> accounts = accounts();

@@ -22,6 +22,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
 
@@ -36,6 +37,11 @@ import picocli.CommandLine.Command;
 final class BooksCommand extends DeskCommand {
     private static final List<DeskDirectory.FirmRole> READERS =
             List.of(DeskDirectory.FirmRole.OPERATOR, DeskDirectory.FirmRole.AUDITOR, DeskDirectory.FirmRole.CONSUMER);
+
+    @Override
+    protected ShardScope scope() {
+        return ShardScope.LIST;
+    }
 
     @Override
     protected int run() {
@@ -63,8 +69,10 @@ final class BooksCommand extends DeskCommand {
         }
         print(assetTable, "no assets", "asset");
         if (!derivatives.isEmpty()) {
-            say("");
-            sayAll(derivativeTable.lines("derivative", "asset"));
+            if (!isUnited()) {
+                say("");
+            }
+            print(derivativeTable, "", "derivative", "asset");
         }
         return ExitCodes.DONE;
     }

@@ -19,6 +19,8 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.ShardSearch;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.reference.OperatorRequest;
@@ -79,6 +81,11 @@ final class FeedCommand extends DeskCommand {
     private long fundings;
     private long refusedFundings;
     private long lastLine;
+
+    @Override
+    protected ShardScope scope() {
+        return ShardScope.ofSymbolOr(symbol, ShardScope.one(ShardSearch::any));
+    }
 
     @Override
     protected int run() throws IOException {
@@ -148,6 +155,7 @@ final class FeedCommand extends DeskCommand {
     }
 
     private Tradable instrument(String name) {
+        turnTo(name);
         return instruments.computeIfAbsent(name, directory()::instrument);
     }
 
@@ -188,7 +196,7 @@ final class FeedCommand extends DeskCommand {
     }
 
     private void fund(Tradable perpetual) {
-        String problem = refusalOf(() -> new OperatorRequest("FundingRequest", perpetual)
+        String problem = refusalOf(() -> new OperatorRequest("FundingRequest", instrument(perpetual.symbol()))
                 .send(desk(), "No funding of " + perpetual.symbol() + " this time."));
         if (problem == null) {
             fundings++;

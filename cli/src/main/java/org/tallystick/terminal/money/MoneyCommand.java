@@ -4,10 +4,14 @@ import java.util.List;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.SharedIds;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.reference.OperatorRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,6 +59,11 @@ public final class MoneyCommand extends CommandGroup {
         private String id;
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.defining(SharedIds.Kind.ASSET);
+        }
+
+        @Override
         protected boolean givesGenesis() {
             return true;
         }
@@ -65,21 +74,43 @@ public final class MoneyCommand extends CommandGroup {
             check(
                     decimals >= 0 && decimals <= DecimalText.MAX_DECIMALS,
                     "An asset has 0 to " + DecimalText.MAX_DECIMALS + " decimals, not " + decimals);
-            new OperatorRequest("AssetDefinition")
+            OperatorRequest request = new OperatorRequest("AssetDefinition")
                     .set("newId", id)
                     .set("symbol", symbol)
-                    .set("decimals", Integer.toString(decimals))
-                    .send(desk(), "The asset " + symbol + " was not added.");
+                    .set("decimals", Integer.toString(decimals));
+            if (sharedIds() == null) {
+                request.send(desk(), "The asset " + symbol + " was not added.");
+            } else if (!addOnShard().isNew() && !isJson()) {
+                return print("the asset " + symbol + " is there already");
+            }
             Asset asset = directory().asset(symbol);
             return isJson()
                     ? print(json(asset))
                     : print("added the asset " + symbol + ": smallest unit "
                             + asset.amount(1).toPlainString());
         }
+
+        private SharedIds.Added addOnShard() {
+            desk().requireRules(TerminalSession.CLEARING_RULES);
+            OperatorCommand command =
+                    OperatorCommand.of("AssetDefinition").set("symbol", symbol).set("decimals", decimals);
+            return sharedIds()
+                    .add(
+                            desk(),
+                            SharedIds.Kind.ASSET,
+                            symbol,
+                            new SharedIds.Defined(id == null ? 0 : Integer.parseInt(id), SharedIds.termsOf(decimals)),
+                            number -> desk().session().command(command.copy().set("newId", number)));
+        }
     }
 
     @Command(name = "assets", description = "Lists the assets.", footer = "  tally money assets")
     static final class ListAssets extends DeskCommand {
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.SHARED_LIST;
+        }
+
         @Override
         protected int run() {
             List<Asset> all = orNone(() -> directory().assets());
@@ -113,6 +144,11 @@ public final class MoneyCommand extends CommandGroup {
 
         @Option(names = "--price", paramLabel = "PRICE", description = "The same as an option.")
         private String priceOption;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(symbol);
+        }
 
         @Override
         protected int run() {

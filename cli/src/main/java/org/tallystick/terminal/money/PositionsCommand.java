@@ -20,6 +20,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OwnPast;
+import org.tallystick.terminal.desk.ShardScope;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -57,7 +58,14 @@ public final class PositionsCommand extends AboutAccounts {
     private final List<List<String>> lines = new ArrayList<>();
 
     @Override
+    protected ShardScope scope() {
+        return ShardScope.LIST;
+    }
+
+    @Override
     protected int run() {
+        rows.clear();
+        lines.clear();
         List<DeskDirectory.FirmAccount> accounts = accounts();
         List<DeskDirectory.FirmAccount> listed =
                 accounts.isEmpty() || onlyDerivatives ? accounts : addFromFeed(accounts);
@@ -70,7 +78,7 @@ public final class PositionsCommand extends AboutAccounts {
             }
         }
         if (isJson()) {
-            return print(new JsonFields().put("positions", rows));
+            return print(new JsonFields().put("positions", List.copyOf(rows)));
         }
         int columns = lines.stream().mapToInt(List::size).max().orElse(HEADINGS_WITHOUT_MARGIN);
         TextTable table = new TextTable(HEADINGS.subList(0, columns).toArray(String[]::new));

@@ -37,6 +37,8 @@ import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.PastEvents;
+import org.tallystick.terminal.desk.ReportFormatter;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -100,6 +102,7 @@ public final class StatementCommand extends AboutAccounts {
     private final Deque<Row> newest = new ArrayDeque<>();
     private Predicate<StatementEntry> isWanted;
     private long earlierRows;
+    private boolean hasHeader;
     private boolean areAllCounted = true;
 
     /** An entry with the account's balance after it. The names are null where it has no instrument or other account. */
@@ -110,7 +113,10 @@ public final class StatementCommand extends AboutAccounts {
             String symbol,
             String otherAccount) {
         String causeId() {
-            return entry.causeId() == Long.MIN_VALUE ? null : Long.toString(entry.causeId());
+            return switch (entry.kind()) {
+                case HOLD, RELEASE, TRADE, FEE, REBATE, BUST -> ReportFormatter.number(entry.causeId());
+                default -> entry.causeId() == Long.MIN_VALUE ? null : Long.toString(entry.causeId());
+            };
         }
 
         String cause() {
@@ -131,6 +137,11 @@ public final class StatementCommand extends AboutAccounts {
     }
 
     @Override
+    protected ShardScope scope() {
+        return ShardScope.ofSymbolOr(symbol, ShardScope.LIST);
+    }
+
+    @Override
     protected int run() {
         check(!isCsv || !isJson(), "--csv and --json do not go together");
         check(
@@ -139,6 +150,10 @@ public final class StatementCommand extends AboutAccounts {
         List<TransferKind> kinds = kindWords.stream()
                 .map(word -> Wording.value(TransferKind.class, "kind", word))
                 .toList();
+        accounts.clear();
+        holds.clear();
+        newest.clear();
+        earlierRows = 0;
         accounts().forEach(account -> accounts.put(account.id(), account));
         desk().requireRules(TerminalSession.CLEARING_RULES);
         int assetId = assetSymbol == null ? 0 : directory().asset(assetSymbol).id();
@@ -148,8 +163,9 @@ public final class StatementCommand extends AboutAccounts {
                 && (instrumentId == 0 || entry.instrumentId() == instrumentId)
                 && entry.timeNs() >= fromNs
                 && entry.timeNs() < toNs;
-        if (isCsv) {
-            out().println(CSV_HEADER);
+        if (isCsv && !hasHeader) {
+            hasHeader = true;
+            out().println(CSV_HEADER + (shards() == null ? "" : ",shard"));
         }
         readEvents();
         if (isCsv) {
@@ -350,19 +366,20 @@ public final class StatementCommand extends AboutAccounts {
     private String csv(Row row) {
         StatementEntry entry = row.entry;
         return String.join(
-                ",",
-                Long.toString(entry.seq()),
-                EngineTime.text(entry.timeNs()),
-                field(owner(row.account)),
-                field(row.account.name()),
-                field(entry.asset().symbol()),
-                entry.kind().name(),
-                entry.amount().toPlainString(),
-                row.balance.toPlainString(),
-                entry.cash().toPlainString(),
-                field(row.symbol),
-                Objects.requireNonNullElse(row.causeId(), ""),
-                field(row.otherAccount));
+                        ",",
+                        Long.toString(entry.seq()),
+                        EngineTime.text(entry.timeNs()),
+                        field(owner(row.account)),
+                        field(row.account.name()),
+                        field(entry.asset().symbol()),
+                        entry.kind().name(),
+                        entry.amount().toPlainString(),
+                        row.balance.toPlainString(),
+                        entry.cash().toPlainString(),
+                        field(row.symbol),
+                        Objects.requireNonNullElse(row.causeId(), ""),
+                        field(row.otherAccount))
+                + (shards() == null ? "" : "," + desk().shard());
     }
 
     private static String field(String text) {

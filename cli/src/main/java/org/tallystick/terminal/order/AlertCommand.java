@@ -15,6 +15,7 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReasonFacts;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -74,6 +75,11 @@ public final class AlertCommand extends CommandGroup {
         private String account;
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(symbol);
+        }
+
+        @Override
         protected int run() {
             String price = Amounts.number("price", words.get(words.size() - 1));
             PriceCondition condition = switch (words.size() == 1
@@ -109,6 +115,11 @@ public final class AlertCommand extends CommandGroup {
     @Command(name = "list", description = "Lists your waiting alerts.", footer = "  tally alert list")
     static final class ListAll extends AboutAlerts {
         @Override
+        protected ShardScope scope() {
+            return ShardScope.LIST;
+        }
+
+        @Override
         protected int run() {
             return tell(orNone(() -> desk().list(ListKind.ALERTS, AlertReportDecoder.class)));
         }
@@ -118,6 +129,18 @@ public final class AlertCommand extends CommandGroup {
     static final class Cancel extends AboutAlerts {
         @Parameters(paramLabel = "ALERT", description = "Its number.")
         private String number;
+
+        @Override
+        protected ShardScope scope() {
+            long id = Amounts.whole("alert", number, Long.MAX_VALUE);
+            return ShardScope.having(
+                    "an alert " + id,
+                    desk -> !desk.list(
+                                    ListKind.ALERTS,
+                                    AlertReportDecoder.class,
+                                    each -> each.alert().alertId() == id)
+                            .isEmpty());
+        }
 
         @Override
         protected int run() {

@@ -21,10 +21,13 @@ import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.ReasonFacts;
 import org.tallystick.terminal.desk.RefusalNews;
 import org.tallystick.terminal.desk.ReportFormatter;
+import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.OptionSpec;
@@ -54,10 +57,34 @@ final class LiveOrderCommands {
         /** What the name means: as a test of reports, and as a search in the index of a feed process. */
         record Named(Predicate<ExecutionReportDecoder> test, OrderHistory search) {}
 
+        final boolean isNumber() {
+            return name.matches("#?\\d+(-\\d+)?");
+        }
+
+        /** An order's number names its shard. Other ids are the user's, and are sought. */
+        @Override
+        protected ShardScope scope() {
+            return isNumber()
+                    ? ShardScope.one(shards -> ManyOrdersCommands.shardOf(shards, name))
+                    : ShardScope.having("a live order " + name, this::isLiveAt);
+        }
+
+        final boolean isLiveAt(TerminalSession desk) {
+            return !desk.list(
+                            ListKind.PARTICIPANT_ORDERS,
+                            ExecutionReportDecoder.class,
+                            named(desk.directory()).test())
+                    .isEmpty();
+        }
+
         final Named named() {
+            return named(directory());
+        }
+
+        private Named named(DeskDirectory directory) {
             Predicate<ExecutionReportDecoder> hasName;
             OrderHistory search;
-            if (name.matches("#?\\d+(-\\d+)?")) {
+            if (isNumber()) {
                 long orderId = OrderNumber.parse(name);
                 hasName = order -> order.orderId() == orderId;
                 search = OrderHistory.byId(orderId);
@@ -70,9 +97,8 @@ final class LiveOrderCommands {
                 hasName = order -> text.equals(ReportFormatter.textId(order));
                 search = OrderHistory.byText(text);
             }
-            int accountId = accountName == null
-                    ? 0
-                    : directory().ownAccount(accountName).id();
+            int accountId =
+                    accountName == null ? 0 : directory.ownAccount(accountName).id();
             return new Named(
                     hasName.and(order -> accountId == 0 || order.accountId() == accountId), search.account(accountId));
         }
@@ -349,6 +375,12 @@ final class LiveOrderCommands {
     static final class ShowStatus extends AboutOrder {
         @Option(names = "--history", description = "Look up the fills and changes of a live order, too.")
         private boolean wantsHistory;
+
+        @Override
+        protected ShardScope scope() {
+            // Orders that had the id are told from each shard.
+            return isNumber() ? super.scope() : ShardScope.LIST;
+        }
 
         @Override
         protected int run() {

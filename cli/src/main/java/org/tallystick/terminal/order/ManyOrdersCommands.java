@@ -16,15 +16,20 @@ import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CancelNews;
+import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
+import org.tallystick.terminal.desk.ShardAnswers;
+import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.ShardSearch;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,6 +38,18 @@ import picocli.CommandLine.Parameters;
 /** The commands about all live orders of the participant, or a selection. */
 final class ManyOrdersCommands {
     private ManyOrdersCommands() {}
+
+    /** The shard that an order's number names. */
+    static int shardOf(ShardSearch shards, String number) {
+        int shard = OrderNumber.shardOf(OrderNumber.parse(number));
+        if (!shards.file().numbers().contains(shard)) {
+            throw new CommandFailure(
+                    RejectReason.UNKNOWN_ORDER,
+                    "Order " + number + " would be of shard " + shard + ", but the exchange has the "
+                            + ShardAnswers.named(shards.file().numbers()) + ".");
+        }
+        return shard;
+    }
 
     @Command
     abstract static class Selecting extends DeskCommand {
@@ -44,6 +61,10 @@ final class ManyOrdersCommands {
 
         @Option(names = "--account", paramLabel = "ACCOUNT", description = "Only orders of this account.")
         private String account;
+
+        final ShardScope ofSymbolOr(ShardScope otherwise) {
+            return ShardScope.ofSymbolOr(symbol, otherwise);
+        }
 
         final String accountName() {
             return account;
@@ -109,6 +130,17 @@ final class ManyOrdersCommands {
         private List<String> clOrdIds = new ArrayList<>();
 
         @Override
+        protected ShardScope scope() {
+            return ofSymbolOr(
+                    orderIds.isEmpty()
+                            ? ShardScope.changeOfSession(sessionName)
+                            : ShardScope.change(shards -> orderIds.stream()
+                                    .map(id -> shardOf(shards, id))
+                                    .distinct()
+                                    .toList()));
+        }
+
+        @Override
         protected int run() {
             boolean namesOwner = participant != null || sessionName != null || !clOrdIds.isEmpty();
             check(orderIds.isEmpty() || clOrdIds.isEmpty(), "--ids and --cl-ord-ids do not go together");
@@ -147,7 +179,10 @@ final class ManyOrdersCommands {
                 request.session(directory().session(owner, sessionName).targetSessionId());
             }
             if (!orderIds.isEmpty()) {
-                request.orderIds(orderIds.stream().mapToLong(OrderNumber::parse).toArray());
+                request.orderIds(orderIds.stream()
+                        .mapToLong(OrderNumber::parse)
+                        .filter(id -> !isUnited() || OrderNumber.shardOf(id) == desk().shard())
+                        .toArray());
             } else if (!clOrdIds.isEmpty()) {
                 request.clOrdIds(clOrdIds.stream()
                         .mapToLong(id -> Amounts.whole("client order id", id, Long.MAX_VALUE))
@@ -190,6 +225,11 @@ final class ManyOrdersCommands {
         private static final int LEAST_FOR_TERMS = 12;
 
         @Override
+        protected ShardScope scope() {
+            return ofSymbolOr(ShardScope.LIST);
+        }
+
+        @Override
         protected int run() {
             List<ReportFormatter> orders = orNone(this::orders);
             if (isJson()) {
@@ -198,39 +238,44 @@ final class ManyOrdersCommands {
                                 "orders",
                                 orders.stream().map(ReportFormatter::json).toList()));
             }
-            if (orders.isEmpty()) {
-                return print("no open orders");
-            }
-            TextTable table = new TextTable("order", "side", "symbol", "price", "open", "filled");
+            boolean hasAccounts = !orders.isEmpty() && directory().ownAccounts().size() > 1;
+            TextTable table = isUnited()
+                    ? new TextTable("order", "side", "symbol", "price", "open", "filled", "state")
+                    : new TextTable("order", "side", "symbol", "price", "open", "filled");
             for (ReportFormatter order : orders) {
                 ExecutionReportDecoder report = order.report();
                 Tradable instrument = order.instrument();
-                table.row(
+                List<String> cells = new ArrayList<>(List.of(
                         ReportFormatter.number(report.orderId()),
                         order.side(),
                         instrument.symbol(),
                         instrument.priceText(report.price()),
                         instrument.quantityText(report.leavesQty()),
-                        instrument.quantityText(report.cumQty()));
+                        instrument.quantityText(report.cumQty())));
+                if (isUnited()) {
+                    cells.add(state(order, hasAccounts));
+                }
+                table.row(cells.toArray());
+            }
+            if (orders.isEmpty() || isUnited()) {
+                return print(table, "no open orders", "side", "symbol", "state");
             }
             List<String> lines = table.lines("side", "symbol");
-            boolean hasAccounts = directory().ownAccounts().size() > 1;
             print(lines.get(0) + "  state");
             for (int i = 0; i < orders.size() && !isUnread(); i++) {
-                ReportFormatter order = orders.get(i);
-                String account = hasAccounts
-                        ? "account "
-                                + directory()
-                                        .account(order.report().accountId())
-                                        .label()
-                        : "";
-                printRow(
-                        lines.get(i + 1) + "  ",
-                        Stream.of(order.standing(), order.terms(), account)
-                                .filter(part -> !part.isEmpty())
-                                .collect(Collectors.joining(", ")));
+                printRow(lines.get(i + 1) + "  ", state(orders.get(i), hasAccounts));
             }
             return ExitCodes.DONE;
+        }
+
+        private String state(ReportFormatter order, boolean namesAccount) {
+            String account = namesAccount
+                    ? "account "
+                            + directory().account(order.report().accountId()).label()
+                    : "";
+            return Stream.of(order.standing(), order.terms(), account)
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(", "));
         }
 
         /** The last column goes on below itself. */

@@ -27,6 +27,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -72,10 +73,10 @@ final class NewOrderCommands {
             return directory().ownAccount(accountName);
         }
 
-        /** Enters the order whose phrase has these words in front. */
-        final int enter(String... before) {
-            return enter(new OrderPhrase(
-                    Stream.concat(Stream.of(before), said().stream()).toList(), options()));
+        /** The phrase with these words in front. */
+        final OrderPhrase phrase(String... before) {
+            return new OrderPhrase(
+                    Stream.concat(Stream.of(before), said().stream()).toList(), options());
         }
 
         final int enter(OrderPhrase phrase) {
@@ -170,8 +171,13 @@ final class NewOrderCommands {
             })
     static final class Buy extends Entering {
         @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(phrase("buy").symbol());
+        }
+
+        @Override
         protected int run() {
-            return enter("buy");
+            return enter(phrase("buy"));
         }
     }
 
@@ -187,8 +193,13 @@ final class NewOrderCommands {
             })
     static final class Sell extends Entering {
         @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(phrase("sell").symbol());
+        }
+
+        @Override
         protected int run() {
-            return enter("sell");
+            return enter(phrase("sell"));
         }
     }
 
@@ -201,8 +212,13 @@ final class NewOrderCommands {
             })
     static final class New extends Entering {
         @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(phrase().symbol());
+        }
+
+        @Override
         protected int run() {
-            return enter();
+            return enter(phrase());
         }
     }
 
@@ -220,10 +236,14 @@ final class NewOrderCommands {
             })
     static final class Close extends Entering {
         @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(said().get(hasQuantity() ? 1 : 0));
+        }
+
+        @Override
         protected int run() {
             List<String> words = new ArrayList<>(said());
-            boolean hasQuantity =
-                    words.size() > 1 && words.get(0).matches("[0-9.]+") && OrderTerm.of(words.get(1)) == null;
+            boolean hasQuantity = hasQuantity();
             Tradable instrument = directory().instrument(words.get(hasQuantity ? 1 : 0));
             BigDecimal position = position(instrument);
             if (!hasQuantity) {
@@ -239,6 +259,11 @@ final class NewOrderCommands {
             words.addAll(2, OrderPhrase.closingTerms(words.subList(2, words.size()), options()));
             words.add(0, position.signum() > 0 ? "sell" : "buy");
             return enter(new OrderPhrase(words, options()));
+        }
+
+        private boolean hasQuantity() {
+            List<String> words = said();
+            return words.size() > 1 && words.get(0).matches("[0-9.]+") && OrderTerm.of(words.get(1)) == null;
         }
 
         private BigDecimal position(Tradable instrument) {

@@ -25,6 +25,7 @@ import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.RefusalNews;
 import org.tallystick.terminal.desk.ReportFormatter;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -106,11 +107,20 @@ final class QuoteCommand extends DeskCommand {
     }
 
     @Override
+    protected ShardScope scope() {
+        Set<String> symbols = readWords().keySet();
+        return ShardScope.change(
+                shards -> symbols.stream().map(shards::ofSymbol).distinct().toList());
+    }
+
+    @Override
     protected int run() {
         Map<String, Map<Side, Offer>> quotes = readWords();
         desk().requireRules(RULES);
-        List<Tradable> instruments =
-                quotes.keySet().stream().map(directory()::instrument).toList();
+        List<Tradable> instruments = quotes.keySet().stream()
+                .filter(this::isHere)
+                .map(directory()::instrument)
+                .toList();
         int accountId = directory().ownAccount(accountName).id();
         List<Sent> sides = new ArrayList<>();
         QuoteBuilder message = desk().session().quote(instruments.get(0).id()).account(accountId);

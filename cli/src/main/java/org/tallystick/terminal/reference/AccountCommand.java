@@ -9,6 +9,9 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.SharedIds;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.money.BalancesCommand;
 import org.tallystick.terminal.money.PositionsCommand;
 import org.tallystick.terminal.money.StatementCommand;
@@ -28,6 +31,14 @@ import picocli.CommandLine.Parameters;
             StatementCommand.class
         })
 public final class AccountCommand extends CommandGroup {
+    static SharedIds.Added addOnShard(SharedIds ids, TerminalSession desk, DeskDirectory.Firm owner, String name) {
+        return ids.add(
+                desk,
+                SharedIds.Kind.ACCOUNT,
+                owner.name() + '/' + (name.isEmpty() ? DeskDirectory.ANONYMOUS : name),
+                new SharedIds.Defined(desk.directory().wantedId(owner, name), ""),
+                id -> desk.session().defineAccount(id, owner.id(), name));
+    }
 
     @Command(
             name = "add",
@@ -39,6 +50,11 @@ public final class AccountCommand extends CommandGroup {
 
         @Option(names = "--participant", paramLabel = "PARTICIPANT", description = "Its owner; default: you.")
         private String ownerName;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.defining(SharedIds.Kind.ACCOUNT);
+        }
 
         @Override
         protected boolean givesGenesis() {
@@ -57,14 +73,20 @@ public final class AccountCommand extends CommandGroup {
             }
             DeskDirectory.Firm owner =
                     ownerName == null ? directory().self() : directory().participant(ownerName);
-            int id = directory().addAccount(owner, name);
+            SharedIds.Added added = sharedIds() == null
+                    ? new SharedIds.Added(directory().addAccount(owner, name), true)
+                    : addOnShard(sharedIds(), desk(), owner, name);
+            int id = added.id();
             if (id == 0) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID, owner.name() + " has an account " + label + " already.");
             }
             return isJson()
                     ? print(AboutAccounts.json(new DeskDirectory.FirmAccount(id, owner.id(), name), owner.name()))
-                    : print("added the account " + label + " of " + owner.name());
+                    : print(
+                            added.isNew()
+                                    ? "added the account " + label + " of " + owner.name()
+                                    : owner.name() + " has the account " + label + " already");
         }
     }
 
@@ -73,6 +95,11 @@ public final class AccountCommand extends CommandGroup {
             description = "Lists the accounts. A trader sees only its own.",
             footer = "  tally account list")
     static final class ListAll extends AboutAccounts {
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.SHARED_LIST;
+        }
+
         @Override
         protected int run() {
             List<DeskDirectory.FirmAccount> all = accounts();

@@ -30,6 +30,7 @@ import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -201,6 +202,15 @@ public final class CalendarCommand extends CommandGroup {
         private List<String> symbols = new ArrayList<>();
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.change(shards -> {
+                // An unknown symbol changes nothing.
+                symbols.forEach(shards::ofSymbol);
+                return shards.file().numbers();
+            });
+        }
+
+        @Override
         protected boolean givesGenesis() {
             return true;
         }
@@ -208,8 +218,10 @@ public final class CalendarCommand extends CommandGroup {
         @Override
         int run(TradingCalendar calendar, String name) {
             desk().requireRules(OperatorRequest.CONTROL_RULES);
-            List<Tradable> joining =
-                    symbols.stream().map(directory()::instrument).toList();
+            List<Tradable> joining = symbols.stream()
+                    .filter(this::isHere)
+                    .map(directory()::instrument)
+                    .toList();
             Instant now = Instant.EPOCH.plusNanos(desk().timeNs());
             List<ScheduledStep> steps = calendar.steps(now);
             String lead = "The calendar " + name + " is unchanged.";
@@ -252,6 +264,11 @@ public final class CalendarCommand extends CommandGroup {
 
         @Option(names = "--limit", paramLabel = "N", description = "How many steps to list; default: 12.")
         private int limit = 12;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbolOr(symbol, ShardScope.LIST);
+        }
 
         @Override
         protected int run() {
@@ -330,6 +347,11 @@ public final class CalendarCommand extends CommandGroup {
     static final class Remove extends DeskCommand {
         @Parameters(paramLabel = "CALENDAR", description = "Its name.")
         private String name;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.CHANGE;
+        }
 
         @Override
         protected int run() {

@@ -87,6 +87,11 @@ final class ClearingOptions {
     @Option(names = "--max-positions", paramLabel = "N", description = "Most accounts in it; default: 131072.")
     private String maxPositions;
 
+    /** The asset of its prices, or null. */
+    String quote() {
+        return quoteSymbol;
+    }
+
     boolean isCleared() {
         return quoteSymbol != null;
     }

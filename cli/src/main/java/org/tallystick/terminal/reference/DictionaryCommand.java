@@ -15,6 +15,8 @@ import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.ShardSearch;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -110,6 +112,30 @@ public final class DictionaryCommand extends DeskCommand {
         return OperatorRequest.takesAnySymbol(definition, parameter)
                 ? ANY_SYMBOL
                 : parameter.terminal().toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    /** Money is on one shard, and so is an instrument. What is left concerns participants, whom all shards have. */
+    @Override
+    protected ShardScope scope() {
+        CommandParameter instrument = definition.first(FieldKind.INSTRUMENT);
+        String symbol = instrument == null || OperatorRequest.isAsset(instrument)
+                ? null
+                : arguments.get(instrument).getValue();
+        if (definition.first(FieldKind.AMOUNT) == null) {
+            return ShardScope.ofSymbolOr(symbol, ShardScope.CHANGE);
+        }
+        return symbol == null ? ShardScope.NAMED : ShardScope.one(shards -> ofPool(shards, symbol));
+    }
+
+    private int ofPool(ShardSearch shards, String symbol) {
+        boolean isAsset = shards.askUntil(desk -> desk.directory().assets(), any -> true).values().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(asset -> asset.symbol().equals(symbol));
+        check(
+                !isAsset,
+                "Which shard? Each has its own " + symbol + ": give --shard, one of "
+                        + shards.file().numbers());
+        return shards.ofSymbol(symbol);
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,6 +74,7 @@ public final class InstrumentCommand extends CommandGroup {
             },
             footer = {
                 "  tally instrument add ABC",
+                "  tally instrument add XYZ --shard 1",
                 "  tally instrument add ABC --protect --reference 10.00 --calendar equities",
                 "  tally instrument add BTC-USD --tick 0.50 --lot 0.0001 --phase pre-open",
                 "  tally instrument add ETH-USD --base ETH --quote USD --taker-fee 0.25",
@@ -126,6 +128,14 @@ public final class InstrumentCommand extends CommandGroup {
         @Mixin
         private ClearingOptions clearing;
 
+        private final ShardChoice choice = new ShardChoice();
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.one(shards -> choice.make(shards, connection().shard(), symbol, clearing.quote()))
+                    .alsoWithShardOption();
+        }
+
         @Override
         protected boolean givesGenesis() {
             return true;
@@ -166,7 +176,7 @@ public final class InstrumentCommand extends CommandGroup {
                     ExchangeCommands.ABSENT);
             checkControls(planned.apply(0));
             ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned.apply(0)) : null;
-            int id = directory().addInstrument(symbol, free -> define(planned.apply(free), terms));
+            int id = directory().addInstrument(symbol, choice.freeId(), free -> define(planned.apply(free), terms));
             if (id == 0) {
                 throw new CommandFailure(
                         RejectReason.DUPLICATE_ID,
@@ -261,6 +271,9 @@ public final class InstrumentCommand extends CommandGroup {
             }
             print("added " + symbol + ": tick " + now.priceText(now.tickSize()) + ", lot "
                     + now.quantityText(now.lotSize()) + ", phase " + Wording.word(now.phase()));
+            if (shards() != null) {
+                print("  on shard " + desk().shard() + choice.reason());
+            }
             TextTable terms = new TextTable("", "");
             if (cleared != null) {
                 new ClearingView(cleared).addTo(terms.row("kind", new ClearingView(cleared).kind()));
@@ -293,6 +306,11 @@ public final class InstrumentCommand extends CommandGroup {
 
     @Command(name = "list", description = "Lists the instruments.", footer = "  tally instrument list")
     static final class ListAll extends DeskCommand {
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.LIST;
+        }
+
         @Override
         protected int run() {
             List<Tradable> all = orNone(() -> directory().instruments());
@@ -342,6 +360,11 @@ public final class InstrumentCommand extends CommandGroup {
         private String symbol;
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(symbol);
+        }
+
+        @Override
         protected int run() {
             Tradable it = directory().instrument(symbol);
             Inbox.Indication auction = Inbox.Indication.of(
@@ -355,6 +378,9 @@ public final class InstrumentCommand extends CommandGroup {
             TextTable table = new TextTable("symbol", symbol);
             if (!it.description().isEmpty()) {
                 table.row("description", it.description());
+            }
+            if (shards() != null) {
+                table.row("shard", Integer.toString(desk().shard()));
             }
             table.row("number", Integer.toString(it.id()))
                     .row("kind", cleared == null ? Wording.word(it.kind()) : new ClearingView(cleared).kind())

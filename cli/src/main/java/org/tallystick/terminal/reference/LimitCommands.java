@@ -23,6 +23,7 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -126,6 +127,11 @@ final class LimitCommands {
         private String dayStartHour;
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbolOr(symbol, part.scope());
+        }
+
+        @Override
         protected int run() {
             LimitKind kind = Wording.value(LimitKind.class, "limit", kindText);
             part.check();
@@ -218,6 +224,11 @@ final class LimitCommands {
         private String participant;
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.LIST;
+        }
+
+        @Override
         protected int run() {
             desk().requireRules(OperatorRequest.CONTROL_RULES);
             int id = participant == null
@@ -261,6 +272,11 @@ final class LimitCommands {
 
         @Mixin
         private OwnerNames.Part part;
+
+        @Override
+        protected ShardScope scope() {
+            return part.scope();
+        }
 
         /** Sends the request, and prints the owner's status and the other blocks of its participant, which are independent. */
         final int send(String message) {

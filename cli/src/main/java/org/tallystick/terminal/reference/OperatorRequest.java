@@ -14,6 +14,7 @@ import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
@@ -21,6 +22,7 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.ReasonFacts;
+import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 
@@ -73,7 +75,12 @@ public final class OperatorRequest {
                     namesAndAmounts.put(parameter, Amounts.number(parameter.terminal(), typed));
                 case ENUM ->
                     command.set(parameter, Wording.valueName(Wording.words(parameter), parameter.terminal(), typed));
-                default -> command.set(parameter, typed);
+                default ->
+                    command.set(
+                            parameter,
+                            isTradeId(parameter) && typed.matches("\\d+-\\d+")
+                                    ? Long.toString(OrderNumber.parse(typed))
+                                    : typed);
             }
         }
         return this;
@@ -186,6 +193,11 @@ public final class OperatorRequest {
                 && definition.first(FieldKind.AMOUNT) != null;
     }
 
+    /** People write it with its shard, like an order's. */
+    private static boolean isTradeId(CommandParameter parameter) {
+        return "tradeId".equals(parameter.wire().name());
+    }
+
     static boolean isAsset(CommandParameter parameter) {
         return "assetId".equals(parameter.wire().name());
     }
@@ -219,6 +231,9 @@ public final class OperatorRequest {
                 case AMOUNT -> asset.amount(number).toPlainString();
                 default -> instrument.quantityText(number);
             };
+        }
+        if (isTradeId(parameter) && number > 0) {
+            return ReportFormatter.number(number);
         }
         return namesAndAmounts.getOrDefault(parameter, command.text(parameter));
     }

@@ -13,6 +13,7 @@ import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -30,6 +31,11 @@ final class OverrideCommands {
 
         @Option(names = "--all", description = "All instruments.")
         private boolean isAll;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbolOr(symbol, ShardScope.CHANGE);
+        }
 
         /** Sends the request, and prints the instruments whose phase it changed. */
         final int send(OperatorRequest request, String done) {
@@ -128,6 +134,11 @@ final class OverrideCommands {
         }
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(symbol);
+        }
+
+        @Override
         protected int run() {
             check(
                     isOff == (calendar == null),
@@ -168,6 +179,11 @@ final class OverrideCommands {
                 paramLabel = "TIME",
                 description = "For move: a time with its zone, 'now', or a delay like +30s, +10m or +1h.")
         private String time;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(symbol);
+        }
 
         @Override
         protected int run() {

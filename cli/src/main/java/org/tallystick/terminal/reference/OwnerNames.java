@@ -8,6 +8,7 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Option;
 
@@ -35,6 +36,10 @@ final class OwnerNames {
             if (account != null && session != null) {
                 throw new IllegalArgumentException("--account and --session exclude each other");
             }
+        }
+
+        ShardScope scope() {
+            return ShardScope.changeOfSession(session);
         }
 
         Owner of(DeskDirectory directory, DeskDirectory.Firm firm) {

@@ -10,6 +10,8 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.SharedIds;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -70,6 +72,11 @@ public final class ParticipantCommand extends CommandGroup {
         private boolean getsNoAccount;
 
         @Override
+        protected ShardScope scope() {
+            return ShardScope.defining(SharedIds.Kind.PARTICIPANT, SharedIds.Kind.ACCOUNT);
+        }
+
+        @Override
         protected boolean givesGenesis() {
             return true;
         }
@@ -93,6 +100,9 @@ public final class ParticipantCommand extends CommandGroup {
                     .distinct()
                     .mapToInt(other -> directory().participant(other).id())
                     .toArray();
+            if (sharedIds() != null) {
+                return addOnShard(roles, others);
+            }
             int id = directory()
                     .add(
                             "participant",
@@ -114,10 +124,34 @@ public final class ParticipantCommand extends CommandGroup {
                     return fail(json(firm), e);
                 }
             }
+            return tell(firm, getsAccount);
+        }
+
+        /** What the shard has already stays, so a repeat gives it only what it has missed. */
+        private int addOnShard(int roles, int... others) {
+            String terms = SharedIds.termsOf(new DeskDirectory.Firm(0, name, roles), represented);
+            SharedIds.Added added = sharedIds()
+                    .add(
+                            desk(),
+                            SharedIds.Kind.PARTICIPANT,
+                            name,
+                            new SharedIds.Defined(0, terms),
+                            id -> desk().session().defineParticipant(id, name, roles, others));
+            DeskDirectory.Firm firm = new DeskDirectory.Firm(added.id(), name, roles);
+            boolean getsAccount = firm.has(DeskDirectory.FirmRole.TRADER) && !getsNoAccount;
+            boolean isAccountNew = getsAccount
+                    && AccountCommand.addOnShard(sharedIds(), desk(), firm, name)
+                            .isNew();
+            return added.isNew() || isJson()
+                    ? tell(firm, getsAccount)
+                    : print(name + " is there already" + (isAccountNew ? "; added the account " + name : ""));
+        }
+
+        private int tell(DeskDirectory.Firm firm, boolean hasAccount) {
             return isJson()
-                    ? print(json(firm).put("account", getsAccount ? name : null))
+                    ? print(json(firm).put("account", hasAccount ? name : null))
                     : print("added " + name + ": " + String.join(", ", firm.roleNames())
-                            + (getsAccount ? ", with the account " + name : ""));
+                            + (hasAccount ? ", with the account " + name : ""));
         }
     }
 
@@ -126,6 +160,11 @@ public final class ParticipantCommand extends CommandGroup {
             description = "Lists the participants. A trader sees only itself.",
             footer = "  tally participant list")
     static final class ListAll extends DeskCommand {
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.SHARED_LIST;
+        }
+
         @Override
         protected int run() {
             List<DeskDirectory.Firm> all = orNone(() -> directory().participants());

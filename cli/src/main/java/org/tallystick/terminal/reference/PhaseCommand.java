@@ -6,6 +6,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -67,6 +68,11 @@ final class PhaseCommand extends UncrossingCommand {
     }
 
     @Override
+    protected ShardScope scope() {
+        return ShardScope.ofSymbol(symbol);
+    }
+
+    @Override
     protected int run() {
         check(price == null || uncrosses, "--price needs --uncross");
         TradingPhase wanted = phaseText == null ? null : phase(phaseText);
@@ -116,6 +122,11 @@ final class PhaseCommand extends UncrossingCommand {
                 paramLabel = "PHASE",
                 description = "Default: closed after a closing auction, else continuous.")
         private String phaseText;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.ofSymbol(symbol);
+        }
 
         @Override
         protected int run() {

@@ -12,6 +12,7 @@ import org.tallystick.terminal.console.TextTable;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -135,6 +136,11 @@ final class ProtectCommand extends DeskCommand {
     }
 
     @Override
+    protected ShardScope scope() {
+        return ShardScope.ofSymbol(symbol);
+    }
+
+    @Override
     protected int run() {
         Map<String, String> named = fields(collar, dynamicBand, staticBand, minTicks, auctionSeconds, randomEndSeconds);
         check(!(takesDefaults && isOff), "--defaults and --off exclude each other");
@@ -170,6 +176,11 @@ final class ProtectCommand extends DeskCommand {
             description = "Lists the collar and the price bands of all instruments.",
             footer = "  tally instrument protections")
     static final class ListAll extends DeskCommand {
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.LIST;
+        }
+
         @Override
         protected int run() {
             List<ProtectionView> all =

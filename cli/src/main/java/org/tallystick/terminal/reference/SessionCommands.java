@@ -19,6 +19,7 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,6 +65,11 @@ final class SessionCommands {
     static final class ListAll extends DeskCommand {
         @Parameters(paramLabel = "PARTICIPANT", arity = "0..1", description = "List the sessions of this one.")
         private String participant;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.LIST;
+        }
 
         @Override
         protected int run() {
@@ -145,6 +151,11 @@ final class SessionCommands {
                 paramLabel = "TEXT",
                 description = "With --idle: only names that begin so. The participant may then be left out.")
         private String prefix;
+
+        @Override
+        protected ShardScope scope() {
+            return ShardScope.changeOfSession(session);
+        }
 
         @Override
         protected int run() {

@@ -74,7 +74,9 @@ public final class ShellCommand extends TallyCommand {
 
     private int prompt(TradingShell shell, Terminal terminal) {
         terminal.handle(Terminal.Signal.INT, signal -> shell.interrupt());
-        connection.builder();
+        if (!connection.isSharded()) {
+            connection.builder();
+        }
         shell.actAs(connection.named());
         LineReader reader = LineReaderBuilder.builder()
                 .terminal(terminal)

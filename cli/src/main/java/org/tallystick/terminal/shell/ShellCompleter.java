@@ -2,7 +2,9 @@ package org.tallystick.terminal.shell;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jline.reader.Candidate;
@@ -183,8 +185,10 @@ final class ShellCompleter implements Completer {
 
     /** A key press waits only a moment for an exchange that is gone. */
     private List<Candidate> ask(List<String> options, Function<TerminalSession, List<Candidate>> question) {
-        return shell.ask(
-                Stream.concat(options.stream(), Stream.of("--timeout=3")).toList(), question);
+        Map<String, Candidate> all = new LinkedHashMap<>();
+        shell.ask(Stream.concat(options.stream(), Stream.of("--timeout=3")).toList(), question)
+                .forEach(shard -> shard.forEach(each -> all.putIfAbsent(each.value(), each)));
+        return List.copyOf(all.values());
     }
 
     private static List<Candidate> orders(TerminalSession desk, String word) {

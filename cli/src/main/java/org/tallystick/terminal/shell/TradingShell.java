@@ -52,7 +52,8 @@ final class TradingShell implements AutoCloseable {
                             "participant",
                             "account",
                             "calendar",
-                            "keys"),
+                            "keys",
+                            "shards"),
                     DictionaryCommand.byGroup().keySet().stream())
             .distinct()
             .toList();
@@ -255,7 +256,8 @@ final class TradingShell implements AutoCloseable {
     /** Connects for a participant, or for the key's own if it is null, and makes that the default. */
     void actAs(String name) {
         try {
-            participant = ask(name == null ? List.of() : List.of(AS + "=" + name), TerminalSession::participant);
+            participant = ask(name == null ? List.of() : List.of(AS + "=" + name), TerminalSession::participant)
+                    .get(0);
         } catch (CommandFailure e) {
             if (name != null || !e.is(RejectReason.NO_GENESIS)) {
                 throw e;
@@ -264,11 +266,17 @@ final class TradingShell implements AutoCloseable {
         defaults.put(AS, name);
     }
 
-    /** Asks the exchange that the defaults and these options name. */
-    <T> T ask(List<String> options, Function<TerminalSession, T> question) {
+    /** Asks the exchange that the defaults and these options name. Each shard that answers gives a result. */
+    <T> List<T> ask(List<String> options, Function<TerminalSession, T> question) {
         Connecting parsed = new Connecting();
         new CommandLine(parsed).setDefaultValueProvider(this::defaultOf).parseArgs(options.toArray(String[]::new));
-        return alone(() -> question.apply(desks.of(parsed.options, false)));
+        return alone(() -> parsed.options.isSharded()
+                ? List.copyOf(desks.shards(parsed.options, false)
+                        .askUntil(question, any -> true)
+                        .requireAny()
+                        .values()
+                        .values())
+                : List.of(question.apply(desks.of(parsed.options, false))));
     }
 
     private int wrongUsage(String message) {

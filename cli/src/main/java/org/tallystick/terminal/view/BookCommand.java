@@ -25,6 +25,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.PastEvents;
+import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -73,6 +74,11 @@ public final class BookCommand extends DeskCommand {
     private MarketFeed feed;
     private Tradable instrument;
     private int participantId;
+
+    @Override
+    protected ShardScope scope() {
+        return ShardScope.ofSymbol(symbol);
+    }
 
     @Override
     protected int run() throws IOException {

@@ -25,6 +25,7 @@ final class Seat implements AutoCloseable {
     final LocalCluster cluster;
     final TradingShell shell;
 
+    private final Path dir;
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
@@ -33,10 +34,18 @@ final class Seat implements AutoCloseable {
     }
 
     Seat(Path dir, LocalClusterConfig.Builder config) {
-        cluster = LocalCluster.start(config.nodes(1)
-                .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
-                .build());
+        this(
+                LocalCluster.start(config.nodes(1)
+                        .durability(Durability.MEMORY)
+                        .threading(Threading.QUIET)
+                        .build()),
+                dir);
+    }
+
+    /** At a cluster that runs; the folder is its own, or that of all shards. */
+    Seat(LocalCluster cluster, Path dir) {
+        this.cluster = cluster;
+        this.dir = dir;
         shell = new TradingShell(
                 Tally.COMMANDS,
                 Map.of("--cluster", dir.toString(), "--timeout", "60"),
@@ -54,7 +63,7 @@ final class Seat implements AutoCloseable {
 
     /** In another terminal. */
     Typed alone(String line) {
-        return Typed.alone(line + " --timeout 60 --cluster " + cluster.folder());
+        return Typed.alone(line + " --timeout 60 --cluster " + dir);
     }
 
     /** Begins a view in the shell, and waits until it has said so much. */

@@ -1,0 +1,91 @@
+package org.tallystick.terminal.desk;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.tallystick.codecs.types.RejectReason;
+
+/**
+ * What the shards have said to one question, by their numbers.
+ *
+ * @param failures of the shards that gave no answer: away, empty or refusing
+ */
+public record ShardAnswers<T>(SortedMap<Integer, T> values, SortedMap<Integer, CommandFailure> failures) {
+    ShardAnswers() {
+        this(new TreeMap<>(), new TreeMap<>());
+    }
+
+    /** The shards with such an answer. */
+    public List<Integer> where(Predicate<T> isMeant) {
+        return values.entrySet().stream()
+                .filter(each -> isMeant.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Ends the command unless each shard has answered, or is empty and so has nothing to say. */
+    public void requireAll(String lead) {
+        SortedMap<Integer, CommandFailure> unknown = new TreeMap<>(failures);
+        unknown.values().removeIf(failure -> failure.is(RejectReason.NO_GENESIS));
+        if (!unknown.isEmpty()) {
+            throw values.isEmpty() && isSame(failures) ? failures.get(failures.firstKey()) : together(lead, unknown);
+        }
+    }
+
+    /** Ends the command if this shard has not answered. */
+    void requireFrom(int shard) {
+        if (failures.containsKey(shard)) {
+            throw failures.get(shard).saying(line(shard, failures.get(shard)));
+        }
+    }
+
+    /** Ends the command if no shard has answered. */
+    public ShardAnswers<T> requireAny() {
+        if (values.isEmpty()) {
+            throw isSame(failures) ? failures.get(failures.firstKey()) : together("", failures);
+        }
+        return this;
+    }
+
+    /** Whether the exchange as a whole refuses, so that there is nothing to say about shards. */
+    static boolean isSame(Map<Integer, CommandFailure> failures) {
+        return failures.values().stream().noneMatch(CommandFailure::isUnavailable)
+                && failures.values().stream()
+                                .map(Throwable::getMessage)
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    /** One failure with a line for each shard. An unknown outcome decides its code, else the first shard does. */
+    static CommandFailure together(String lead, SortedMap<Integer, CommandFailure> failures) {
+        CommandFailure gravest = failures.values().stream()
+                .reduce((first, next) -> next.exitCode() > first.exitCode() ? next : first)
+                .orElseThrow();
+        String lines = failures.entrySet().stream()
+                .map(each -> line(each.getKey(), each.getValue()))
+                .collect(Collectors.joining("\n"));
+        return gravest.saying(lead.isEmpty() ? lines : lead + "\n" + lines);
+    }
+
+    /** Why a shard gave no answer. */
+    public static String line(int shard, CommandFailure failure) {
+        return "shard " + shard + (failure.isUnavailable() ? " is away: " : ": ") + failure.getMessage();
+    }
+
+    /** "shard 1", or "shards 0, 1". */
+    public static String named(List<Integer> shards) {
+        return shards.stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ", shards.size() == 1 ? "shard " : "shards ", ""));
+    }
+
+    static CommandFailure late(Duration waited) {
+        return CommandFailure.unavailable(
+                "it did not answer while the others did, within " + waited.toMillis() + " ms");
+    }
+}

@@ -1,0 +1,94 @@
+package org.tallystick.terminal.desk;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+
+/** On which shards a command runs, and how their answers become one. It counts only where several shards are named. */
+public final class ShardScope {
+    /** How the runs of a command on its shards become one answer. */
+    enum Mode {
+        /** The user must name the shard. */
+        NAMED,
+        /** The command asks the shards by itself. */
+        OWN,
+        ONE,
+        LIST,
+        SHARED_LIST,
+        CHANGE,
+        DEFINITION
+    }
+
+    /** Needs {@code --shard}. */
+    public static final ShardScope NAMED = new ShardScope(Mode.NAMED, null);
+
+    /** Runs once, and uses {@link DeskCommand#shards} by itself. */
+    public static final ShardScope OWN = new ShardScope(Mode.OWN, null);
+
+    /** Shows what each shard has, in one list with a column for the shard. A shard that is away is named. */
+    public static final ShardScope LIST = new ShardScope(Mode.LIST, null);
+
+    /** The same for what all shards should have alike: equal rows are shown once. */
+    public static final ShardScope SHARED_LIST = new ShardScope(Mode.SHARED_LIST, null);
+
+    /** Changes all shards that answer, tells the answer of each, and fails if one missed it. */
+    public static final ShardScope CHANGE = change(shards -> shards.file().numbers());
+
+    final Mode mode;
+    final Function<ShardSearch, List<Integer>> shards;
+    final List<SharedIds.Kind> kinds;
+    final boolean asksAllAlways;
+
+    private ShardScope(Mode mode, Function<ShardSearch, List<Integer>> shards) {
+        this(mode, shards, List.of(), false);
+    }
+
+    private ShardScope(
+            Mode mode, Function<ShardSearch, List<Integer>> shards, List<SharedIds.Kind> kinds, boolean asksAllAlways) {
+        this.mode = mode;
+        this.shards = shards;
+        this.kinds = kinds;
+        this.asksAllAlways = asksAllAlways;
+    }
+
+    /** Runs on one shard, and answers as for one cluster. */
+    public static ShardScope one(ToIntFunction<ShardSearch> choice) {
+        return new ShardScope(Mode.ONE, shards -> List.of(choice.applyAsInt(shards)));
+    }
+
+    /** Runs on the shard that has this instrument. */
+    public static ShardScope ofSymbol(String symbol) {
+        return one(shards -> shards.ofSymbol(symbol));
+    }
+
+    /** The same, or another scope where the symbol is null. */
+    public static ShardScope ofSymbolOr(String symbol, ShardScope otherwise) {
+        return symbol == null ? otherwise : ofSymbol(symbol);
+    }
+
+    /** Runs on the shard that has something, or on any where none has it: that one then refuses. */
+    public static ShardScope having(String what, Predicate<TerminalSession> hasIt) {
+        return one(shards -> shards.having(what, hasIt).stream().findFirst().orElseGet(shards::any));
+    }
+
+    /** As {@link #CHANGE} for some shards. If that is a single one, it answers as for one cluster. */
+    public static ShardScope change(Function<ShardSearch, List<Integer>> choice) {
+        return new ShardScope(Mode.CHANGE, choice);
+    }
+
+    /** As {@link #CHANGE}, unless a session is named by its number: on another shard, that is another session. */
+    public static ShardScope changeOfSession(String session) {
+        return session != null && session.matches("\\d+") ? NAMED : CHANGE;
+    }
+
+    /** Defines things with {@link SharedIds} on all shards. With {@code --shard}, it only asks the others. */
+    public static ShardScope defining(SharedIds.Kind... kinds) {
+        return new ShardScope(Mode.DEFINITION, null, List.of(kinds), true);
+    }
+
+    /** The same scope, whose choice is asked even where the user has named a shard. */
+    public ShardScope alsoWithShardOption() {
+        return new ShardScope(mode, shards, kinds, true);
+    }
+}

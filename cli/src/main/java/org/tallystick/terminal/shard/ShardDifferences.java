@@ -1,0 +1,225 @@
+package org.tallystick.terminal.shard;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.client.access.KeyTable;
+import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.codecs.types.TraderStatus;
+import org.tallystick.terminal.desk.DeskDirectory;
+import org.tallystick.terminal.desk.ShardAnswers;
+import org.tallystick.terminal.desk.SharedIds;
+import org.tallystick.terminal.desk.Wording;
+
+/** Compares what the shards have. The differences come in the order in which their commands can mend them. */
+final class ShardDifferences {
+    private static final String MISSING = "missing";
+
+    private final SortedMap<Integer, ShardState> shards;
+    private final List<Difference> found = new ArrayList<>();
+
+    /** One difference. The command that mends it is null where there is none, and so may be the advice. */
+    record Difference(String kind, String name, List<Integer> shards, String text, String mend, String advice) {}
+
+    private ShardDifferences(SortedMap<Integer, ShardState> shards) {
+        this.shards = shards;
+    }
+
+    /** The function gives the options that name a shard's nodes. */
+    static List<Difference> among(SortedMap<Integer, ShardState> shards, Function<Integer, String> nodesOf) {
+        ShardDifferences all = new ShardDifferences(shards);
+        all.compareRules(nodesOf);
+        Stream.of(SharedIds.Kind.values()).forEach(all::compare);
+        all.compareKeys();
+        all.compareBlocks();
+        return all.found;
+    }
+
+    /** A word as a shell takes it. */
+    static String quoted(Object word) {
+        String text = word.toString();
+        return text.matches("[\\w./:,@%+=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    private void compareRules(Function<Integer, String> nodesOf) {
+        int newest = shards.values().stream()
+                .mapToInt(ShardState::rulesVersion)
+                .max()
+                .orElse(0);
+        shards.forEach((shard, state) -> {
+            if (state.rulesVersion() > 0 && state.rulesVersion() < newest) {
+                found.add(new Difference(
+                        "rules",
+                        null,
+                        List.of(shard),
+                        "shard " + shard + " follows version " + state.rulesVersion()
+                                + " of the rules, another version " + newest,
+                        "tally cluster upgrade " + nodesOf.apply(shard),
+                        null));
+            }
+        });
+    }
+
+    /** Each name that any shard has, with what each shard has under it. */
+    private <K, V> Map<K, SortedMap<Integer, V>> byName(Function<ShardState, Map<K, V>> part) {
+        Map<K, SortedMap<Integer, V>> all = new LinkedHashMap<>();
+        shards.forEach((shard, state) -> part.apply(state)
+                .forEach((name, value) ->
+                        all.computeIfAbsent(name, any -> new TreeMap<>()).put(shard, value)));
+        return all;
+    }
+
+    /** The shards by the words for what they have; a single entry if they agree. */
+    private <V> Map<String, List<Integer>> versions(Map<Integer, V> values, Function<V, String> words, String none) {
+        return shards.keySet().stream()
+                .collect(Collectors.groupingBy(
+                        shard -> values.containsKey(shard) ? words.apply(values.get(shard)) : none,
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+    }
+
+    private void add(String kind, String name, Map<String, List<Integer>> versions, String mend, String advice) {
+        String text = versions.entrySet().stream()
+                .map(each -> each.getKey() + " on " + ShardAnswers.named(each.getValue()))
+                .collect(Collectors.joining("; ", kind + " " + name + ": ", ""));
+        found.add(new Difference(
+                kind, name, versions.getOrDefault(MISSING, List.copyOf(shards.keySet())), text, mend, advice));
+    }
+
+    private void compare(SharedIds.Kind kind) {
+        byName(state -> state.of(kind)).entrySet().stream()
+                .sorted(Comparator.comparingInt(each -> first(each.getValue()).id()))
+                .forEach(each -> {
+                    if (each.getValue().values().stream().anyMatch(it -> SharedIds.INSTRUMENT.equals(it.terms()))) {
+                        compareSymbol(each.getKey(), each.getValue());
+                    } else {
+                        compare(kind, each.getKey(), each.getValue());
+                    }
+                });
+    }
+
+    private void compareSymbol(String symbol, SortedMap<Integer, SharedIds.Defined> holders) {
+        if (holders.size() > 1) {
+            int last = holders.keySet().stream()
+                    .filter(shard ->
+                            SharedIds.INSTRUMENT.equals(holders.get(shard).terms()))
+                    .reduce((earlier, later) -> later)
+                    .orElseThrow();
+            List<Integer> numbers = List.copyOf(holders.keySet());
+            found.add(
+                    new Difference(
+                            "symbol",
+                            symbol,
+                            numbers,
+                            "the symbol " + symbol + " is on " + ShardAnswers.named(numbers),
+                            "tally instrument halt " + quoted(symbol) + " --shard " + last,
+                            "An instrument cannot be removed, so this stays. Halt one, and reach the other with --shard, or add a new symbol."));
+        }
+    }
+
+    private void compare(SharedIds.Kind kind, String name, SortedMap<Integer, SharedIds.Defined> holders) {
+        Map<String, List<Integer>> versions = versions(
+                holders, it -> "number " + it.id() + (it.terms().isEmpty() ? "" : " (" + it.terms() + ")"), MISSING);
+        SharedIds.Defined any = first(holders);
+        boolean areEqual = holders.values().stream().allMatch(any::equals);
+        // A shard makes an anonymous account when it first needs it.
+        if (versions.size() == 1
+                || areEqual && kind == SharedIds.Kind.ACCOUNT && DeskDirectory.ANONYMOUS.equals(label(name))) {
+            return;
+        }
+        boolean isFree = versions.getOrDefault(MISSING, List.of()).stream()
+                .flatMap(shard -> shards.get(shard).of(kind).values().stream())
+                .noneMatch(other -> other.id() == any.id());
+        if (areEqual && isFree) {
+            add(Wording.word(kind), name, versions, "tally " + definition(kind, name, any), null);
+        } else {
+            add(
+                    Wording.word(kind),
+                    name,
+                    versions,
+                    null,
+                    (areEqual ? "Its number is taken there. " : "")
+                            + "Numbers and terms cannot be changed: add it on all shards under a new name, and stop using this one.");
+        }
+    }
+
+    private String definition(SharedIds.Kind kind, String name, SharedIds.Defined it) {
+        return switch (kind) {
+            case PARTICIPANT ->
+                Stream.of(it.terms().split(" "))
+                        .map(ShardDifferences::quoted)
+                        .collect(Collectors.joining(" ", "participant add " + quoted(name) + " ", " --no-account"));
+            case ACCOUNT -> "account add " + quoted(label(name)) + " --participant " + quoted(owner(name));
+            case ASSET -> "money asset " + quoted(name) + " " + it.terms().split(" ")[0];
+        };
+    }
+
+    private String owner(String account) {
+        return shards.values().stream()
+                .map(state -> state.owners().get(account))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("");
+    }
+
+    private String label(String account) {
+        return account.substring(owner(account).length() + 1);
+    }
+
+    private void compareKeys() {
+        byName(ShardState::keys).forEach((hex, holders) -> {
+            Map<String, List<Integer>> versions = versions(
+                    holders,
+                    it -> it.isRevoked()
+                            ? "revoked"
+                            : "live for " + it.participant() + "/" + it.client() + " (" + roles(it.roles()) + ")",
+                    MISSING);
+            KeyTable.Entry key = first(holders);
+            boolean isOnlyMissing = versions.size() == 2 && versions.containsKey(MISSING) && !key.isRevoked();
+            if (versions.size() > 1) {
+                add(
+                        "key",
+                        key.publicKey().fingerprint(),
+                        versions,
+                        isOnlyMissing
+                                ? "tally keys register " + hex + " --participant " + quoted(key.participant())
+                                        + " --client " + quoted(key.client()) + " --roles " + roles(key.roles())
+                                : "tally keys revoke " + hex,
+                        null);
+            }
+        });
+    }
+
+    private static String roles(Collection<KeyRole> roles) {
+        return roles.stream().sorted().map(KeyRole::toString).collect(Collectors.joining(","));
+    }
+
+    private void compareBlocks() {
+        byName(ShardState::blocks).forEach((owner, holders) -> {
+            Map<String, List<Integer>> versions = versions(holders, Wording::word, "active");
+            String words = quoted(owner.get(0)) + (owner.size() == 1 ? "" : " --account " + quoted(owner.get(1)));
+            if (versions.size() > 1) {
+                add(
+                        "block",
+                        String.join("/", owner),
+                        versions,
+                        "tally participant " + (holders.containsValue(TraderStatus.KILLED) ? "kill " : "block ")
+                                + words,
+                        "If it was to be released: tally participant release " + words);
+            }
+        });
+    }
+
+    private static <V> V first(SortedMap<Integer, V> values) {
+        return values.get(values.firstKey());
+    }
+}

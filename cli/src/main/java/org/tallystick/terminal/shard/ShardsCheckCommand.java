@@ -1,0 +1,155 @@
+package org.tallystick.terminal.shard;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.embedded.ShardFile;
+import org.tallystick.node.Member;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.desk.CommandFailure;
+import org.tallystick.terminal.desk.DeskCommand;
+import org.tallystick.terminal.desk.JsonFields;
+import org.tallystick.terminal.desk.ShardAnswers;
+import org.tallystick.terminal.desk.ShardSearch;
+import org.tallystick.terminal.desk.Wording;
+import org.tallystick.terminal.shard.ShardDifferences.Difference;
+import picocli.CommandLine.Command;
+
+/** {@code tally shards check}. */
+@Command(
+        name = "check",
+        description = {
+            "Shows where the shards differ, and the commands that mend it.",
+            "It compares participants, accounts, assets, keys, blocks and the version of the rules. It also finds a symbol"
+                    + " on two shards, a shard that is away, and a shard file that contradicts a genesis or names a cluster"
+                    + " twice. It changes nothing. The exit code is 1 if there is a difference."
+        },
+        footer = {
+            "  tally shards check --cluster target/s2",
+            "  tally shards check --shard-file shards.properties --json"
+        })
+final class ShardsCheckCommand extends DeskCommand {
+    @Override
+    protected int run() {
+        ShardSearch search = desks().shards(connection(), false);
+        ShardFile file = search.file();
+        ShardAnswers<ShardState> answers = search.askAll(ShardState::of);
+        SortedMap<Integer, ShardState> states = new TreeMap<>(answers.values());
+        List<Difference> all = sameClusters(file);
+        answers.failures().forEach((shard, failure) -> {
+            if (failure.is(RejectReason.NO_GENESIS)) {
+                states.put(shard, ShardState.EMPTY);
+            } else {
+                all.add(unanswered(file.entry(shard), failure));
+            }
+        });
+        all.addAll(ShardDifferences.among(states, shard -> nodesOf(file.entry(shard))));
+        if (!states.values().stream().allMatch(ShardState::seesAll)) {
+            warn("only your own accounts and keys were compared: an operator or an auditor sees all");
+        }
+        if (isJson()) {
+            print(new JsonFields()
+                    .put("shards", file.numbers())
+                    .put("shardsCompared", List.copyOf(states.keySet()))
+                    .put(
+                            "differences",
+                            all.stream().map(ShardsCheckCommand::json).toList()));
+        } else {
+            all.forEach(this::tell);
+            print((all.isEmpty() ? "no difference" : Wording.count(all.size(), "difference")) + "; compared: "
+                    + (states.isEmpty() ? "no shard" : ShardAnswers.named(List.copyOf(states.keySet()))));
+        }
+        return all.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
+    }
+
+    /** A command stays on one line, to be copied. */
+    private void tell(Difference difference) {
+        print(difference.text());
+        if (difference.mend() != null) {
+            say("  %s", difference.mend());
+        }
+        if (difference.advice() != null) {
+            print("  " + difference.advice());
+        }
+    }
+
+    private static JsonFields json(Difference difference) {
+        return new JsonFields()
+                .put("kind", difference.kind())
+                .put("name", difference.name())
+                .put("shards", difference.shards())
+                .put("text", difference.text())
+                .put("mend", difference.mend())
+                .put("advice", difference.advice());
+    }
+
+    private static Difference unanswered(ShardFile.Entry shard, CommandFailure failure) {
+        List<Integer> number = List.of(shard.number());
+        String text = ShardAnswers.line(shard.number(), failure).replace('\n', ' ');
+        if (failure.isUnavailable()) {
+            String command = "tally cluster " + (shard.cluster() == null ? "status " : "start ") + nodesOf(shard);
+            return new Difference("away", null, number, text, command, null);
+        }
+        return failure.is(RejectReason.WRONG_SHARD)
+                ? new Difference(
+                        "genesis",
+                        null,
+                        number,
+                        text,
+                        null,
+                        "A genesis cannot be changed: give the cluster its number in the file.")
+                : new Difference(
+                        "refused", null, number, text, null, "Check with a key and a name that all shards know.");
+    }
+
+    private static String nodesOf(ShardFile.Entry shard) {
+        return shard.cluster() == null
+                ? "--members "
+                        + ShardDifferences.quoted(
+                                shard.members().stream().map(Member::toString).collect(Collectors.joining(",")))
+                : "--dir " + ShardDifferences.quoted(shard.cluster());
+    }
+
+    /** The file refuses a name that stands twice; this finds two names of one address. */
+    private static List<Difference> sameClusters(ShardFile file) {
+        List<Difference> found = new ArrayList<>();
+        Map<InetSocketAddress, Integer> owners = new HashMap<>();
+        for (ShardFile.Entry shard : file.entries()) {
+            List<InetSocketAddress> addresses = addressesOf(shard);
+            addresses.stream().filter(owners::containsKey).findFirst().ifPresent(address -> {
+                List<Integer> both = List.of(owners.get(address), shard.number());
+                found.add(new Difference(
+                        "same-cluster",
+                        null,
+                        both,
+                        ShardAnswers.named(both) + " are the same cluster: both have a node at "
+                                + address.getAddress().getHostAddress() + ":" + address.getPort(),
+                        null,
+                        "Correct " + file.path() + "."));
+            });
+            addresses.forEach(address -> owners.putIfAbsent(address, shard.number()));
+        }
+        return found;
+    }
+
+    private static List<InetSocketAddress> addressesOf(ShardFile.Entry shard) {
+        List<InetSocketAddress> all = new ArrayList<>();
+        for (Member member : shard.cluster() == null
+                ? shard.members()
+                : LocalCluster.open(shard.cluster()).members()) {
+            InetSocketAddress address = new InetSocketAddress(member.host(), member.basePort());
+            // A shard without addresses is told as away.
+            if (!address.isUnresolved()) {
+                all.add(address);
+            }
+        }
+        return all;
+    }
+}

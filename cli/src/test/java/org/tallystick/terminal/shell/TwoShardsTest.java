@@ -1,0 +1,256 @@
+package org.tallystick.terminal.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.client.trading.Dialog;
+import org.tallystick.client.trading.Ending;
+import org.tallystick.client.trading.Router;
+import org.tallystick.client.trading.ShardCancels;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.client.trading.TraderListener;
+import org.tallystick.embedded.RemoteShards;
+import org.tallystick.embedded.ShardFile;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.terminal.console.ExitCodes;
+
+/** The terminal and a router at two shards, each a node in a process. The tests build on each other. */
+@Tag("process")
+@Timeout(300)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class TwoShardsTest {
+    private static final int USAGE = ExitCodes.WRONG_USAGE;
+    private static final int FAILED = ExitCodes.FAILED;
+
+    private static Path dir;
+    private static Seat seat;
+
+    @BeforeAll
+    static void begin(@TempDir Path folder) {
+        dir = folder;
+        cluster("start --shards 2 --nodes 1 --threading quiet --durability memory --no-feed")
+                .says("shard 0:", "shard 1:");
+        seat = new Seat(LocalCluster.open(dir.resolve("shard-0")), dir);
+        seat.type("participant add ALICE", "participant add BOB", "money asset USD 2")
+                .says("shard 1: added BOB");
+        seat.type("instrument add ABC").says("on shard 0, which has the fewest");
+        seat.type("instrument add XYZ").says("on shard 1");
+    }
+
+    @AfterAll
+    static void close() {
+        cluster("stop");
+        if (seat != null) {
+            seat.close();
+        }
+    }
+
+    private static Typed cluster(String line) {
+        return Typed.alone("cluster " + line + " --dir " + dir);
+    }
+
+    private static String members(int shard) {
+        return LocalCluster.open(dir.resolve("shard-" + shard)).members().get(0).toString();
+    }
+
+    private static String file(String name, String text) throws IOException {
+        return " --shard-file " + Files.writeString(dir.resolve(name), text) + " --key "
+                + dir.resolve(LocalCluster.DEVELOPMENT_KEY);
+    }
+
+    /** Runs the commands that the check names, and returns the kinds of the differences. */
+    private static List<String> mend() {
+        JsonNode differences =
+                seat.type("shards check --json").fails(FAILED).json().get("differences");
+        differences.forEach(each -> seat.type(each.get("mend").textValue()).done());
+        seat.type("shards check").says("no difference");
+        return differences.findValuesAsText("kind");
+    }
+
+    @Test
+    @Order(1)
+    void shouldRefuseAStartThatContradictsTheFolder() {
+        cluster("start --shards 1").fails(USAGE, "has 2 shards");
+        cluster("start --shards 2 --nodes 3").fails(USAGE, "first started with nodes 1");
+        Typed.alone("cluster start --shards 2 --dir " + dir.resolve("shard-0")).fails(USAGE, "has a single cluster");
+        cluster("reseed --node 0").fails(USAGE, "--shard");
+        cluster("status --shard 2").fails(USAGE, "no shard 2");
+        assertEquals("leader", cluster("status --json").text("/shards/1/nodes/0/role"));
+    }
+
+    @Test
+    @Order(2)
+    void shouldTakePlainSymbolsAndUniteLists() {
+        seat.type("sell 5 XYZ at 10 id ask --as BOB").says("order 1-1");
+        assertEquals(
+                1,
+                seat.alone("order buy 2 XYZ at 10 --as ALICE --json")
+                        .json()
+                        .get("shard")
+                        .intValue());
+        seat.type("buy 1 ABC at 9 id ask --as BOB", "open --as BOB").says("shard  order", "0      1", "1    1-1");
+        seat.type("cancel ask --as BOB").fails(USAGE, "shards 0, 1");
+        seat.type("cancel 1 --as BOB", "replace ask at 11 --as BOB", "book XYZ --once")
+                .says("cancelled", "11.00");
+        seat.type("cancel 7-1 --as BOB").fails(FAILED, "shard 7");
+        seat.type("status 1-2 --as ALICE", "instrument bust XYZ 1-1").says("bought 2", "trade-id 1-1");
+        seat.type("buy 1 XYY at 1").fails(FAILED, "Did you mean XYZ?");
+        seat.type("quote ABC bid 1 at 9 XYZ bid 1 at 8 --as ALICE").says("shard 0: ABC bid", "shard 1: XYZ bid");
+        Typed cancelled = seat.type("mass-cancel --as ALICE --json");
+        assertEquals(2, cancelled.json().get("cancelled").intValue());
+        assertEquals(1, cancelled.json().at("/shards/1/cancelled").intValue());
+        seat.type("alert add XYZ above 12 --as BOB", "alert cancel 1 --as BOB").says("cancelled");
+        seat.type("instrument halt --all", "instrument phase ABC continuous", "instrument phase XYZ continuous")
+                .says("shard 1: XYZ: halted", "XYZ: continuous, was halted");
+        assertEquals(
+                List.of("0", "1"), seat.type("instrument list --json").json().findValuesAsText("shard"));
+        assertEquals(
+                "[0,1]",
+                seat.type("participant list --json")
+                        .json()
+                        .at("/participants/2/shards")
+                        .toString());
+        seat.assertCompletes("book X", "XYZ");
+        seat.type("watch --once --as BOB").says("shard 0: ", "shard 1: ");
+
+        CompletableFuture<Typed> watch = seat.begin("watch --as BOB --limit 1 --json", "on shard 1");
+        seat.alone("order cancel 1-1 --as BOB").done();
+        assertEquals(1, watch.join().json().get("shard").intValue());
+    }
+
+    @Test
+    @Order(3)
+    void shouldKeepMoneyOnItsShard() throws IOException {
+        seat.type("instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --mark 100 --shard 1")
+                .done();
+        seat.type("instrument add OIL --future --quote USD --tick 1 --margin 10/5 --mark 50")
+                .says("on shard 1, where");
+        seat.type("instrument add CORN --future --quote USD --tick 1 --margin 10/5 --mark 5 --shard 0")
+                .done();
+        seat.type("instrument add GOLD --shard 0").fails(FAILED, "exists already, on shard 1");
+        seat.type("money asset GOLD 2").fails(FAILED, "on shard 1, as an instrument");
+        seat.type("money deposit USD ALICE 100").fails(USAGE, "--shard");
+        seat.type("money insure USD 100").fails(USAGE, "--shard");
+        seat.type("money deposit USD ALICE 100 --shard 1", "money insure GOLD 7", "money books")
+                .says("107.00");
+        assertEquals(
+                1,
+                seat.type("account balances --as ALICE --json")
+                        .json()
+                        .at("/balances/0/shard")
+                        .intValue());
+        seat.type("account statement --as ALICE --csv").says("other_account,shard\n", ",1\n");
+        Path prices = Files.writeString(dir.resolve("prices.csv"), "GOLD,101\nCORN,6\nOIL,51\n");
+        seat.type("money feed --set mark " + prices).says("3 prices sent");
+        assertEquals("6", seat.type("instrument show CORN --json").text("/clearing/mark"));
+    }
+
+    @Test
+    @Order(4)
+    void shouldGiveEqualIdsAndMendWhatAShardMissed() {
+        seat.type("buy 1 XYZ at 1", "cancel 1-4", "shards check").says("no difference");
+        seat.type("participant add ALICE").says("shard 1: ALICE is there already");
+        seat.type("participant add ALICE --roles auditor").fails(FAILED, "with --roles trader");
+        Path key = dir.resolve("bot.key");
+        Typed.alone("keys new " + key + " --participant CY").done();
+        seat.type(
+                        "participant add CY --shard 1",
+                        "participant add HUB --roles gateway --represents BOB,ALICE --shard 0",
+                        "money asset EUR 2 --shard 1",
+                        "keys register " + key + " --shard 1",
+                        "participant block CY --shard 1")
+                .done();
+
+        assertEquals(List.of("participant", "participant", "account", "asset", "key", "block"), mend());
+    }
+
+    @Test
+    @Order(5)
+    void shouldTradeOnWhileAllNodesOfOneShardAreKilled() throws IOException {
+        String remote = file("remote.properties", "shard.0.members=" + members(0) + "\nshard.1.members=" + members(1));
+        try (RemoteShards shards = RemoteShards.open(ShardFile.read(dir), way -> way);
+                Router router =
+                        Router.connect(shards.all(), TraderConfig.of("ALICE", "bot"), new TraderListener() {})) {
+            router.await(router::isReady);
+            Dialog before = router.place(router.order("XYZ").buy(1).limit(2_00)).join();
+            cluster("kill --all --shard 1").says("killed");
+            router.await(() -> router.shardsAway().equals(List.of(1)));
+
+            router.place(router.order("ABC").buy(3).limit(9_00)).join();
+            Throwable refusal = assertThrows(
+                    CompletionException.class,
+                    () -> router.place(router.order("XYZ").buy(1).limit(1)).join());
+            assertTrue(refusal.getMessage().contains("shard-1 is away"), refusal::getMessage);
+            ShardCancels cancels = router.cancelOnAllShards().join();
+            assertEquals(1, cancels.cancelled());
+            assertEquals(Set.of(1), cancels.missed().keySet());
+            useTerminalWithoutShardOne(remote);
+
+            cluster("start --no-feed").says("runs already", "started");
+            assertEquals(Ending.CANCELLED, router.ended(before.id()).join().ending());
+            router.await(router::isReady);
+            assertTrue(router.place(router.order("XYZ").buy(1).limit(1)).join().isPlaced());
+        }
+        assertEquals(List.of("participant", "account", "key", "block"), mend());
+        seat.type("buy 1 XYZ at 1 --as DI").says("order 1-");
+    }
+
+    private static void useTerminalWithoutShardOne(String remote) {
+        // The test's own time limit is shorter than this one.
+        Typed.alone("order buy 1 ABC at 8 --as BOB --timeout 1000" + remote).says("resting");
+        seat.type("buy 1 XYZ at 1 --as BOB").fails(FAILED, "shard 1 is away");
+        Typed list = seat.type("instrument list --json");
+        assertEquals("[1]", list.says("ABC").json().get("shardsAway").toString());
+        assertTrue(list.err().contains("shard 1 is away"), list::err);
+        seat.type("instrument add NEW").fails(FAILED, "cannot be asked");
+        seat.type("participant add DI").fails(FAILED, "NOT done on shard 1");
+        Typed kill = seat.type("participant kill BOB").fails(FAILED, "NOT done on shard 1");
+        assertTrue(kill.out().contains("shard 0: BOB is killed"), kill::out);
+        assertEquals(
+                "UNAVAILABLE",
+                seat.type("keys revoke " + dir.resolve("bot.key") + " --json").text("/shards/1/error/code"));
+        assertEquals("away", seat.type("shards check --json").fails(FAILED).text("/differences/0/kind"));
+    }
+
+    @Test
+    @Order(6)
+    void shouldAnswerAWrongFileAndASymbolOnTwoShards() throws IOException {
+        String twice = file("twice.properties", "shard.0.cluster=shard-0\nshard.1.members=" + members(0));
+        assertEquals(
+                List.of("same-cluster", "genesis"),
+                Typed.alone("shards check --json --timeout 60" + twice)
+                        .fails(FAILED)
+                        .json()
+                        .findValuesAsText("kind"));
+        Typed.alone("participant add EVE --timeout 60"
+                        + file("swapped.properties", "shard.0.cluster=shard-1\nshard.1.cluster=shard-0"))
+                .fails(FAILED, "its genesis says shard 1");
+        assertFalse(seat.type("participant list").done().contains("EVE"));
+
+        Typed.alone("instrument add ABC --timeout 60 --cluster " + dir.resolve("shard-1"))
+                .done();
+        assertTrue(seat.type("shards check").fails(FAILED).out().contains("the symbol ABC is on shards 0, 1"));
+        seat.type("buy 1 ABC at 1 --as ALICE").fails(FAILED, "ABC is on shards 0, 1");
+        seat.type("buy 1 ABC at 1 --as ALICE --shard 1", "buy 1 XYZ at 1 --as ALICE")
+                .done();
+    }
+}
