@@ -45,7 +45,10 @@ class Reader:
 
     def get(self, path: str, **query: Any) -> Any:
         """Returns the JSON of any route below /api/v1. Parameters may have Python's spelling, like order_id."""
-        return self._gateways.send("GET", path, to_json(query)).json()
+        answer = self._gateways.send("GET", path, to_json(query))
+        if "Tally-Missing-Shards" in answer.headers:
+            warnings.warn(f"{path} lacks the shards {answer.headers['Tally-Missing-Shards']}", stacklevel=2)
+        return answer.json()
 
     def assets(self) -> Rows[Asset]:
         return Rows(Asset, map(Asset.from_json, self.get("/assets/all")))
@@ -184,9 +187,12 @@ class Reader:
             raise
         return book
 
-    def watch_fills(self, *, after: int | None = None) -> Stream[Fill]:
-        """Returns your fills from now on, or those after an event. With 0 it has all that there ever were."""
-        return self._watch(Fill, "/fills", "fills", after)
+    def watch_fills(self, *, after: int | None = None, shard: int | None = None) -> Stream[Fill]:
+        """Returns your fills from now on, or those after an event. With 0 it has all that there ever were.
+
+        An exchange of shards has a stream for each `shard`.
+        """
+        return self._watch(Fill, "/fills", "fills", after, **to_json({"shard": shard}))
 
     def watch_trades(self, ticker: str, *, after: int | None = None) -> Stream[Trade]:
         """Returns everybody's trades in an asset from now on, or those after an event."""
@@ -194,17 +200,27 @@ class Reader:
 
     def _watch(self, kind: type[M], path: str, channel: str, after: int | None, **request: Any) -> Stream[M]:
         def history(after: int, last: int) -> Items:
-            rows, is_whole = self._forward(path, channel, after=after, before=last + 1, limit=_PAGE_ROWS, busted=True)
+            query = {"after": after, "before": last + 1, "limit": _PAGE_ROWS, "shard": request.get("shard")}
+            rows, is_whole = self._forward(path, channel, busted=True, **query)
             if not is_whole:
                 raise HistoryLost(f"the gateway no longer keeps the {channel} after event {after}")
             return rows
 
-        start = self.get("/health")["seq"] if after is None else after
+        start = self._newest_event(**request) if after is None else after
         # An event number of an earlier run may be from before a restore. Without a history, the gateway checks that.
         known = self._gateways.history if after is None else None
         return Stream(
             kind, channel, Subscription(self._gateways, {"channel": channel, **request}, start, known), history
         )
+
+    def _newest_event(self, asset: str | None = None, shard: int | None = None) -> int:
+        """Each shard counts its own events."""
+        health = self._gateways.send("GET", "/health", to_json({"shard": shard})).json()
+        if "seq" in health:
+            return int(health["seq"])
+        if asset is None:
+            raise ValueError("this exchange has shards, and a stream for each: give shard")
+        return self._newest_event(shard=self.get(f"/assets/{segment(asset)}")["shard"])
 
     def subscribe(self, channel: str, **request: Any) -> Subscription:
         """Returns the messages of any channel, as in `subscribe("candles", asset="ABC", interval="1m")`."""

@@ -117,6 +117,9 @@ class Subscription:
         if self.seq is not None and self._cluster not in (None, hello["clusterID"]):
             self.restart(self.seq)
             raise HistoryLost("the gateway now serves another exchange")
+        if "shards" in hello and not {"asset", "shard"} & self._request.keys():
+            self.restart(self.seq)
+            raise ValueError("this exchange has shards, and a subscription follows one: give shard")
         self._hello = hello
         request = {"op": "subscribe", **self._request}
         if self.seq is not None:

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,10 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
 
     private final GatewayCalls calls;
     private final Map<String, Units> assets = new ConcurrentHashMap<>();
+
+    /** The assets that are on a shard. Only the symbol names them, since two shards may use the same number. */
+    private final Set<String> onShards = ConcurrentHashMap.newKeySet();
+
     private final ExecutorService threads = Executors.newCachedThreadPool(job -> {
         Thread thread = new Thread(job, "connector-http");
         thread.setDaemon(true);
@@ -64,8 +69,8 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
         for (int i = 0; i < gateways.size() && !Thread.currentThread().isInterrupted(); i++) {
             venue.calls.use(i);
             CompletableFuture<HttpVenue> attempt = venue.begin(() -> {
-                venue.calls.call(venue.openOrdersPath("limit=1"), null);
                 venue.readAssets();
+                venue.calls.call(venue.openOrdersPath("limit=1"), null);
                 return venue;
             });
             try {
@@ -112,7 +117,7 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
             if (account != null) {
                 body.put("account", account);
             }
-            return order(calls.call("/assets/" + units.assetId + "/orders/makeOrder", body)
+            return order(calls.call(assetPath(ticket.symbol(), "/orders/makeOrder"), body)
                     .json());
         });
     }
@@ -120,9 +125,7 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     @Override
     public CompletableFuture<Void> cancel(String symbol, long orderId) {
         return begin(() -> {
-            calls.call(
-                    "/assets/" + units(symbol).assetId + "/orders/cancelOrder/" + orderId,
-                    GatewayCalls.JSON.createObjectNode());
+            calls.call(assetPath(symbol, "/orders/cancelOrder/" + orderId), GatewayCalls.JSON.createObjectNode());
             return null;
         });
     }
@@ -145,8 +148,15 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
         });
     }
 
+    private String assetPath(String symbol, String rest) throws IOException, InterruptedException {
+        int assetId = units(symbol).assetId;
+        return "/assets/" + (onShards.contains(symbol) ? encode(symbol) : assetId) + rest;
+    }
+
+    /** An order that the list lacks is followed by its info, so a shard that is away need not hold up the others. */
     private String openOrdersPath(String query) {
-        return "/orders/open?" + query + (account == null ? "" : "&account=" + encode(account));
+        return "/orders/open?" + query + (onShards.isEmpty() ? "" : "&partial=true")
+                + (account == null ? "" : "&account=" + encode(account));
     }
 
     @Override
@@ -168,7 +178,7 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     public CompletableFuture<PolledBook> book(String symbol, int depth) {
         return begin(() -> {
             Units units = units(symbol);
-            JsonNode json = calls.call("/assets/" + units.assetId + "/data/LOBSnapshot?depth=" + depth, null)
+            JsonNode json = calls.call(assetPath(symbol, "/data/LOBSnapshot?depth=" + depth), null)
                     .json();
             return new PolledBook(
                     symbol,
@@ -199,6 +209,9 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
 
     private void readAssets() throws IOException, InterruptedException {
         for (JsonNode asset : calls.call("/assets/all", null).json()) {
+            if (asset.has("shard")) {
+                onShards.add(asset.required("ticker").asText());
+            }
             assets.put(
                     asset.required("ticker").asText(),
                     new Units((int) number(asset, "assetID", 0), (int) number(asset, "priceDecimals", 0), (int)
