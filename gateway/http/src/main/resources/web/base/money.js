@@ -9,10 +9,10 @@ export const isDerivative = (asset) => ["FUTURE", "PERPETUAL"].includes(asset?.c
 /** Where nothing is cleared, the page says nothing about money. */
 export const hasMoney = () => state.balances.size > 0 || [...state.assets.values()].some((asset) => asset.clearing);
 
-export const balanceKey = ({ accountID, currency }) => `${accountID} ${currency}`;
+export const balanceKey = ({ accountID, currency, shard }) => `${accountID} ${currency} ${shard}`;
 
-export const availableOf = (accountID, currency) =>
-  state.balances.get(balanceKey({ accountID, currency }))?.available ?? "0";
+export const availableOf = (accountID, currency, shard) =>
+  state.balances.get(balanceKey({ accountID, currency, shard }))?.available ?? "0";
 
 export const ownAccounts = () => state.session.user?.accounts ?? [];
 

@@ -11,7 +11,7 @@ export const isOpen = (order) => ["NEW", "PARTIALLY_FILLED", "SET"].includes(ord
 export const alertAsOrder = (alert) => ({
   ...alert,
   type: "ALERT",
-  orderID: `A${alert.alertID}`,
+  orderID: `A${alert.shard ? `${alert.shard}-` : ""}${alert.alertID}`,
   standing: "SLEEPING",
 });
 

@@ -4,6 +4,8 @@ export const state = {
   session: { user: null, peers: [], demoUsers: [], callPhases: [] },
   /** `stale` says why the data may be out of date. It is empty while the data is live. */
   link: { gateway: location.origin, open: false, stale: "Connecting", clusterId: undefined, history: undefined },
+  /** Each shard as {shard, isAway, clusterID}, by its number. It is empty for an exchange of one cluster. */
+  shards: new Map(),
   laterPeers: [],
   time: undefined,
   replay: undefined,

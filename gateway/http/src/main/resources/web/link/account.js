@@ -2,6 +2,7 @@
 
 import { balanceKey, marginNews } from "../base/money.js";
 import { alertAsOrder, entryOf, isLeg, isOpen } from "../base/order.js";
+import { ofOtherShards, onShard } from "../base/shards.js";
 import { changed, follow, set, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
 import { read } from "./http.js";
@@ -15,11 +16,14 @@ const KEPT_MARGIN_EVENTS = 200;
 const MOST_LEG_LOOKUPS = 50;
 
 const loading = new Map();
+const reportSeqs = new Map();
 let owner;
 let ends = [];
-let reportSeq;
 
 export const fillKey = (fill) => `${fill.tradeID} ${fill.side}`;
+
+/** Each shard counts its own events. */
+const byTime = (a, b) => Number(a.time > b.time) - Number(a.time < b.time) || a.seq - b.seq;
 
 export const positionKey = (position) => `${position.assetID} ${position.accountID}`;
 
@@ -40,9 +44,10 @@ function loadHistory(path, use) {
 }
 
 /** A bracket of another program looks like a pair once its entry has filled. Only its steps tell the difference. */
-async function findLegs(orders) {
+async function findLegs(orders, shard) {
   const isUnclear = (order) => (order.ocoOrderID || order.contingencyType) && !order.bracketOrderID && !isLeg(order);
-  for (const { orderID } of [...orders.values()].filter(isUnclear).slice(-MOST_LEG_LOOKUPS)) {
+  const unclear = [...orders.values()].filter((order) => order.shard === shard && isUnclear(order));
+  for (const { orderID } of unclear.slice(-MOST_LEG_LOOKUPS)) {
     const isWanted = () => state.orders === orders && orders.has(orderID);
     // Without an answer, the order only keeps the name of its type.
     const page = await read(`/orders/${orderID}/why?after=0&limit=20`, isWanted).catch(() => undefined);
@@ -53,22 +58,26 @@ async function findLegs(orders) {
 }
 
 function onOrders(snapshot) {
-  reportSeq = snapshot.reportSeq;
-  const open = [...snapshot.orders, ...snapshot.alerts.map(alertAsOrder)];
-  set({ orders: new Map(open.map((order) => [order.orderID, order])) });
+  const { reportSeq, shard } = snapshot;
+  reportSeqs.set(shard, reportSeq);
+  for (const order of [...state.orders.values()]) if (order.shard === shard) state.orders.delete(order.orderID);
+  for (const order of [...snapshot.orders, ...snapshot.alerts.map(alertAsOrder)])
+    state.orders.set(order.orderID, order);
+  changed("orders");
   if (snapshot.gap === "SEEK") set({ messages: [] });
   else if (snapshot.gap) post({ text: "The page was away too long, and has loaded your orders again", tone: "warn" });
   orderHistory.outdate();
   if (reportSeq === 0) return;
-  findLegs(state.orders);
-  loadHistory("/orders/ended?limit=200", ({ orders }) => {
+  findLegs(state.orders, shard);
+  loadHistory(onShard("/orders/ended?limit=200", shard), ({ orders }) => {
     for (const order of orders) if (order.seq <= snapshot.seq) tellEnd(order);
   });
 }
 
-function onReports({ reports }) {
+function onReports({ reports, shard }) {
   for (const entry of reports) {
-    if (entry.reportSeq !== ++reportSeq) return false;
+    if (entry.reportSeq !== reportSeqs.get(shard) + 1) return false;
+    reportSeqs.set(shard, entry.reportSeq);
     entry.order ??= alertAsOrder(entry.alert);
     const { order } = entry;
     const before = state.orders.get(order.orderID) ?? {};
@@ -91,44 +100,50 @@ function addFills({ fills, busts = [] }) {
   const busted = new Set([...state.fills.filter((fill) => fill.busted), ...busts].map(fillKey));
   const all = new Map([...state.fills, ...fills].map((fill) => [fillKey(fill), fill]));
   for (const [key, fill] of all) fill.busted ||= busted.has(key);
-  set({ fills: [...all.values()].sort((a, b) => b.seq - a.seq).slice(0, KEPT_FILLS) });
+  set({ fills: [...all.values()].sort((a, b) => byTime(b, a)).slice(0, KEPT_FILLS) });
 }
 
 function onFills(message, isSnapshot) {
   if (isSnapshot) {
-    state.fills = [];
-    loadHistory(`/fills?limit=${KEPT_FILLS}&busted=true`, addFills);
+    state.fills = ofOtherShards(state.fills, message.shard);
+    loadHistory(onShard(`/fills?limit=${KEPT_FILLS}&busted=true`, message.shard), addFills);
   }
   addFills(message);
   for (const bust of message.busts ?? []) {
     const subject = `${words(bust.side)} ${grouped(bust.qty)} ${bust.ticker} at ${bust.price}`;
     const text = `An operator busted trade ${bust.tradeID}. It no longer counts for your position`;
-    const { seq, time, assetID } = bust;
-    post({ key: `bust ${fillKey(bust)}`, seq, time, assetID, subject, text, tone: "warn", past: isSnapshot });
+    const { seq, time, assetID, shard } = bust;
+    post({ key: `bust ${fillKey(bust)}`, shard, seq, time, assetID, subject, text, tone: "warn", past: isSnapshot });
   }
 }
 
-function onPositions({ positions }, isSnapshot) {
+function onPositions({ positions, shard }, isSnapshot) {
+  const kept = isSnapshot ? ofOtherShards(state.positions.values(), shard) : [];
   if (isSnapshot) state.positions.clear();
-  for (const position of positions) state.positions.set(positionKey(position), position);
+  for (const position of [...kept, ...positions]) state.positions.set(positionKey(position), position);
   changed("positions");
 }
 
 /** An update has all balances of each account in it. */
-function onBalances({ balances }, isSnapshot) {
+function onBalances({ balances, shard }, isSnapshot) {
   const accounts = new Set(balances.map(({ accountID }) => accountID));
-  const kept = isSnapshot ? [] : [...state.balances.values()].filter(({ accountID }) => !accounts.has(accountID));
-  const all = [...kept, ...balances].sort((a, b) => a.accountID - b.accountID || a.currency.localeCompare(b.currency));
+  const kept = [...state.balances.values()].filter(
+    (row) => row.shard !== shard || !(isSnapshot || accounts.has(row.accountID)),
+  );
+  const all = [...kept, ...balances].sort(
+    (a, b) => a.accountID - b.accountID || a.currency.localeCompare(b.currency) || a.shard - b.shard,
+  );
   set({ balances: new Map(all.map((balance) => [balanceKey(balance), balance])) });
 }
 
-function onMargin({ events }, isSnapshot) {
+function onMargin({ events, shard }, isSnapshot) {
   for (const event of events.slice(-KEPT_MESSAGES)) {
     const { seq, time, assetID } = event;
     // The notice announces it, so it needs no toast.
-    post({ key: `margin ${seq}`, seq, time, assetID, ...marginNews(event), tone: "sell", past: true });
+    post({ key: `margin ${shard} ${seq}`, shard, seq, time, assetID, ...marginNews(event), tone: "sell", past: true });
   }
-  set({ marginEvents: [...(isSnapshot ? [] : state.marginEvents), ...events].slice(-KEPT_MARGIN_EVENTS) });
+  const kept = isSnapshot ? ofOtherShards(state.marginEvents, shard) : state.marginEvents;
+  set({ marginEvents: [...kept, ...events].sort(byTime).slice(-KEPT_MARGIN_EVENTS) });
 }
 
 const tooMany = (what) => () => problem(`You have too many accounts for this page to show their ${what}`);
@@ -150,7 +165,9 @@ follow(["session", "exchange"], () => {
     subscribe({ channel: "positions" }, onPositions, tooMany("positions")),
     subscribe({ channel: "balances" }, onBalances, tooMany("balances")),
     subscribe({ channel: "margin" }, onMargin),
-    subscribe({ channel: "blocks" }, ({ blocks }) => set({ blocks })),
+    subscribe({ channel: "blocks" }, ({ blocks, shard }) =>
+      set({ blocks: [...ofOtherShards(state.blocks, shard), ...blocks] }),
+    ),
   ];
   changed("owner");
 });

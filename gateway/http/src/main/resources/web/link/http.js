@@ -1,5 +1,6 @@
 // Requests to the present gateway.
 
+import { markRows } from "../base/shards.js";
 import { follow, state } from "../base/state.js";
 
 const TIMEOUT_MS = 15_000;
@@ -19,10 +20,10 @@ class RequestError extends Error {
   }
 }
 
-/** The id fits any path. But the gateway tries tickers first, and one may look like that id. */
-export function assetName({ assetID, ticker }) {
+/** The id fits any path. But the gateway tries tickers first, and one may look like that id. Among shards, only the ticker names it. */
+export function assetName({ assetID, ticker, shard }) {
   const isTaken = [...state.assets.values()].some((asset) => asset.ticker === String(assetID));
-  return isTaken ? ticker : String(assetID);
+  return isTaken || shard !== undefined ? ticker : String(assetID);
 }
 
 export const assetPath = (asset) => `/assets/${encodeURIComponent(assetName(asset))}`;
@@ -52,7 +53,7 @@ export async function request(method, path, body, { headers, timeoutMs = TIMEOUT
     underWay.delete(call);
   }
   if (!response.ok) throw new RequestError(response.status, answer);
-  return answer;
+  return markRows(answer);
 }
 
 /** Asks until a gateway answers. Gives undefined once the answer is no longer wanted. */

@@ -1,6 +1,7 @@
 // Public data: all instruments, and book, trades, auction, protection and marks of the selected one.
 
 import { isDerivative } from "../base/money.js";
+import { hasShards, isAway, ofOtherShards } from "../base/shards.js";
 import { changed, follow, set, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
 import { checksum, update } from "./book.js";
@@ -52,25 +53,27 @@ export function select(asset) {
 
 function quote(asset) {
   const ticker = tickers.get(asset.assetID);
-  for (const field of QUOTE) asset[field] = ticker[field];
+  for (const field of ticker ? QUOTE : []) asset[field] = ticker[field];
 }
 
 function selectAny() {
   if (state.assets.has(state.asset?.assetID)) return;
   const all = [...state.assets.values()];
   const remembered = preferences.get("ticker", "");
-  select(all.find((asset) => asset.ticker === remembered) ?? all[0]);
+  select(all.find((asset) => asset.ticker === remembered) ?? all.find((asset) => !isAway(asset)) ?? all[0]);
 }
 
-/** A ticker lacks tick, lot and bounds. */
+/** A ticker lacks tick, lot and bounds. A shard that is away sends no tickers, but the gateway remembers its instruments. */
 async function loadDefinitions() {
   const mine = tickers;
-  if (loadingFor === mine || state.assets.size === mine.size) return;
+  if (loadingFor === mine) return;
   loadingFor = mine;
   const count = mine.size;
   const assets = await read("/assets/all", () => mine === tickers).catch((error) => problem(error.message));
   if (!assets) return;
-  for (const asset of assets.filter(({ assetID }) => tickers.has(assetID) && !state.assets.has(assetID))) {
+  for (const asset of assets.filter(
+    ({ assetID }) => (hasShards() || tickers.has(assetID)) && !state.assets.has(assetID),
+  )) {
     quote(asset);
     state.assets.set(asset.assetID, asset);
   }
@@ -81,17 +84,19 @@ async function loadDefinitions() {
 }
 
 function onTickers(message, isSnapshot) {
-  if (isSnapshot) tickers = new Map();
+  const { shard } = message;
+  if (isSnapshot) tickers = new Map(ofOtherShards(tickers.values(), shard).map((ticker) => [ticker.assetID, ticker]));
   for (const ticker of message.tickers) {
     tickers.set(ticker.assetID, ticker);
     if (state.assets.has(ticker.assetID)) quote(state.assets.get(ticker.assetID));
   }
   if (isSnapshot) {
-    state.assets = new Map([...state.assets].filter(([id]) => tickers.has(id)));
+    state.assets = new Map([...state.assets].filter(([id, asset]) => asset.shard !== shard || tickers.has(id)));
     selectAny();
   }
   changed("assets");
-  loadDefinitions();
+  const hasNew = message.tickers.some(({ assetID }) => !state.assets.has(assetID));
+  if (hasNew || (isSnapshot && hasShards())) loadDefinitions();
 }
 
 follow(["exchange"], () => {

@@ -7,7 +7,7 @@ export const KEPT_MESSAGES = 1000;
 let count = 0;
 
 /**
- * Adds `{key, time, seq, subject, text, tone, order, past}`; only the text is needed.
+ * Adds `{key, time, shard, seq, subject, text, tone, order, past}`; only the text is needed.
  * A message from the `past` goes where its time puts it, and is not announced.
  */
 export function post(fields) {
@@ -16,7 +16,8 @@ export function post(fields) {
   const message = { key: `page ${++count}`, time, tone: "", postedMs: Date.now(), ...fields };
   message.at = Date.parse(message.time);
   const others = state.messages.filter(({ key }) => key !== message.key);
-  const isLater = (other) => (other.seq ? other.seq > message.seq : other.at >= message.at);
+  const isLater = (other) =>
+    other.seq && other.shard === message.shard ? other.seq > message.seq : other.at >= message.at;
   others.splice(message.past ? others.findLastIndex(isLater) + 1 : 0, 0, message);
   state.messages = others.slice(0, KEPT_MESSAGES);
   changed("messages");

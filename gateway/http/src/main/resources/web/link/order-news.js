@@ -24,7 +24,7 @@ function bracketText(event, order, legs) {
 
 function tell({ order, event, fill, seq = order.seq, time = order.time, past }, legs = []) {
   // The answer to the page's own request tells of the same rejection, with more detail.
-  const key = (order.status === "REJECTED" && ticketID(order)) || `${seq} ${order.orderID}`;
+  const key = (order.status === "REJECTED" && ticketID(order)) || `${order.shard} ${seq} ${order.orderID}`;
   if (isPosted(key) || order.reason === "LINKED_ORDER_REJECTED") return;
   const parts = [
     fill && `${order.side === "BUY" ? "Bought" : "Sold"} ${grouped(fill.qty)} at ${fill.price}`,
@@ -33,7 +33,17 @@ function tell({ order, event, fill, seq = order.seq, time = order.time, past }, 
     bracketText(event, order, legs),
   ];
   const tone = fill ? "buy" : ({ REJECTED: "sell", FILLED: "buy", TRIGGERED: "warn" }[order.status] ?? "");
-  post({ key, seq, time, subject: describe(order), text: parts.filter(Boolean).join(". "), tone, order, past });
+  post({
+    key,
+    shard: order.shard,
+    seq,
+    time,
+    subject: describe(order),
+    text: parts.filter(Boolean).join(". "),
+    tone,
+    order,
+    past,
+  });
 }
 
 /** Tells the reports of one update. A leg has the id of its entry as `legOf`. */

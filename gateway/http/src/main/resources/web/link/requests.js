@@ -1,6 +1,7 @@
 // Requests that change something. Each has an id, so it has one effect however often and wherever it is sent.
 
 import { describe, ending, isAlert, LEG_ENDINGS } from "../base/order.js";
+import { onShard, shortId } from "../base/shards.js";
 import { follow, state } from "../base/state.js";
 import { thisTab } from "../base/storage.js";
 import { presentOwner } from "./account.js";
@@ -37,7 +38,7 @@ function forget(call) {
 
 async function lookUp(call) {
   try {
-    return await read(`/orders/by-client-id/${call.id}`, () => isMine(call));
+    return await read(onShard(`/orders/by-client-id/${call.id}`, call.shard), () => isMine(call));
   } catch (error) {
     if (error.code === "UNKNOWN_ORDER") return undefined;
     throw error;
@@ -52,7 +53,7 @@ async function settle(call) {
       if (!isMine(call)) return;
       if (!order) tell(call, NOT_PLACED, "sell");
       else if (order.status === "REJECTED") tell(call, ending(order), "sell", order);
-      else tell(call, `Confirmed: the exchange has it as order ${order.orderID}`, "", order);
+      else tell(call, `Confirmed: the exchange has it as order ${shortId(order.orderID)}`, "", order);
       return forget(call);
     } catch (error) {
       // A session that ended says nothing about the order. The next log-in goes on from here.
@@ -69,6 +70,7 @@ async function settle(call) {
 export async function place(asset, order) {
   if (isAlert(order)) return setAlert(asset, order).then(() => undefined);
   const call = newCall(`${assetPath(asset)}/orders/makeOrder`, describe(order, asset.ticker));
+  call.shard = asset.shard;
   call.body = { ...order, clientOrderID: call.id };
   for (const [leg, end] of Object.entries(LEG_ENDINGS)) {
     call.body[leg] &&= { ...order[leg], clientOrderID: call.id + end };
@@ -101,6 +103,7 @@ export async function command(path, body, subject, order) {
         return answer;
       }
     } catch (error) {
+      if (error.code === "SHARD_MISSED") return tell(call, `Only partly ${error.message}`, "sell", order);
       // A limit of the exchange has used up the request's id, so a repetition would get the same answer.
       if (!error.temporary || error.refusal) return tell(call, `Refused: ${error.message}`, "sell", order);
       isUnknown ||= error.unknown;
@@ -115,7 +118,7 @@ export async function command(path, body, subject, order) {
 
 function change(verb, order, body) {
   const path = `${assetPath(order)}/orders/${verb.toLowerCase()}Order/${order.orderID}`;
-  return command(path, body, `${verb} order ${order.orderID}`, order);
+  return command(path, body, `${verb} order ${shortId(order.orderID)}`, order);
 }
 
 function setAlert(asset, alert) {
@@ -129,7 +132,7 @@ function setAlert(asset, alert) {
 
 export function cancel(order) {
   if (!isAlert(order)) return change("Cancel", order, {});
-  return command(`/alerts/cancelAlert/${order.alertID}`, {}, `Cancel: ${describe(order)}`);
+  return command(`/alerts/cancelAlert/${order.alertID}`, { shard: order.shard }, `Cancel: ${describe(order)}`);
 }
 
 /** The exchange cannot move an alert. The new one comes first, so the price is watched all the time. */

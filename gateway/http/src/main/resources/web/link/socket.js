@@ -1,8 +1,9 @@
 // One WebSocket to whichever gateway answers. Subscriptions outlive it, and resume where they were.
 
+import { hasShards, isAway, markRows } from "../base/shards.js";
 import { changed, isRecorded, set, state } from "../base/state.js";
 import { request } from "./http.js";
-import { problem } from "./messages.js";
+import { post, problem } from "./messages.js";
 
 // Counted in ticks of a second, not by the clock: a tab that slept has messages waiting, and has lost nothing.
 const STALE_TICKS = 3;
@@ -27,13 +28,19 @@ export function send(message) {
 }
 
 /**
- * Hands each snapshot and update of a channel to `apply`, once and in order. If that returns false, the data is
+ * Hands each snapshot and update of a channel to `apply`, once and in the order of its shard.
+ * If that returns false, the data is
  * wrong and a new snapshot follows. Returns the function that unsubscribes. With `onTooLarge`, the page stays live
  * without a channel that has too much data.
  */
 export function subscribe({ channel, asset, interval }, apply, onTooLarge) {
   const key = keyOf({ channel, asset: asset?.ticker, interval });
-  const subscription = { topic: { channel, asset: asset?.ticker, interval }, apply, onTooLarge };
+  const subscription = {
+    topic: { channel, asset: asset?.ticker, interval, shard: asset?.shard },
+    apply,
+    onTooLarge,
+    parts: new Map(),
+  };
   subscriptions.set(key, subscription);
   start(subscription);
   return () => {
@@ -42,38 +49,69 @@ export function subscribe({ channel, asset, interval }, apply, onTooLarge) {
   };
 }
 
+/** A subscription has a part for each of its shards, which says how far it is. That of one cluster has no number. */
 function start(subscription) {
+  const { topic, parts } = subscription;
+  const shards = hasShards() && topic.shard === undefined ? [...state.shards.keys()] : [topic.shard];
   // The player of a recorded day may have gone back meanwhile.
-  const resume = isRecorded() ? undefined : subscription.completeTo;
+  const places = shards.map((shard) => [shard, isRecorded() ? undefined : parts.get(shard)?.completeTo]);
+  const resume = hasShards() ? Object.fromEntries(places) : places[0][1];
   // Only a gateway that has named a history knows the field.
   const history = namesHistory ? state.link.history : undefined;
-  Object.assign(subscription, { id: ++lastId, confirmed: false, current: false, seq: resume });
-  send({ op: "subscribe", id: subscription.id, ...subscription.topic, resume, history });
+  subscription.parts = new Map(places.map(([shard, seq]) => [shard, { shard, seq, completeTo: seq, current: false }]));
+  Object.assign(subscription, { id: ++lastId, confirmed: false });
+  send({ op: "subscribe", id: subscription.id, ...topic, resume, history });
 }
 
 /** The next tick asks for a snapshot, so a fault that stays costs one request a second. */
 function distrust(subscription, why) {
-  Object.assign(subscription, { id: undefined, confirmed: false, current: false, completeTo: undefined, stale: why });
+  Object.assign(subscription, { id: undefined, confirmed: false, parts: new Map(), stale: why });
 }
+
+/** The page does not wait for a shard that is away. */
+const hasCaughtUp = ({ confirmed, parts }) =>
+  confirmed && [...parts.values()].every((part) => part.current || part.isRefused || isAway(part));
 
 function onData(message) {
   const subscription = subscriptions.get(keyOf(message));
-  if (!subscription?.confirmed) return;
+  const part = subscription?.confirmed && subscription.parts.get(message.shard);
+  if (!part) return;
   const isSnapshot = message.type === "snapshot";
-  if (!isSnapshot && message.prevSeq !== subscription.seq) {
+  if (!isSnapshot && message.prevSeq !== part.seq) {
     distrust(subscription, `An update of the ${message.channel} is missing`);
-  } else if (subscription.apply(message, isSnapshot) === false) {
+  } else if (subscription.apply(hasShards() ? markRows(message) : message, isSnapshot) === false) {
     distrust(subscription, `The ${message.channel} failed a check`);
   } else {
-    Object.assign(subscription, { seq: message.seq, completeTo: message.seq, current: true, stale: undefined });
+    Object.assign(part, { seq: message.seq, completeTo: message.seq, current: true });
   }
 }
 
-function onHello({ clusterID: clusterId, history }) {
+function setAway(shard, isGone) {
+  const known = state.shards.get(shard);
+  if (known.isAway === isGone) return;
+  known.isAway = isGone;
+  changed("shards");
+}
+
+const isAnother = ({ shard, clusterID }) =>
+  clusterID && (state.shards.get(shard)?.clusterID ?? clusterID) !== clusterID;
+
+function onShard(news) {
+  // The hello of a new socket starts everything anew.
+  if (news.history > state.link.history || isAnother(news)) return connect();
+  state.shards.get(news.shard).clusterID ??= news.clusterID;
+  setAway(news.shard, news.state === "AWAY");
+}
+
+function onHello({ clusterID: clusterId, history, shards = [] }) {
   const isRestored = state.link.clusterId === clusterId && history > (state.link.history ?? 0);
-  if (isRestored || state.link.clusterId !== clusterId) {
+  const isOther = state.link.clusterId !== clusterId || shards.length !== state.shards.size || shards.some(isAnother);
+  state.shards = new Map(
+    shards.map(({ shard, clusterID, state: now }) => [shard, { shard, clusterID, isAway: now === "AWAY" }]),
+  );
+  if (isRestored || isOther) {
     Object.assign(state.link, { clusterId, history });
-    for (const subscription of subscriptions.values()) subscription.completeTo = undefined;
+    for (const subscription of subscriptions.values()) subscription.parts.clear();
     changed("exchange");
   }
   if (isRestored) problem("The exchange was restored from a backup. Orders and trades since the backup are lost");
@@ -84,14 +122,20 @@ function onHello({ clusterID: clusterId, history }) {
     subscription.stale = "Catching up";
     start(subscription);
   }
-  changed("link");
+  changed("link", "shards");
 }
 
-function onHeartbeat({ seq, time, live }) {
+function onHeartbeat(heartbeat) {
+  const { time, shards } = heartbeat;
+  const beats = shards?.length > 0 ? shards : [heartbeat];
   failures = 0;
-  beatsWithoutCluster = live || isRecorded() ? 0 : beatsWithoutCluster + 1;
-  for (const subscription of subscriptions.values()) {
-    if (subscription.current) subscription.completeTo = Math.max(subscription.completeTo, seq);
+  beatsWithoutCluster = beats.some(({ live }) => live) || isRecorded() ? 0 : beatsWithoutCluster + 1;
+  for (const { shard, seq = 0, live } of beats) {
+    if (shard !== undefined) setAway(shard, !live);
+    for (const { parts } of subscriptions.values()) {
+      const part = parts.get(shard);
+      if (part?.current) part.completeTo = Math.max(part.completeTo, seq);
+    }
   }
   // A recorded day has the time of its player, which also moves between events.
   if (!isRecorded()) set({ time });
@@ -101,10 +145,18 @@ function onHeartbeat({ seq, time, live }) {
   }
 }
 
-function onAnswer({ type, id, code, message }) {
+/** One shard has no data for a channel. Those of the others come. */
+function onShardError(error) {
+  const part = subscriptions.get(keyOf(error))?.parts.get(error.shard);
+  if (part) part.isRefused = true;
+  post({ key: `shard ${error.shard} ${error.code}`, text: error.message, tone: "sell" });
+}
+
+function onAnswer(answer) {
+  const { type, id, code, message, shard } = answer;
   const subscription = id && [...subscriptions.values()].find((candidate) => candidate.id === id);
   if (!subscription) {
-    if (type === "error" && !id) problem(message);
+    if (type === "error" && !id) return shard === undefined ? problem(message) : onShardError(answer);
   } else if (code === "TOO_LARGE" && subscription.onTooLarge) {
     subscription.stale = undefined;
     subscription.onTooLarge();
@@ -118,6 +170,7 @@ function onAnswer({ type, id, code, message }) {
 const HANDLERS = {
   hello: onHello,
   heartbeat: onHeartbeat,
+  shard: onShard,
   notice: ({ code }) => {
     isRebuilding = code === "OTHER_HISTORY";
   },
@@ -137,6 +190,9 @@ function whyStale() {
 }
 
 function assess() {
+  for (const subscription of subscriptions.values()) {
+    if (state.link.open && hasCaughtUp(subscription)) subscription.stale = undefined;
+  }
   const stale = whyStale();
   if (stale !== state.link.stale) set({ link: { ...state.link, stale } });
 }

@@ -122,9 +122,11 @@ function* ofCollar(order, asset) {
 }
 
 /** Only the exchange knows through which session the order will come, so it judges the blocks of sessions. */
-function* ofBlocks(order) {
+function* ofBlocks(order, { shard }) {
   const account = order.account ?? state.session.user?.accounts[0]?.accountID;
-  const block = state.blocks.find(({ accountID = account, sessionID }) => accountID === account && !sessionID);
+  const block = state.blocks
+    .filter((each) => each.shard === shard)
+    .find(({ accountID = account, sessionID }) => accountID === account && !sessionID);
   if (!block || order.type === "ALERT") return;
   const [who, whom] = block.accountID ? ["This account is", "it"] : ["You are", "you"];
   const how = block.status === "KILLED" ? " by a kill switch" : "";
@@ -133,7 +135,7 @@ function* ofBlocks(order) {
 
 /** Findings about an order whose fields are each valid. */
 export function check(order, asset) {
-  const blocks = [...ofBlocks(order)];
+  const blocks = [...ofBlocks(order, asset)];
   if (blocks.length > 0) return blocks;
   return [ofPhase, ofTerms, ofCollar, ofPrices, ofMatching, ofLinks].flatMap((rule) => [...rule(order, asset)]);
 }

@@ -46,13 +46,13 @@ export async function askClose(position) {
   place(asset, order);
 }
 
-export async function askTransfer({ accountID, currency, balance }) {
+export async function askTransfer({ accountID, currency, balance, shard }) {
   const to = createInput("transfer", { kind: "choice", name: "to", label: "To account" });
   offer(to.control, accountChoices(ownAccounts().filter((account) => account.accountID !== accountID)));
   const amount = createInput("transfer", { kind: "amount", name: "amount", label: "Amount" });
   const available = element("p", { className: "muted" });
   const faultOf = () => {
-    const [text, most] = [amount.control.value.trim(), availableOf(accountID, currency)];
+    const [text, most] = [amount.control.value.trim(), availableOf(accountID, currency, shard)];
     setText(available, `${money(most, currency)} is available in account ${accountName(accountID)}.`);
     const fault = amountFault(amount.label, text, { currency, decimals: decimalsOf(balance) });
     return fault ?? (compare(text, most) > 0 ? `Only ${money(most, currency)} is available.` : undefined);
@@ -61,6 +61,7 @@ export async function askTransfer({ accountID, currency, balance }) {
   if (!(await ask({ title: `Transfer ${currency}`, body: [available, to.row, amount.row], yes: "Transfer", faultOf })))
     return;
   const body = {
+    shard,
     currency,
     accountID,
     toAccountID: Number(to.control.value),

@@ -51,7 +51,10 @@ function showFigures({ account, side }, order, preview) {
   setText(byId("preview-fee"), money(preview.fee, clearing.currency));
   setText(byId("preview-needs-title"), isDerivative(state.asset) ? "Added margin" : "Hold");
   setText(byId("preview-needs"), money(preview.margin ?? preview.hold, funds));
-  setText(byId("preview-available"), money(accountID && (preview.available ?? availableOf(accountID, funds)), funds));
+  setText(
+    byId("preview-available"),
+    money(accountID && (preview.available ?? availableOf(accountID, funds, state.asset.shard)), funds),
+  );
   setText(byId("preview-after-title"), preview.deferred ? "After its trigger" : "Available after");
   setText(byId("preview-after"), money(preview.availableAfter, funds));
   byId("preview-after").classList.toggle("sell", toneOfNumber(preview.availableAfter) === "sell");

@@ -3,6 +3,7 @@
 import { multiply, step } from "../base/decimal.js";
 import { byId, element, keyedList, offer, setText } from "../base/dom.js";
 import { describe, legsText } from "../base/order.js";
+import { isAway } from "../base/shards.js";
 import { draw, follow, isRecorded, may, state } from "../base/state.js";
 import { grouped, refusalFigures, toneOfSide } from "../base/words.js";
 import { onOwnerLeaving } from "../link/account.js";
@@ -56,6 +57,7 @@ function obstacle() {
   if (isRecorded()) return "This is a recorded day. It takes no orders.";
   if (state.link.stale) return "The prices are not live. The ticket opens when they are.";
   if (!state.asset) return "The exchange has no instrument yet.";
+  if (isAway(state.asset)) return `${state.asset.ticker} is away. The ticket opens when its shard is back.`;
   return state.session.user && !may("trade") ? "You do not have the role to trade." : undefined;
 }
 
@@ -242,4 +244,7 @@ onOwnerLeaving(() => {
   suggestOrder();
 });
 follow(["owner"], suggestPrice);
-draw(["asset", "assets", "book", "orders", "session", "link", "protection", "blocks", "balances", "preview"], render);
+draw(
+  ["asset", "assets", "book", "orders", "session", "link", "shards", "protection", "blocks", "balances", "preview"],
+  render,
+);

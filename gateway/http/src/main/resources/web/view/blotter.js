@@ -98,7 +98,19 @@ export function focusTable(name) {
 }
 
 const redraw = draw(
-  ["orders", "history", "fills", "positions", "balances", "statement", "limits", "messages", "asset", "session"],
+  [
+    "orders",
+    "history",
+    "fills",
+    "positions",
+    "balances",
+    "statement",
+    "limits",
+    "messages",
+    "asset",
+    "session",
+    "shards",
+  ],
   render,
 );
 follow(["assets"], () => (current.name === "positions" || byId("tab-balances").hidden === hasMoney()) && redraw());

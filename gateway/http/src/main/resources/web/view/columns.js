@@ -3,6 +3,7 @@
 import { add, multiply, round, sign, subtract } from "../base/decimal.js";
 import { accountName, balanceKey, hasMoney, isMargined, ownAccounts, sizeText, tradeValue } from "../base/money.js";
 import { describe, ending, endReason, isAlert, isOpen, sideOf, statusText, terms } from "../base/order.js";
+import { isAway, shortId } from "../base/shards.js";
 import { commandNamed, may, mayCancel, state } from "../base/state.js";
 import { clock, dateAndClock, grouped, money, partOf, signed, toneOfNumber, toneOfSide, words } from "../base/words.js";
 import { fillKey, positionKey } from "../link/account.js";
@@ -29,7 +30,7 @@ const quantity = (title, field) => number(title, (order) => (isAlert(order) ? ""
 const when = ({ time }) => (state.time && !state.time.startsWith(time.slice(0, 10)) ? dateAndClock(time) : clock(time));
 
 const TIME = { title: "Time", width: 90, style: "muted", text: when };
-const ORDER = { title: "Order", width: 76, style: "muted", text: (row) => (row.order ?? row).orderID };
+const ORDER = { title: "Order", width: 76, style: "muted", text: (row) => shortId((row.order ?? row).orderID) };
 const SYMBOL = { title: "Symbol", width: 84, text: (row) => row.ticker };
 const SIDE = { title: "Side", width: 44, text: (row) => words(sideOf(row)), tone: (row) => toneOfSide(row.side) };
 const TYPE = { title: "Type", width: 96, text: (order) => words(order.type) };
@@ -38,6 +39,14 @@ const ACCOUNT = {
   text: (row) => accountName(row.accountID),
 };
 const CURRENCY = { title: "Currency", width: 84, text: (row) => row.currency };
+
+const SHARD = {
+  title: "Shard",
+  width: 70,
+  optional: true,
+  text: (row) => (isAway(row) ? `${row.shard}, away` : row.shard?.toString()),
+  tone: (row) => (isAway(row) ? "warn" : ""),
+};
 
 const WHY = {
   title: "Why",
@@ -106,6 +115,7 @@ export const TABLES = [
     columns: [
       ORDER,
       SYMBOL,
+      SHARD,
       SIDE,
       TYPE,
       number("Price", (order) => order.limit, 84),
@@ -127,7 +137,7 @@ export const TABLES = [
     title: "Order history",
     empty: "None of your orders has ended yet.",
     list: orderHistory,
-    keyOf: (order) => `${order.seq} ${order.orderID}`,
+    keyOf: (order) => `${order.shard} ${order.seq} ${order.orderID}`,
     columns: [
       TIME,
       ORDER,
@@ -178,6 +188,7 @@ export const TABLES = [
     keyOf: positionKey,
     columns: [
       SYMBOL,
+      SHARD,
       ACCOUNT,
       profit("Position", (position) => position.qty),
       number("Average price", (position) => position.averagePrice),
@@ -213,6 +224,7 @@ export const TABLES = [
     columns: [
       { ...ACCOUNT, width: 130 },
       CURRENCY,
+      SHARD,
       amount("Balance", "balance"),
       amount("On hold", "hold"),
       amount("Margin", "margin"),
@@ -235,7 +247,7 @@ export const TABLES = [
     empty: "No entries.",
     list: statement,
     isOffered: hasMoney,
-    keyOf: (entry) => `${entry.seq} ${entry.accountID}`,
+    keyOf: (entry) => `${entry.shard} ${entry.seq} ${entry.accountID}`,
     columns: [
       TIME,
       { ...ACCOUNT, width: 90 },
@@ -244,6 +256,7 @@ export const TABLES = [
       profit("Amount", (entry) => entry.amount),
       amount("Cash after", "cash"),
       CURRENCY,
+      SHARD,
       { title: "For", style: "prose muted", text: causeOf },
     ],
   },
@@ -251,10 +264,11 @@ export const TABLES = [
     name: "limits",
     title: "Limits",
     empty: "No limits are set, and nothing is blocked.",
-    keyOf: (row) => [row.participant, row.accountID, row.sessionID, row.assetID, row.limit].join(),
+    keyOf: (row) => [row.shard, row.participant, row.accountID, row.sessionID, row.assetID, row.limit].join(),
     columns: [
       { title: "For", width: 170, text: ownerOf },
       { ...SYMBOL, text: (row) => row.ticker ?? "All" },
+      SHARD,
       {
         title: "Limit",
         width: 130,

@@ -2,6 +2,7 @@
 
 import { element } from "../base/dom.js";
 import { isDerivative } from "../base/money.js";
+import { hasShards } from "../base/shards.js";
 import { state } from "../base/state.js";
 import { clock, readTime, words } from "../base/words.js";
 import { assetPath, request } from "../link/http.js";
@@ -64,7 +65,7 @@ const isSymbol = ({ kind }) => kind === "INSTRUMENT" || kind === "CURRENCY";
 const currencyNamed = (wanted) => currencies.find(({ currency }) => currency === wanted);
 
 function symbolsFor(name, parameter) {
-  const symbols = currencies.map(({ currency }) => currency);
+  const symbols = [...new Set(currencies.map(({ currency }) => currency))];
   if (parameter.kind === "CURRENCY") return symbols;
   const assets = [...state.assets.values()].filter((asset) => !OF_DERIVATIVES.includes(name) || isDerivative(asset));
   return [...assets.map(({ ticker }) => ticker), ...(OF_POOLS.includes(name) ? symbols : [])];
@@ -128,9 +129,18 @@ export async function confirmAndSend({ name, path }, values) {
   loadLimits();
 }
 
+/** Money is on one shard. Any other command finds its shard, or goes to all, unless one is chosen. */
+function shardParameter({ name, path, parameters }) {
+  if (!hasShards() || path.startsWith(ASSET_PATH)) return [];
+  const optional = OF_POOLS.includes(name) || !parameters.some(({ kind }) => kind === "AMOUNT");
+  const numbers = [...state.shards.keys()].map(String);
+  return [{ name: "shard", label: "shard", kind: "ENUM", optional, words: numbers, description: "Only this shard" }];
+}
+
 /** Asks for the parameters of a command, and sends it. The form begins with the presets. */
 export async function askCommand(definition, presets = {}) {
-  const { name, description, parameters } = definition;
+  const { name, description } = definition;
+  const parameters = [...definition.parameters, ...shardParameter(definition)];
   if (parameters.some(({ kind }) => kind === "AMOUNT")) {
     const loaded = await request("GET", "/currencies").catch((error) => problem(error.message, words(name)));
     if (!loaded) return;

@@ -8,12 +8,15 @@ import { dateAndClock } from "../base/words.js";
 import { presentOwner } from "../link/account.js";
 import { focusTable } from "./blotter.js";
 
-let dismissedSeq = 0;
+/** The last dismissed event of each shard. That of one cluster is under "seq". */
+let dismissed = {};
+
+const placeOf = ({ shard }) => shard ?? "seq";
 
 const storageName = () => `dismissed.${state.session.user.participant}`;
 
 const redraw = draw(["marginEvents"], () => {
-  const unread = state.marginEvents.filter(({ seq }) => seq > dismissedSeq);
+  const unread = state.marginEvents.filter((event) => event.seq > (dismissed[placeOf(event)] ?? 0));
   // Every run may bring a haircut. It must not hide a close-out.
   const shown = unread.findLast(({ event }) => event === "CLOSE_OUT") ?? unread.at(-1);
   byId("notice").hidden = !shown;
@@ -26,12 +29,12 @@ const redraw = draw(["marginEvents"], () => {
 });
 
 follow(["owner"], () => {
-  const { owner, seq } = preferences.get(storageName(), {});
-  dismissedSeq = owner === presentOwner() && !isRecorded() ? seq : 0;
+  const { owner, ...seqs } = preferences.get(storageName(), {});
+  dismissed = owner === presentOwner() && !isRecorded() ? seqs : {};
 });
 byId("notice-more").onclick = () => focusTable("messages");
 byId("notice-dismiss").onclick = () => {
-  dismissedSeq = state.marginEvents.at(-1)?.seq ?? dismissedSeq;
-  if (!isRecorded()) preferences.set(storageName(), { owner: presentOwner(), seq: dismissedSeq });
+  for (const event of state.marginEvents) dismissed[placeOf(event)] = event.seq;
+  if (!isRecorded()) preferences.set(storageName(), { owner: presentOwner(), ...dismissed });
   redraw();
 };

@@ -46,7 +46,8 @@ draw(["statement", "balances", "session"], () => {
 
 follow(["owner"], forgetPages);
 onOwnerLeaving(forgetPages);
-follow(["balances"], () => statement.outdate());
+follow(["balances", "shards"], () => statement.outdate());
+follow(["shards"], () => orderHistory.outdate());
 follow(["asset"], () => byId("only-selected").checked && filterHistory());
 byId("only-selected").addEventListener("change", filterHistory);
 byId("statement-bar").onchange = filterStatement;

@@ -1,6 +1,7 @@
 // The proof that a fill is in the sealed record, as a file to keep.
 
 import { element, setText } from "../base/dom.js";
+import { onShard } from "../base/shards.js";
 import { pause, request } from "../link/http.js";
 
 const SEAL_WAIT_MS = 500;
@@ -43,15 +44,16 @@ function downloadButton(name, label, path, file, status, doneText) {
 }
 
 /** The buttons below the step of a fill. */
-export function proofOffer(seq, side) {
-  const file = `fill-${seq}.tlog-proof`;
+export function proofOffer(seq, { side, shard }) {
+  const own = shard === undefined ? "" : `shard-${shard}-`;
+  const [file, key] = [`${own}fill-${seq}.tlog-proof`, `${own}seal-public-key`];
   const status = element("small", { className: "muted" });
-  const howTo = `Keep the proof and the public key. To check them: tally seal verify --public-key seal-public-key ${file}`;
+  const howTo = `Keep the proof and the public key. To check them: tally seal verify --public-key ${key} ${file}`;
   return element(
     "div",
     { className: "proof" },
-    downloadButton("proof", "Download proof", `/fills/${seq}/proof?side=${side}`, file, status, howTo),
-    downloadButton("seal-key", "Public key", "/seal/key", "seal-public-key", status, howTo),
+    downloadButton("proof", "Download proof", onShard(`/fills/${seq}/proof?side=${side}`, shard), file, status, howTo),
+    downloadButton("seal-key", "Public key", onShard("/seal/key", shard), key, status, howTo),
     status,
   );
 }

@@ -3,6 +3,7 @@
 import { abs, divide, multiply, percentFrom, sign } from "../base/decimal.js";
 import { byId, element, setText } from "../base/dom.js";
 import { isDerivative, tradeValue } from "../base/money.js";
+import { phaseOf } from "../base/shards.js";
 import { draw, isCall, state } from "../base/state.js";
 import { dateAndClock, grouped, money, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
 
@@ -47,7 +48,7 @@ draw(["asset", "marks"], () => {
   showMarks(mark, index, funding && fundingText(funding, asset), money(pool, asset.clearing.currency));
 });
 
-draw(["asset", "assets", "auction", "marks"], () => {
+draw(["asset", "assets", "auction", "marks", "shards"], () => {
   const asset = state.asset ?? {};
   const { indicative, uncross } = state.auction;
   document.title = asset.ticker ? `${asset.ticker} · Tallystick` : "Tallystick";
@@ -55,8 +56,8 @@ draw(["asset", "assets", "auction", "marks"], () => {
   setText(byId("last"), asset.last);
   showChange(byId("change"), asset);
   for (const badge of [byId("phase"), byId("ticket-phase")]) {
-    setText(badge, state.marks.expired ? "Expired" : words(asset.phase));
-    badge.className = `badge push ${toneOfPhase(asset.phase)}`;
+    setText(badge, state.marks.expired ? "Expired" : words(phaseOf(asset)));
+    badge.className = `badge push ${toneOfPhase(phaseOf(asset))}`;
   }
   // One strip takes the other's place, so nothing below them moves.
   byId("day").hidden = isCall(asset.phase);

@@ -1,11 +1,13 @@
-// Whether the data is live, the exchange's time, whether the user is blocked, and the newest messages.
+// Whether the data is live, which shards are away, the exchange's time, whether the user is blocked, and the newest messages.
 
 import { byId, element, keyedList, setText } from "../base/dom.js";
+import { isAway } from "../base/shards.js";
 import { draw, isRecorded, state } from "../base/state.js";
 import { dateAndClock, partOf, words } from "../base/words.js";
 
 const TOAST_MS = 6000;
 const TOASTS = 2;
+const NAMED_AWAY = 12;
 
 const showPeers = keyedList(
   byId("later-peers"),
@@ -25,11 +27,33 @@ draw(["link", "session", "time"], () => {
   setText(byId("clock"), state.time && `${dateAndClock(state.time)} UTC`);
 });
 
+draw(["shards", "assets", "asset", "link"], () => {
+  const shards = [...state.shards.values()].filter(isAway).map(({ shard }) => shard);
+  document.body.dataset.away = isAway(state.asset);
+  byId("away").hidden = shards.length === 0 || Boolean(state.link.stale);
+  if (byId("away").hidden) return;
+  const tickers = [...state.assets.values()].filter(isAway).map(({ ticker }) => ticker);
+  const more = tickers.length > NAMED_AWAY ? ` and ${tickers.length - NAMED_AWAY} more` : "";
+  const which = shards.length > 1 ? `shards ${shards.join(", ")}` : `shard ${shards[0]}`;
+  setText(
+    byId("away-title"),
+    `Away: ${tickers.slice(0, NAMED_AWAY).join(", ") || `the instruments of ${which}`}${more}.`,
+  );
+  setText(
+    byId("away-text"),
+    `The gateway gets no news from ${which}. Your orders there stay, but cannot be changed now. ` +
+      "Your rows from there may be old or missing. All other instruments trade on.",
+  );
+});
+
 draw(["blocks"], () => {
-  const [first] = state.blocks;
-  const others = state.blocks.length > 1 ? ` +${state.blocks.length - 1}` : "";
+  // A block is set on each shard.
+  const [first, ...rest] = new Set(
+    state.blocks.map((block) => [words(block.status), partOf(block)].filter(Boolean).join(": ")),
+  );
+  const others = rest.length > 0 ? ` +${rest.length}` : "";
   byId("blocked").hidden = !first;
-  setText(byId("blocked"), first && [words(first.status), partOf(first)].filter(Boolean).join(": ") + others);
+  setText(byId("blocked"), first && first + others);
 });
 
 const showToasts = keyedList(

@@ -1,6 +1,7 @@
 // The watch list, with pinned instruments first, and the trades of the selected one.
 
 import { arrowFocus, button, byId, element, keyedList, setText, span } from "../base/dom.js";
+import { isAway, phaseOf } from "../base/shards.js";
 import { draw, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
 import { clock, grouped, toneOfPhase, toneOfSide, words } from "../base/words.js";
@@ -36,13 +37,15 @@ function createRow(asset) {
   const pick = button(element("strong", {}, asset.ticker), () => select(asset), { className: "pick" });
   pick.append(last, detail, change);
   const update = () => {
-    const isTrading = asset.phase === "CONTINUOUS";
+    const phase = phaseOf(asset);
+    const isTrading = phase === "CONTINUOUS";
+    last.classList.toggle("muted", isAway(asset));
     pick.ariaCurrent = String(asset === state.asset);
     pin.ariaPressed = String(pinned.has(asset.ticker));
     setText(pin, pinned.has(asset.ticker) ? "★" : "☆");
     setText(last, asset.last ?? "–");
-    setText(detail, (isTrading && asset.name) || words(asset.phase));
-    detail.className = isTrading ? "muted" : toneOfPhase(asset.phase);
+    setText(detail, (isTrading && asset.name) || words(phase));
+    detail.className = isTrading ? "muted" : toneOfPhase(phase);
     showChange(change, asset);
   };
   return { node: element("div", { className: "watched" }, pin, pick), update };
@@ -50,7 +53,7 @@ function createRow(asset) {
 
 const showRows = keyedList(byId("watch"), (asset) => asset, createRow);
 
-const redraw = draw(["assets", "asset"], () => {
+const redraw = draw(["assets", "asset", "shards"], () => {
   const all = listed();
   showRows(all.slice(0, SHOWN));
   byId("watch-note").hidden = all.length > 0 && all.length <= SHOWN;

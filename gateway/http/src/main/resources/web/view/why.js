@@ -34,7 +34,7 @@ function toItems(steps, order) {
       element("p", { className: "muted" }, `${dateAndClock(time)} · event ${seq} · ${words(event)}`),
       element("p", {}, sentences.join(" ")),
       ruleLinks(rules.filter(isNew)),
-      ...(event === "TRADE" ? [proofOffer(seq, order.side)] : []),
+      ...(event === "TRADE" ? [proofOffer(seq, order)] : []),
     );
   });
 }
