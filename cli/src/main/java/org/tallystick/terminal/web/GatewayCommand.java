@@ -13,7 +13,10 @@ import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.client.access.Shard;
 import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.embedded.RemoteShards;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.Secrets;
@@ -37,6 +40,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  tally gateway --cluster target/c3",
+            "  tally gateway --shard-file shards.properties --key gateway.key --data gateway",
             "  tally gateway token new ALICE --cluster target/c3",
             "  tally gateway --recorded target/c3/node-0"
         },
@@ -152,7 +156,8 @@ public final class GatewayCommand extends TallyCommand {
     @Option(
             names = "--seal",
             paramLabel = "DIR",
-            description = "Serve the checkpoints and proofs of this seal; default: 'seal' in the cluster's folder.")
+            description = "Serve the checkpoints and proofs of this seal; default: 'seal' in the cluster's folder."
+                    + " With shards, DIR has a folder shard-N for each.")
     private Path seal;
 
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
@@ -174,7 +179,7 @@ public final class GatewayCommand extends TallyCommand {
         return untilCtrlC(
                 () -> stop.complete(null),
                 timeout.plusSeconds(10),
-                recorded == null ? this::serveLive : this::serveRecorded);
+                recorded != null ? this::serveRecorded : connection.isSharded() ? this::serveShards : this::serveLive);
     }
 
     private int serveLive() {
@@ -189,6 +194,40 @@ public final class GatewayCommand extends TallyCommand {
                 return serveLive(gateway, exchange);
             }
         }
+    }
+
+    private int serveShards() {
+        check(
+                data != null || connection.folder() != null,
+                "--shard-file needs --data, a folder for the history of each shard");
+        Path folder = data != null ? data : connection.folder().resolve(FOLDER);
+        try (Gateway gateway = listen();
+                RemoteShards shards = new ClusterWait(stop::isDone, gateway::notReady, this::log)
+                        .untilRouted(connection::openShards)) {
+            return serve(
+                    gateway,
+                    () -> gateway.start(
+                            configure(GatewayConfig.ofShards(folder)),
+                            shards.all(),
+                            shard -> join(shard, shards.file(), folder)),
+                    "with a key file, or with a token from: tally gateway token new PARTICIPANT "
+                            + (connection.folder() == null
+                                    ? "--shard-file FILE --key FILE"
+                                    : "--cluster " + connection.folder()));
+        }
+    }
+
+    /** One shard at a time, because the options remember what the last one has said. */
+    private synchronized GatewayConfig.Builder join(Shard shard, ShardFile file, Path folder) {
+        if (connection.ensureGenesis(shard.exchange())) {
+            log(shard + " was empty, and has its genesis now");
+        }
+        Path cluster = file.entry(shard.number()).cluster();
+        Path ownSeal = seal != null
+                ? seal.resolve("shard-" + shard.number())
+                : cluster == null ? null : cluster.resolve(SealFolder.NAME);
+        return withOptions(GatewayConfig.of(shard.exchange(), connection.participant(shard.exchange()), folder)
+                .seal(ownSeal));
     }
 
     private Gateway listen() {
@@ -236,8 +275,12 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private int serve(Gateway gateway, GatewayConfig.Builder config, String logIn) {
+        return serve(gateway, () -> gateway.start(configure(config)), logIn);
+    }
+
+    private int serve(Gateway gateway, Runnable start, String logIn) {
         try (gateway) {
-            gateway.start(configure(config));
+            start.run();
             say(
                     "Trading page  %s/%nHTTP API      %1$s/api/v1/openapi.json%nLog in        %s%nCtrl-C stops the gateway.",
                     gateway.address(), logIn);
@@ -250,7 +293,11 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private GatewayConfig configure(GatewayConfig.Builder config) {
-        config.host(host)
+        return checked("", withOptions(config)::build);
+    }
+
+    private GatewayConfig.Builder withOptions(GatewayConfig.Builder config) {
+        return config.host(host)
                 .port(port)
                 .url(url == null ? null : checked("--url: ", () -> Sites.origin(url)))
                 .peers(checked(
@@ -266,7 +313,6 @@ public final class GatewayCommand extends TallyCommand {
                 .keepHistory(keepHistory)
                 .historyMemoryMb(historyMemoryMb)
                 .log(this::log);
-        return checked("", config::build);
     }
 
     private void log(String news) {

@@ -3,13 +3,16 @@ package org.tallystick.gateway;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.Shard;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.Routes;
@@ -34,6 +37,7 @@ public final class Gateway implements AutoCloseable {
     private URI address;
     private Sites sites;
     private volatile MarketService service;
+    private volatile ShardedService shards;
     private volatile boolean isRebuildDue;
 
     private Gateway(GatewayConfig config) {
@@ -77,6 +81,28 @@ public final class Gateway implements AutoCloseable {
             serve(null);
             announce(server.jetty().getScheduler(), sites);
             worker.start();
+        });
+    }
+
+    /**
+     * {@return this, serving all shards of an exchange} Those that are away join when they are back. It is closed where all
+     * refuse it.
+     *
+     * @param whole   from {@link GatewayConfig#ofShards}
+     * @param configs is asked whenever a shard has answered and is to be read, and may give it its genesis. Its
+     *                configuration has the shard's exchange, and the folder of {@code whole}
+     */
+    public Gateway start(GatewayConfig whole, List<Shard> all, Function<Shard, GatewayConfig.Builder> configs) {
+        config = whole;
+        return orClose(() -> {
+            sites = new Sites(address, config.peers(), config.folder());
+            ShardedService started = new ShardedService(config, sites, all, configs, ended::completeExceptionally);
+            shards = started;
+            server.allowFor(all.size());
+            server.serve(started.routes);
+            server.readiness(() -> CompletableFuture.completedFuture(started.routes.obstacle()));
+            announce(server.jetty().getScheduler(), sites);
+            started.awaitFirstTries(ended);
         });
     }
 
@@ -170,7 +196,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     Routes routes() {
-        return service.routes;
+        return shards == null ? service.routes : shards.routes.routes();
     }
 
     /** Answers the requests under way, tells the sockets, and stops. Orders stay in the market. */
@@ -182,6 +208,8 @@ public final class Gateway implements AutoCloseable {
         service = null;
         if (last != null) {
             CloseHelper.closeAll(server::drain, last, last::savePlace, server);
+        } else if (shards != null) {
+            CloseHelper.closeAll(server::drain, shards, server);
         } else {
             CloseHelper.close(server);
         }

@@ -202,6 +202,11 @@ public record GatewayConfig(
         return new Builder(exchange, principal, null, folder);
     }
 
+    /** For what the shards of an exchange have in common; each has its own configuration besides. */
+    public static Builder ofShards(Path folder) {
+        return new Builder(null, null, null, folder);
+    }
+
     /** Plays a node's folder. This needs {@code tallystick-archive-tools} on the class path. */
     public static Builder ofRecorded(Path node, Path folder) {
         return new Builder(null, null, node, folder);

@@ -2,6 +2,7 @@ package org.tallystick.gateway;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.gateway.door.Allowances;
 import org.tallystick.gateway.door.Identities;
 import org.tallystick.gateway.door.RequestAuthenticator;
 import org.tallystick.gateway.door.SessionRoutes;
@@ -44,6 +46,7 @@ import org.tallystick.gateway.market.SavedMarket;
 import org.tallystick.gateway.market.Sparse;
 import org.tallystick.gateway.market.StreamProbe;
 import org.tallystick.gateway.seal.SealRoutes;
+import org.tallystick.gateway.shard.ServedShard;
 import org.tallystick.gateway.socket.SocketHub;
 
 /** All that a gateway makes of one history of the exchange: market, keys, store, sessions, sockets and routes. */
@@ -58,6 +61,8 @@ final class MarketService implements AutoCloseable {
     final Routes routes = new Routes();
 
     private final GatewayConfig config;
+    private final Path folder;
+    private final Allowances allowances;
     private final CompletableFuture<Void> ended;
     private final MarketState market;
     private final KeyTable keys = new KeyTable();
@@ -79,6 +84,13 @@ final class MarketService implements AutoCloseable {
 
     /** {@code ended} is the gateway's: it ends the start, and takes the failures that no rebuild mends. */
     MarketService(GatewayConfig config, CompletableFuture<Void> ended) {
+        this(config, config.folder(), Allowances.of(config), ended);
+    }
+
+    /** The same for a shard, whose market and history have a folder of their own. */
+    MarketService(GatewayConfig config, Path folder, Allowances allowances, CompletableFuture<Void> ended) {
+        this.folder = folder;
+        this.allowances = allowances;
         this.config = config;
         this.ended = ended;
         market = new MarketState(config.window());
@@ -90,36 +102,42 @@ final class MarketService implements AutoCloseable {
      * @param before the loss that has ended the service before this one, or null
      */
     Dispatcher start(Sites sites, HistoryLoss before) throws IOException {
-        Identities identities = new Identities(config, market, keys);
+        Entrance entrance = startShard(sites, before).entrance();
+        sockets = own(new SocketHub(market, day, loss, config.socketLimits(), config.log(), this::onFailure));
+        return new Dispatcher(routes, entrance, config.log());
+    }
+
+    /** The same without sockets and dispatcher, which the shards of a gateway have in common. */
+    ServedShard startShard(Sites sites, HistoryLoss before) throws IOException {
+        Identities identities = new Identities(config, market, keys, allowances);
         HistoryStore.Limits limits = new HistoryStore.Limits(config.keepHistory(), config.historyMemoryMb());
-        store = own(new HistoryStore(
-                config.folder(), config.exchange() == null ? play() : follow(before), limits, config.log()));
+        store = own(
+                new HistoryStore(folder, config.exchange() == null ? play() : follow(before), limits, config.log()));
         firstSeq = market.seq();
         store.want(firstSeq);
         routes.get("/openapi.json", RouteRole.PUBLIC, call -> OpenApi.describe(routes))
                 .local();
         routes.get("/health", RouteRole.PUBLIC, call -> health());
         new SessionRoutes(config, market, identities, sites).addTo(routes);
-        Entrance entrance = new RequestAuthenticator(
-                config, sites, identities, link == null ? RequestAuthenticator.Log.NONE : link, loss);
+        RequestAuthenticator entrance = new RequestAuthenticator(
+                allowances, sites, identities, link == null ? RequestAuthenticator.Log.NONE : link, loss);
         OrderRequests orders = new OrderRequests(link, trail, market, new History(market, store));
         orders.addTo(routes);
-        OrderMessages messages = new OrderMessages(orders, routes, entrance, config.log());
+        OrderMessages messages = new OrderMessages(routes, OrderMessages.senders(orders, entrance), config.log());
         messages.addRoute();
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
         own(new SealRoutes(config, market)).addTo(routes);
-        sockets = own(new SocketHub(market, day, loss, config.socketLimits(), config.log(), this::onFailure));
         routes.get("/ws", RouteRole.PUBLIC, call -> sockets.upgrade(call, messages.ofSocket(call)));
-        return new Dispatcher(routes, entrance, config.log());
+        return new ServedShard(orders, loss, identities, entrance, routes);
     }
 
     private HistoryStore.Origin follow(HistoryLoss before) {
-        served = new ServedHistory(config.folder(), trail, config.log());
+        served = new ServedHistory(folder, trail, config.log());
         link = own(new ExchangeLink(config, market, trail, otherHistory::complete, this::onFailure));
         StreamProbe probe = new StreamProbe(config.exchange(), () -> ended.isDone() || otherHistory.isDone());
         keeper = own(new MarketKeeper(
-                market, new SavedMarket(config.folder(), config.log()), probe, config.log(), this::onMarketFailure));
+                market, new SavedMarket(folder, config.log()), probe, config.log(), this::onMarketFailure));
         otherHistory.thenRun(keeper::distrust);
         keeper.restore(this::awaitNewest);
         Checkpoint state = market.checkpoint();
@@ -263,7 +281,9 @@ final class MarketService implements AutoCloseable {
     /** Notes that its events are lost, and tells its sockets. */
     HistoryLoss abandon() {
         HistoryLoss noted = served.noteLoss(market.seq());
-        sockets.closeForOtherHistory();
+        if (sockets != null) {
+            sockets.closeForOtherHistory();
+        }
         return noted;
     }
 

@@ -18,6 +18,8 @@ import org.tallystick.gateway.market.StreamProbe;
  * that was stopped during a restore notices it, too. Each file is a line of two numbers.
  */
 final class ServedHistory implements EventHandler {
+    private static final String LOSS_FILE = "lost-events";
+
     private final Path placeFile;
     private final Path lossFile;
     private final EventHandler next;
@@ -34,7 +36,7 @@ final class ServedHistory implements EventHandler {
         this.next = next;
         this.log = log;
         placeFile = folder.resolve("last-event");
-        lossFile = folder.resolve("lost-events");
+        lossFile = folder.resolve(LOSS_FILE);
         served = read(placeFile);
         loss = readLoss();
     }
@@ -115,7 +117,12 @@ final class ServedHistory implements EventHandler {
     }
 
     private HistoryLoss readLoss() {
-        long[] numbers = read(lossFile);
+        return lossIn(lossFile.getParent());
+    }
+
+    /** The last loss that a gateway has noted in a folder. */
+    static HistoryLoss lossIn(Path folder) {
+        long[] numbers = read(folder.resolve(LOSS_FILE));
         return new HistoryLoss(numbers[0], numbers[1]);
     }
 

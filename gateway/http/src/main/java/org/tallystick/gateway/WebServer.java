@@ -100,6 +100,11 @@ final class WebServer implements AutoCloseable {
                 : Sites.origin((config.tls() == null ? "http://" : "https://") + host + ":" + connector.getLocalPort());
     }
 
+    /** Half of the threads may wait for one store, and each shard has its own. */
+    void allowFor(int shards) {
+        ((QueuedThreadPool) server.getThreadPool()).setMaxThreads(MAX_THREADS / 2 * (1 + shards));
+    }
+
     /** Gives all later requests to this handler. */
     void serve(Request.Handler next) {
         handler = next;

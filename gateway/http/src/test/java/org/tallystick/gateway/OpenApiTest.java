@@ -116,9 +116,10 @@ class OpenApiTest {
         JsonNode responses = api.at("/paths/~1api~1v1~1orders~1batch/post/responses");
         Set<String> checked = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            // The socket's errors are no answers of a route.
-            for (Path file : files.filter(each ->
-                            Files.isRegularFile(each) && !each.getParent().endsWith("socket"))
+            // The socket's errors are no answers of a route, and ShardedApiTest checks those of shards.
+            for (Path file : files.filter(each -> Files.isRegularFile(each)
+                            && !each.getParent().endsWith("socket")
+                            && !each.getParent().endsWith("shard"))
                     .toList()) {
                 made.matcher(Files.readString(file)).results().forEach(error -> {
                     JsonNode response = flat(responses.get(responses.has(error.group(1)) ? error.group(1) : "default"));

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
@@ -16,6 +20,7 @@ import org.tallystick.testing.WebClient;
 /** A WebSocket of a user, which keeps the answers by the ids of their requests. */
 final class SocketClient implements WebSocket.Listener, AutoCloseable {
     final CompletableFuture<Integer> closed = new CompletableFuture<>();
+    final List<JsonNode> messages = new CopyOnWriteArrayList<>();
     private final Map<Integer, JsonNode> answers = new ConcurrentHashMap<>();
     private final StringBuilder parts = new StringBuilder();
     private final WebSocket socket;
@@ -40,6 +45,23 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         return Polling.until(() -> answers.get(id), Objects::nonNull);
     }
 
+    /** Waits for a message with these values, as in "type=update shard=5", and forgets it and those before it. */
+    JsonNode await(String values) {
+        Predicate<JsonNode> fits = message -> Stream.of(values.split(" "))
+                .map(pair -> pair.split("="))
+                .allMatch(pair -> pair[1].equals(message.at("/" + pair[0]).asText()));
+        JsonNode found = Polling.until(
+                        () -> List.copyOf(messages), all -> all.stream().anyMatch(fits))
+                .stream()
+                .filter(fits)
+                .findFirst()
+                .orElseThrow();
+        for (int left = messages.indexOf(found); left >= 0; left--) {
+            messages.remove(0);
+        }
+        return found;
+    }
+
     JsonNode ask(String request) {
         return answer(send(request));
     }
@@ -49,6 +71,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         parts.append(text);
         if (isLast) {
             JsonNode message = ApiJson.parse(parts.toString().getBytes(StandardCharsets.UTF_8));
+            messages.add(message);
             answers.put(message.path("id").asInt(), message);
             parts.setLength(0);
         }

@@ -41,7 +41,8 @@ public final class Identities {
     private final LogIns logIns;
     private final Buckets badSignatures;
 
-    public Identities(GatewayConfig config, MarketState market, KeyTable keys) throws IOException {
+    public Identities(GatewayConfig config, MarketState market, KeyTable keys, Allowances allowances)
+            throws IOException {
         this.config = config;
         this.market = market;
         this.keys = keys;
@@ -54,7 +55,7 @@ public final class Identities {
                 : new KeyTable.Entry(0, 0, config.principal(), "", own.publicKey(), KeyRole.of(KeyRole.ALL), false);
         tokens = new ApiTokens(config.folder());
         logIns = new LogIns(config.folder(), config.cookieSecret(), config.clock());
-        badSignatures = new Buckets(20, 200, config.clock());
+        badSignatures = allowances.badSignatures();
     }
 
     LogIns logIns() {
@@ -111,6 +112,11 @@ public final class Identities {
         return caller(logIn.credential(), holder(logIn.credential()), () -> logIns.holds(logIn));
     }
 
+    /** {@return a caller whom another shard has admitted, as this one knows him; null where it does not} */
+    public Caller recognize(Caller admitted) {
+        return caller(admitted.credential(), holder(admitted.credential()), admitted.validity());
+    }
+
     private Caller caller(String credential, Holder holder, BooleanSupplier lasts) {
         Party party = holder == null ? null : market.participant(holder.participant());
         return party == null
@@ -146,9 +152,8 @@ public final class Identities {
         }
         String credential = KEY + key.publicKey().fingerprint();
         String attempt = credential + Request.getRemoteAddr(call.request());
-        // To verify takes a millisecond, which a flood of wrong signatures does not get.
-        if (badSignatures.left(attempt) < 1 || !key.publicKey().verify(signed.text(), signed.signature())) {
-            badSignatures.take(attempt);
+
+        if (!call.charge(key.publicKey().hex(), () -> verifies(key, signed, attempt))) {
             throw new ApiException(
                     401,
                     "BAD_SIGNATURE",
@@ -157,6 +162,15 @@ public final class Identities {
                     SignedRequest.SIGNATURE);
         }
         return known(credential, holder(key));
+    }
+
+    /** To verify takes a millisecond, which a flood of wrong signatures does not get. */
+    private boolean verifies(KeyTable.Entry key, SignedRequest signed, String attempt) {
+        boolean isRight = badSignatures.left(attempt) >= 1 && key.publicKey().verify(signed.text(), signed.signature());
+        if (!isRight) {
+            badSignatures.take(attempt);
+        }
+        return isRight;
     }
 
     private KeyTable.Entry liveKey(String name) {

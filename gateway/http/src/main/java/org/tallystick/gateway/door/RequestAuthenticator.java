@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
-import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
@@ -43,13 +42,13 @@ public final class RequestAuthenticator implements Entrance {
     private final Buckets requests;
     private final Buckets failures;
 
-    public RequestAuthenticator(GatewayConfig config, Sites sites, Identities identities, Log log, HistoryLoss loss) {
+    public RequestAuthenticator(Allowances allowances, Sites sites, Identities identities, Log log, HistoryLoss loss) {
         this.sites = sites;
         this.identities = identities;
         this.log = log;
         this.loss = loss;
-        requests = new Buckets(config.rateLimit(), 2L * config.rateLimit(), config.clock());
-        failures = new Buckets(1, 10, config.clock());
+        requests = allowances.requests();
+        failures = allowances.failures();
     }
 
     @Override
@@ -70,8 +69,8 @@ public final class RequestAuthenticator implements Entrance {
         return admitted.exceptionallyCompose(failure -> refuse(call, failure));
     }
 
-    @Override
-    public CompletableFuture<Void> admitPart(Call part) {
+    /** Holds a part to the roles and limits of its caller, without asking the exchange. */
+    public void checkPart(Call part) {
         checkWritable(part);
         Caller caller = part.caller();
         if (caller == null) {
@@ -79,6 +78,12 @@ public final class RequestAuthenticator implements Entrance {
         }
         requireValid(caller);
         allow(part, caller);
+    }
+
+    @Override
+    public CompletableFuture<Void> admitPart(Call part) {
+        checkPart(part);
+        Caller caller = part.caller();
         // A socket outlives the check of its key, and only the log knows whether that still holds.
         return part.response() == null && caller.credential().startsWith(Identities.KEY)
                 ? log.catchUp().thenRunAsync(() -> requireValid(caller), part.executor())
@@ -127,7 +132,7 @@ public final class RequestAuthenticator implements Entrance {
     private Caller allow(Call call, Caller caller) {
         Route route = call.route();
         String bucket = caller == null ? Request.getRemoteAddr(call.request()) : caller.credential();
-        boolean passes = caller != null && route.isCancel() || requests.take(bucket);
+        boolean passes = caller != null && route.isCancel() || call.charge("requests", () -> requests.take(bucket));
         if (call.response() != null) {
             call.response().getHeaders().put("RateLimit-Limit", requests.size()).put("RateLimit-Remaining", (long)
                     requests.left(bucket));
@@ -181,7 +186,7 @@ public final class RequestAuthenticator implements Entrance {
         boolean isWrong = failure.getCause() instanceof ApiException error
                 && error.status() == 401
                 && !error.code().equals("UNAUTHENTICATED");
-        if (!isWrong || failures.take(Request.getRemoteAddr(call.request()))) {
+        if (!isWrong || call.charge("failures", () -> failures.take(Request.getRemoteAddr(call.request())))) {
             return CompletableFuture.failedFuture(failure);
         }
         ApiException refusal = new ApiException(

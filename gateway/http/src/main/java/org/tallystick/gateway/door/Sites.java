@@ -106,7 +106,8 @@ public final class Sites {
         return own.getScheme().equals("https");
     }
 
-    void check(Request request, Response response) {
+    /** Checks where a request comes from, and sets the headers that every answer has. */
+    public void check(Request request, Response response) {
         HttpFields.Mutable headers =
                 response.getHeaders().put("X-Content-Type-Options", "nosniff").put(HttpHeader.VARY, "Origin");
         String host = host(request);

@@ -64,6 +64,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
     private long historyCheckNs;
     private boolean areCommandsHeld;
     private volatile boolean isRunning = true;
+    private volatile boolean isLost;
 
     /** {@code onOtherHistory} hears what shows that the exchange has lost events of the market. */
     public ExchangeLink(
@@ -99,11 +100,13 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
 
         @Override
         public void onDisconnected(String detail) {
+            isLost = true;
             log.accept("lost the exchange: " + detail);
         }
 
         @Override
         public void onReconnected(long connectionId) {
+            isLost = false;
             log.accept("reached the exchange again");
             doubtHistory();
         }
@@ -112,6 +115,11 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
         public void onEnded(String detail) {
             onFailure.accept(new IllegalStateException("the exchange ended the gateway's connection: " + detail));
         }
+    }
+
+    /** {@return false where it knows that it has no connection} */
+    public boolean isConnected() {
+        return isRunning && !isLost;
     }
 
     private void doubtHistory() {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,24 +20,40 @@ import org.tallystick.gateway.http.Routes;
 /** Orders and their changes as messages with an {@code op}, in a batch or over a socket. Each is a call of its own route. */
 public final class OrderMessages {
     private static final int MAX_BATCH = 50;
+    private static final List<String> OPS =
+            List.of(OrderRoutes.CANCEL, OrderRoutes.MAKE, OrderRoutes.REDUCE, OrderRoutes.REPLACE);
     private static final String OP = "op";
     private static final String ASSET = "assetID";
     private static final String ORDER = "orderID";
     private static final String CLIENT_ID = "clientOrderID";
     private static final String FORMER_ID = "origClientOrderID";
 
-    private final OrderRequests requests;
     private final Routes routes;
-    private final Entrance entrance;
+    private final Function<Call, Sender> senders;
     private final Consumer<String> log;
-    private final Map<String, Function<Call, CompletableFuture<?>>> actions;
 
-    public OrderMessages(OrderRequests requests, Routes routes, Entrance entrance, Consumer<String> log) {
-        this.requests = requests;
+    /** Sends the messages of one batch or socket in their order. */
+    @FunctionalInterface
+    public interface Sender {
+        /** {@return the order that answers a message} It throws an {@link ApiException} for one that it refuses at the door. */
+        CompletableFuture<Object> send(String op, Call part);
+    }
+
+    /** {@code senders} makes the sender of each batch and socket. */
+    public OrderMessages(Routes routes, Function<Call, Sender> senders, Consumer<String> log) {
         this.routes = routes;
-        this.entrance = entrance;
+        this.senders = senders;
         this.log = log;
-        actions = new TreeMap<>(new OrderRoutes(requests).actions());
+    }
+
+    /** {@return what makes senders to one cluster} */
+    public static Function<Call, Sender> senders(OrderRequests requests, Entrance entrance) {
+        Map<String, Function<Call, CompletableFuture<?>>> actions = new OrderRoutes(requests).actions();
+        return whole -> {
+            OrderSequence sequence = new OrderSequence(requests.link(), whole.executor());
+            return (op, part) ->
+                    sequence.add(entrance.admitPart(part), () -> actions.get(op).apply(part));
+        };
     }
 
     /** Adds the route of batches. The door lets it pass like a cancel, and then counts each of its entries. */
@@ -46,18 +61,19 @@ public final class OrderMessages {
         routes.post("/orders/batch", RouteRole.TRADE, this::batch).cancels();
     }
 
-    private CompletableFuture<?> batch(Call call) {
+    /** {@return the results of the entries of a batch} */
+    public CompletableFuture<?> batch(Call call) {
         Fields fields = Fields.of(call);
         fields.objects("requests", MAX_BATCH);
         String own = fields.id("requestID");
         fields.end();
         String stated = own == null ? OrderRequests.idempotencyKey(call) : own;
         String id = stated == null ? OrderRequests.signature(call) : stated;
-        OrderSequence sequence = new OrderSequence(requests.link(), call.executor());
+        Sender sender = senders.apply(call);
         List<CompletableFuture<ObjectNode>> results = new ArrayList<>();
         for (JsonNode entry : call.body().get("requests")) {
             try {
-                results.add(send(call, (ObjectNode) entry, id == null ? null : id + "#" + results.size(), sequence));
+                results.add(send(call, (ObjectNode) entry, id == null ? null : id + "#" + results.size(), sender));
             } catch (ApiException e) {
                 results.add(CompletableFuture.completedFuture(refused(e)));
             }
@@ -73,18 +89,18 @@ public final class OrderMessages {
      */
     public Function<ObjectNode, CompletableFuture<ObjectNode>> ofSocket(Call upgrade) {
         Call socket = upgrade.detached();
-        OrderSequence sequence = new OrderSequence(requests.link(), socket.executor());
-        return message -> actions.containsKey(message.path(OP).asText()) ? send(socket, message, null, sequence) : null;
+        Sender sender = senders.apply(socket);
+        return message -> OPS.contains(message.path(OP).asText()) ? send(socket, message, null, sender) : null;
     }
 
-    private CompletableFuture<ObjectNode> send(Call whole, ObjectNode message, String id, OrderSequence sequence) {
+    private CompletableFuture<ObjectNode> send(Call whole, ObjectNode message, String id, Sender sender) {
         ObjectNode body = message.deepCopy();
         body.removeNulls();
         String op = take(body, OP);
-        if (op == null || !actions.containsKey(op)) {
+        if (op == null || !OPS.contains(op)) {
             throw ApiException.badValue(
                     OP,
-                    "op must be one of " + String.join(", ", actions.keySet())
+                    "op must be one of " + String.join(", ", OPS)
                             + (op == null ? "" : ", not " + ApiException.quote(op)));
         }
         Map<String, String> path = new HashMap<>();
@@ -96,16 +112,14 @@ public final class OrderMessages {
             throw new ApiException(400, "MISSING_FIELD", "assetID is missing", ASSET);
         }
         Call part = whole.part(routes.named("POST", name), path, body, id);
-        return sequence.add(entrance.admitPart(part), () -> actions.get(op).apply(part))
-                .handle((order, failure) -> {
-                    ObjectNode result = failure == null
-                            ? ApiJson.object().put("status", 200).set("order", (JsonNode) order)
-                            : refused(ApiException.of(
-                                    failure,
-                                    trace -> log.accept(
-                                            op + " of " + part.caller().participant() + " failed: " + trace)));
-                    return part.isRepeated() ? result.put("repeated", true) : result;
-                });
+        return sender.send(op, part).handle((order, failure) -> {
+            ObjectNode result = failure == null
+                    ? ApiJson.object().put("status", 200).set("order", (JsonNode) order)
+                    : refused(ApiException.of(
+                            failure,
+                            trace -> log.accept(op + " of " + part.caller().participant() + " failed: " + trace)));
+            return part.isRepeated() ? result.put("repeated", true) : result;
+        });
     }
 
     /** Moves the id of the order that is to change into the path, and returns the end of its route. */

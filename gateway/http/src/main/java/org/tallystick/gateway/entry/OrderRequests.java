@@ -102,6 +102,11 @@ public record OrderRequests(ExchangeLink link, CommandTrail trail, MarketState m
         return found(history.order(call.caller().participantId(), id), asset, call, "orderID");
     }
 
+    /** {@return the order that the path names by either id; an {@link ApiException} where the caller has none} */
+    public OrderInfo namedOrder(Call call) {
+        return order(call, Fields.of(call));
+    }
+
     /** {@return the same by either id; a text id is looked for in the account of the fields, or else in all} */
     OrderInfo order(Call call, Fields fields) {
         String name = call.path("clientOrderID");

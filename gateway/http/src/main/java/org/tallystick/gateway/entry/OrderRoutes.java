@@ -33,11 +33,12 @@ record OrderRoutes(OrderRequests requests) {
     static final String REPLACE = "replaceOrder";
     static final String BY_ID = "/{orderID}";
     static final String BY_CLIENT_ID = "/by-client-id/{clientOrderID}";
-    private static final String CANCEL = "cancelOrder";
+    static final String CANCEL = "cancelOrder";
+    static final String REDUCE = "reduceOrder";
 
     /** {@return the actions by their names; each has sent its message when it returns} */
     Map<String, Function<Call, CompletableFuture<?>>> actions() {
-        return Map.of(MAKE, this::make, REPLACE, this::replace, "reduceOrder", this::reduce, CANCEL, this::cancel);
+        return Map.of(MAKE, this::make, REPLACE, this::replace, REDUCE, this::reduce, CANCEL, this::cancel);
     }
 
     void addTo(Routes routes) {
@@ -50,7 +51,7 @@ record OrderRoutes(OrderRequests requests) {
         for (String orders : List.of(OF_ASSET + "/orders/", "/orders/")) {
             for (String id : List.of(BY_ID, BY_CLIENT_ID)) {
                 routes.post(orders + REPLACE + id, RouteRole.TRADE, requests.command(this::replace));
-                routes.post(orders + "reduceOrder" + id, RouteRole.TRADE, requests.command(this::reduce));
+                routes.post(orders + REDUCE + id, RouteRole.TRADE, requests.command(this::reduce));
                 for (String method : List.of("POST", "DELETE")) {
                     routes.add(method, orders + CANCEL + id, RouteRole.TRADE, requests.command(this::cancel))
                             .cancels();

@@ -17,7 +17,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.market.Sparse;
 
 /** The part of a list that a request asks for. Its range has one row more, which shows whether there is a next page. */
-record HistoryPage(RowRange range, boolean isNewestFirst) {
+public record HistoryPage(RowRange range, boolean isNewestFirst) {
     private static final int DEFAULT_ROWS = 100;
     private static final int MAX_ROWS = 1_000;
 
@@ -96,8 +96,13 @@ record HistoryPage(RowRange range, boolean isNewestFirst) {
                 range.limit());
     }
 
+    /** {@return the most events or intervals that a request wants} */
+    public static int rows(Call call) {
+        return (int) call.number("limit", 1, MAX_ROWS, DEFAULT_ROWS);
+    }
+
     private static int limit(Call call) {
-        return (int) call.number("limit", 1, MAX_ROWS, DEFAULT_ROWS) + 1;
+        return rows(call) + 1;
     }
 
     /** Adds the events that were found. A row may give no item, or two: a trade between two own orders. */

@@ -7,9 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -28,6 +31,9 @@ public final class Call {
     private final Executor executor;
     private final byte[] bytes;
     private final Map<String, String> query = new LinkedHashMap<>();
+    /** What this request has taken from the limits, by their names. Its copies share it. */
+    private final Map<String, Boolean> charges;
+
     private ObjectNode body;
     private Caller caller;
     private String partId;
@@ -41,6 +47,7 @@ public final class Call {
         this.path = name -> route.indexOf(name) < 0 ? null : decode(segments[route.indexOf(name)].replace("+", "%2B"));
         this.executor = request.getContext();
         this.bytes = bytes;
+        this.charges = new ConcurrentHashMap<>();
         for (String pair :
                 Objects.requireNonNullElse(request.getHttpURI().getQuery(), "").split("&")) {
             String[] parts = pair.split("=", 2);
@@ -64,6 +71,44 @@ public final class Call {
         this.bytes = new byte[0];
         this.body = body;
         this.caller = whole.caller;
+        this.charges = new ConcurrentHashMap<>();
+    }
+
+    private Call(Call original, Route route) {
+        this.request = original.request;
+        this.response = original.response == null ? null : new OwnHeaders(original.response);
+        this.callback = null;
+        this.route = route;
+        this.path = original.path;
+        this.executor = original.executor;
+        this.bytes = original.bytes;
+        this.body = original.body().deepCopy();
+        this.partId = original.partId;
+        this.charges = original.charges;
+        query.putAll(original.query);
+    }
+
+    private static final class OwnHeaders extends Response.Wrapper {
+        private final HttpFields.Mutable headers = HttpFields.build();
+
+        OwnHeaders(Response response) {
+            super(response.getRequest(), response);
+        }
+
+        @Override
+        public HttpFields.Mutable getHeaders() {
+            return headers;
+        }
+    }
+
+    /** {@return the same request for the route of one shard} It has no caller yet, and keeps the headers of its answer. */
+    public Call copy(Route ofShard) {
+        return new Call(this, ofShard);
+    }
+
+    /** {@return whether a limit lets it pass} The limit is asked once for the request and all its copies. */
+    public boolean charge(String limit, BooleanSupplier take) {
+        return charges.computeIfAbsent(limit, name -> take.getAsBoolean());
     }
 
     /**
@@ -188,7 +233,7 @@ public final class Call {
         return caller;
     }
 
-    void admit(Caller who) {
+    public void admit(Caller who) {
         caller = who;
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.http;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,9 +26,15 @@ public final class Dispatcher extends Handler.Abstract {
     private final Entrance entrance;
     private final Consumer<String> log;
     private final PageFiles files = new PageFiles();
-    private final Map<String, RouteParameters> parameters = RouteParameters.byRoute();
+    private final Map<String, RouteParameters> parameters;
 
     public Dispatcher(Routes routes, Entrance entrance, Consumer<String> log) {
+        this(routes, entrance, log, UnaryOperator.identity());
+    }
+
+    /** The same for routes whose description differs from that of the resources. */
+    public Dispatcher(Routes routes, Entrance entrance, Consumer<String> log, UnaryOperator<ObjectNode> description) {
+        this.parameters = RouteParameters.byRoute(description.apply(OpenApi.document()));
         this.routes = routes;
         this.entrance = entrance;
         this.log = log;

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -21,8 +22,8 @@ public final class OpenApi {
 
     private static final String BY_CLIENT_ID = "/by-client-id/{clientOrderID}";
 
-    static final String JSON_SCHEMA = "/content/application~1json/schema";
-    static final String REF = "$ref";
+    public static final String JSON_SCHEMA = "/content/application~1json/schema";
+    public static final String REF = "$ref";
     private static final String PARAMETERS = "parameters";
     private static final String PATHS = "paths";
     private static final String CODES = "x-codes";
@@ -31,7 +32,12 @@ public final class OpenApi {
     private OpenApi() {}
 
     public static ObjectNode describe(Routes routes) {
-        ObjectNode all = document();
+        return describe(routes, UnaryOperator.identity());
+    }
+
+    /** {@return the same, with changes to what the resources say} */
+    public static ObjectNode describe(Routes routes, UnaryOperator<ObjectNode> changes) {
+        ObjectNode all = changes.apply(document());
         JsonNode errors = describeErrors(all);
         for (Route route : routes.all()) {
             if (all.get(PATHS).path(route.path()).get(route.method().toLowerCase(Locale.ROOT))
@@ -48,11 +54,7 @@ public final class OpenApi {
     static ObjectNode document() {
         ObjectNode all = ApiJson.object();
         for (String part : List.of("entry", "market", "protection", "money", "seal", "lists", "errors")) {
-            try (InputStream in = OpenApi.class.getResourceAsStream("/openapi/" + part + ".json")) {
-                ApiJson.MAPPER.readerForUpdating(all).readValue(in);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            merge(all, part);
         }
         CommandApi.describe(all);
         addChanges(all.withObjectProperty(PATHS));
@@ -67,8 +69,17 @@ public final class OpenApi {
         return all.set(PATHS, paths);
     }
 
+    /** Adds what a resource says to a description. */
+    public static void merge(ObjectNode api, String part) {
+        try (InputStream in = OpenApi.class.getResourceAsStream("/openapi/" + part + ".json")) {
+            ApiJson.MAPPER.readerForUpdating(api).readValue(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** {@return what a reference leads to; anything else as it is} */
-    static JsonNode resolve(JsonNode api, JsonNode node) {
+    public static JsonNode resolve(JsonNode api, JsonNode node) {
         return node.has(REF) ? api.at(node.get(REF).asText().substring(1)) : node;
     }
 

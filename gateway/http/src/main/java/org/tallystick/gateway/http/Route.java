@@ -92,7 +92,17 @@ public final class Route {
         return roles.contains(RouteRole.PUBLIC);
     }
 
-    Action action() {
+    /** {@return the same route with another action} */
+    Route with(Action other) {
+        Route route = new Route(method, path, roles, other);
+        route.isLocal = isLocal;
+        route.isCancel = isCancel;
+        route.isOnce = isOnce;
+        route.isRead = isRead;
+        return route;
+    }
+
+    public Action action() {
         return action;
     }
 

@@ -19,8 +19,7 @@ record RouteParameters(Set<String> names, CsvAnswer csv) {
             Map.of("interval", "timescale", "accountID", "account", "assetID", "asset");
 
     /** {@return those of all described routes, by method and path} */
-    static Map<String, RouteParameters> byRoute() {
-        ObjectNode api = OpenApi.document();
+    static Map<String, RouteParameters> byRoute(ObjectNode api) {
         Map<String, RouteParameters> all = new HashMap<>();
         for (Map.Entry<String, JsonNode> path : api.get("paths").properties()) {
             for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {

@@ -31,6 +31,11 @@ public final class Routes {
         return add(new Route(method, PREFIX + path, List.of(access), action));
     }
 
+    /** Adds the route of another table, with another action. */
+    public Route addLike(Route route, Route.Action action) {
+        return add(route.with(action));
+    }
+
     private Route add(Route route) {
         all.add(route);
         return route;

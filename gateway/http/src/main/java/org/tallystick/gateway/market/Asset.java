@@ -117,7 +117,8 @@ public record Asset(
         return Sparse.object().put("assetID", id).put("ticker", ticker);
     }
 
-    ObjectNode json() {
+    /** {@return its definition} */
+    public ObjectNode json() {
         ObjectNode json = named().put("name", name)
                 .put("kind", kind)
                 .put("priceDecimals", priceDecimals)

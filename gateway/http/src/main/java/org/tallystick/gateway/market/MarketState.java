@@ -44,7 +44,7 @@ public final class MarketState {
     private final int window;
     private MarketModel model;
     private long jumps;
-    private long appliedNs;
+    private volatile long appliedNs;
     private boolean isPlaced = true;
     private volatile LongPredicate storedBusts = tradeId -> false;
 
@@ -238,6 +238,20 @@ public final class MarketState {
     /** {@return whether events come; a running exchange has one each second} */
     public synchronized boolean isLive() {
         return model.seq > 0 && System.nanoTime() - appliedNs < LIVE_FOR_NS;
+    }
+
+    /** {@return the time since its last event came} It does not wait for the market. */
+    public long silenceNs() {
+        return System.nanoTime() - appliedNs;
+    }
+
+    /** {@return all assets, by id} */
+    public synchronized List<Asset> assets() {
+        return model.assets.values().stream().map(market -> market.asset).toList();
+    }
+
+    public synchronized int assetCount() {
+        return model.assets.size();
     }
 
     /** {@return the row of the genesis; null before it} */

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.socket;
 
+import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.Channel;
 
 /** A subscription: how far one reader has got in one channel. */
@@ -23,7 +24,8 @@ final class ChannelCursor {
     }
 
     private void open(Tick tick) {
-        channel = name.kind().of(tick.market, name.asset(), name.interval(), participantId, name.accountId());
+        Asset asset = name.ticker() == null ? null : tick.market.asset(name.ticker());
+        channel = name.kind().of(tick.market, asset, name.interval(), participantId, name.accountId());
         jumps = tick.jumps;
     }
 
@@ -65,6 +67,11 @@ final class ChannelCursor {
         }
         completeTick = seq >= channel.seq() ? tick.number : completeTick;
         return message;
+    }
+
+    /** The event of its last message, or that from which it resumes. */
+    long seq() {
+        return seq;
     }
 
     /** Has a snapshot come next, which says why. */

@@ -1,6 +1,8 @@
 package org.tallystick.gateway.socket;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.store.Timescale;
@@ -8,15 +10,24 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.RouteRole;
-import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.Party;
 import org.tallystick.gateway.market.Sparse;
 
 /** A channel as a client names it; what its kind does not need is null, and the account 0 stands for all. */
-record ChannelName(ChannelKind kind, Asset asset, Timescale interval, int accountId) {
+record ChannelName(ChannelKind kind, String ticker, Timescale interval, int accountId) {
     static ChannelName of(ObjectNode request, MarketState market, Caller caller) {
+        return of(
+                request,
+                caller,
+                asset -> MarketRoutes.asset(market, asset, "asset").ticker(),
+                () -> market.participant(caller.participantId()));
+    }
+
+    /** {@code tickers} knows an asset by its ticker or id, and {@code user} is asked only where an account is named. */
+    static ChannelName of(ObjectNode request, Caller caller, UnaryOperator<String> tickers, Supplier<Party> user) {
         String text = required(request, "channel");
         ChannelKind kind = Stream.of(ChannelKind.values())
                 .filter(each -> each.text().equals(text))
@@ -36,11 +47,10 @@ record ChannelName(ChannelKind kind, Asset asset, Timescale interval, int accoun
         }
         return new ChannelName(
                 kind,
-                kind.isOfAsset() ? MarketRoutes.asset(market, required(request, "asset"), "asset") : null,
+                kind.isOfAsset() ? tickers.apply(required(request, "asset")) : null,
                 kind == ChannelKind.CANDLES ? MarketRoutes.timescale("interval", required(request, "interval")) : null,
                 caller != null && caller.may(RouteRole.VIEW) && request.hasNonNull("account")
-                        ? market.participant(caller.participantId())
-                                .accountId(request.get("account").asText(), "account")
+                        ? user.get().accountId(request.get("account").asText(), "account")
                         : 0);
     }
 
@@ -56,7 +66,7 @@ record ChannelName(ChannelKind kind, Asset asset, Timescale interval, int accoun
         return Sparse.object()
                 .put("type", type)
                 .put("channel", kind.text())
-                .put("asset", asset == null ? null : asset.ticker())
+                .put("asset", ticker)
                 .put("interval", interval == null ? null : interval.text())
                 .put("accountID", accountId == 0 ? null : Integer.valueOf(accountId));
     }

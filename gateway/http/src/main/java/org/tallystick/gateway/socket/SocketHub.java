@@ -15,8 +15,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
@@ -46,7 +48,9 @@ public final class SocketHub implements AutoCloseable {
     private final AtomicInteger admitted = new AtomicInteger();
     private final Queue<Subscriber> arrivals = new ConcurrentLinkedQueue<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
-    private final Tick tick;
+    private final LongFunction<List<Tick>> ticks;
+    private final BiFunction<SocketLink, Caller, Subscriber> newSubscriber;
+    private final SocketLimits limits;
     private final Consumer<String> log;
     private final Worker worker;
     private volatile CloseCode leave = CloseCode.STOPPING;
@@ -70,17 +74,32 @@ public final class SocketHub implements AutoCloseable {
             Consumer<String> log,
             Consumer<RuntimeException> onFailure) {
         this.log = log;
-        tick = new Tick(market, day, loss, limits);
+        this.limits = limits;
+        Tick tick = new Tick(market, day, loss, limits, null);
+        ticks = nowNs -> List.of(tick);
+        newSubscriber = (link, caller) -> new MarketSubscriber(link, caller, tick);
+        worker = new Worker("gateway-sockets", this::run, onFailure);
+        worker.start();
+    }
+
+    /** The same for an exchange of shards. */
+    public SocketHub(
+            ShardFeeds feeds, SocketLimits limits, Consumer<String> log, Consumer<RuntimeException> onFailure) {
+        this.log = log;
+        this.limits = limits;
+        ShardTicks shards = new ShardTicks(feeds, limits);
+        ticks = shards::begin;
+        newSubscriber = (link, caller) -> new ShardSubscriber(link, caller, shards);
         worker = new Worker("gateway-sockets", this::run, onFailure);
         worker.start();
     }
 
     /** The action of the socket's route. {@code orders} gives the result of a message about an order, and null for any other. */
     public Object upgrade(Call call, Function<ObjectNode, CompletableFuture<ObjectNode>> orders) throws IOException {
-        if (admitted.incrementAndGet() > tick.limits.connections() || worker.isClosed()) {
+        if (admitted.incrementAndGet() > limits.connections() || worker.isClosed()) {
             admitted.decrementAndGet();
             throw ApiException.unavailable(
-                    "this gateway takes no more sockets (at most " + tick.limits.connections() + "): use another one");
+                    "this gateway takes no more sockets (at most " + limits.connections() + "): use another one");
         }
         // The request holds a place until it has ended, and then the socket holds one.
         Request.addCompletionListener(call.request(), failure -> admitted.decrementAndGet());
@@ -94,9 +113,9 @@ public final class SocketHub implements AutoCloseable {
 
     private boolean handshake(Call call, SocketOrders orders) throws IOException {
         Caller caller = call.caller();
-        SocketLink link = new SocketLink(tick.limits, orders, opened -> {
+        SocketLink link = new SocketLink(limits, orders, opened -> {
             admitted.incrementAndGet();
-            arrivals.add(new Subscriber(opened, caller));
+            arrivals.add(newSubscriber.apply(opened, caller));
         });
         Object transport =
                 call.request().getConnectionMetaData().getConnection().getEndPoint();
@@ -123,8 +142,7 @@ public final class SocketHub implements AutoCloseable {
     private void run() {
         while (!worker.isClosed()) {
             long nowNs = System.nanoTime();
-            long pendingBytes = review(nowNs);
-            int nextFirst = tick.market.read(() -> gather(nowNs, pendingBytes));
+            int nextFirst = round(nowNs, review(nowNs));
             subscribers.forEach(subscriber -> subscriber.send(nowNs));
             Collections.rotate(subscribers, -nextFirst);
             long tickNs = Math.max(MIN_TICK_NS, Math.min(MAX_TICK_NS, subscribers.size() * TICK_NS_A_SOCKET));
@@ -133,21 +151,41 @@ public final class SocketHub implements AutoCloseable {
         takeLeave();
     }
 
-    /** Returns who comes first in the next tick: the one after the last who could have had a snapshot. */
-    private int gather(long nowNs, long pendingBytes) {
-        tick.begin(nowNs, pendingBytes);
+    /** Returns who comes first in the next round: the one after the last who could have had a snapshot. */
+    private int round(long nowNs, long bytesUnderWay) {
+        List<Tick> markets = ticks.apply(nowNs);
+        subscribers.forEach(subscriber -> guard(subscriber, Subscriber::begin));
+        int served = subscribers.size();
+        long pendingBytes = bytesUnderWay;
+        for (Tick tick : markets) {
+            long pending = pendingBytes;
+            served = Math.min(served, tick.market.read(() -> {
+                tick.begin(nowNs, pending, markets.size());
+                return gather(tick);
+            }));
+            pendingBytes = tick.pendingBytes;
+        }
+        subscribers.forEach(subscriber -> guard(subscriber, Subscriber::end));
+        return served;
+    }
+
+    private int gather(Tick tick) {
         int served = 0;
         for (Subscriber subscriber : subscribers) {
-            served += tick.hasTimeForExtras() && tick.pendingBytes <= tick.limits.pendingBytes() ? 1 : 0;
-            try {
-                subscriber.gather(tick);
-            } catch (RuntimeException e) {
-                log.accept("a socket is closed, since its messages cannot be made: " + e + " at "
-                        + Stream.of(e.getStackTrace()).limit(5).toList());
-                subscriber.link.fail(CloseCode.INTERNAL_ERROR);
-            }
+            served += tick.hasTimeForExtras() && tick.pendingBytes <= limits.pendingBytes() ? 1 : 0;
+            guard(subscriber, each -> each.gather(tick));
         }
         return served;
+    }
+
+    private void guard(Subscriber subscriber, Consumer<Subscriber> step) {
+        try {
+            step.accept(subscriber);
+        } catch (RuntimeException e) {
+            log.accept("a socket is closed, since its messages cannot be made: " + e + " at "
+                    + Stream.of(e.getStackTrace()).limit(5).toList());
+            subscriber.link.fail(CloseCode.INTERNAL_ERROR);
+        }
     }
 
     /** Takes in new sockets, forgets closed ones, and frees memory that stuck ones hold; returns the bytes under way. */
@@ -161,7 +199,7 @@ public final class SocketHub implements AutoCloseable {
         long pendingBytes = subscribers.stream()
                 .mapToLong(subscriber -> subscriber.link.pendingBytes())
                 .sum();
-        if (pendingBytes > tick.limits.pendingBytes()) {
+        if (pendingBytes > limits.pendingBytes()) {
             for (Subscriber subscriber : subscribers) {
                 if (subscriber.link.blockedNs(nowNs) > 2 * STUCK_NS) {
                     subscriber.link.abort();

@@ -20,7 +20,7 @@ import org.tallystick.gateway.market.Sparse;
 final class Tick {
     static final long SNAPSHOT = -1;
 
-    private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
+    static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
     /** Extra work may take one part in so many of the time, and this much at once. */
     private static final int EXTRA_SHARE = 5;
 
@@ -35,9 +35,14 @@ final class Tick {
     final RecordedDay day;
     final HistoryLoss loss;
     final SocketLimits limits;
+
+    /** Null for an exchange of one cluster. */
+    final Integer shard;
+
     long number;
     long nowNs = System.nanoTime();
     long seq;
+    long timeNs;
     long jumps;
     HistoryStart start = HistoryStart.WHOLE;
     long beats;
@@ -47,18 +52,21 @@ final class Tick {
     private final long startNs = nowNs;
     private long extraNs;
 
-    Tick(MarketState market, RecordedDay day, HistoryLoss loss, SocketLimits limits) {
+    Tick(MarketState market, RecordedDay day, HistoryLoss loss, SocketLimits limits, Integer shard) {
+        this.shard = shard;
         this.loss = loss;
         this.market = market;
         this.day = day;
         this.limits = limits;
     }
 
-    void begin(long timeNs, long pending) {
-        extraNs = Math.min(EXTRA_BURST_NS, extraNs + (timeNs - nowNs) / EXTRA_SHARE);
+    /** The markets of a round share the time for extra work. */
+    void begin(long beginNs, long pending, int markets) {
+        extraNs = Math.min(EXTRA_BURST_NS, extraNs + (beginNs - nowNs) / EXTRA_SHARE / markets);
         number++;
-        nowNs = timeNs;
-        beats = (timeNs - startNs) / HEARTBEAT_NS;
+        nowNs = beginNs;
+        beats = (beginNs - startNs) / HEARTBEAT_NS;
+        timeNs = market.timeNs();
         seq = market.seq();
         jumps = market.jumps();
         start = market.start();
@@ -88,10 +96,14 @@ final class Tick {
         return encoded;
     }
 
+    ObjectNode message(ChannelName name, String type) {
+        return name.message(type).put("shard", shard);
+    }
+
     private Encoded snapshot(ChannelName name, Channel channel, String gap) {
         if (channel.isTooLarge()) {
             return new Encoded(
-                    ApiJson.bytes(name.message("error")
+                    ApiJson.bytes(message(name, "error")
                             .put("code", "TOO_LARGE")
                             .put(
                                     "message",
@@ -99,7 +111,7 @@ final class Tick {
                                             + (name.kind().isOfAccount() ? ", or subscribe with account" : ""))),
                     SNAPSHOT);
         }
-        ObjectNode message = name.message("snapshot").put("gap", gap);
+        ObjectNode message = message(name, "snapshot").put("gap", gap);
         channel.snapshot(message);
         if (name.kind().showsPast()) {
             message.set("keptFrom", Sparse.keptFrom(start));
@@ -109,8 +121,8 @@ final class Tick {
         return new Encoded(ApiJson.bytes(message.put("seq", reached)), reached);
     }
 
-    private static Encoded update(ChannelName name, Channel channel, long afterSeq) {
-        ObjectNode message = name.message("update");
+    private Encoded update(ChannelName name, Channel channel, long afterSeq) {
+        ObjectNode message = message(name, "update");
         long reached = Math.max(afterSeq, channel.update(message, afterSeq));
         return new Encoded(ApiJson.bytes(message.put("prevSeq", afterSeq).put("seq", reached)), reached);
     }
@@ -121,7 +133,7 @@ final class Tick {
                 key -> ApiJson.bytes(Sparse.object()
                         .put("type", "heartbeat")
                         .put("seq", key)
-                        .put("time", ApiText.time(market.timeNs()))
+                        .put("time", ApiText.time(timeNs))
                         .put("live", day != null || market.isLive())));
     }
 }

@@ -6,29 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.client.ConnectionConfig;
-import org.tallystick.client.EventStreamConfig;
-import org.tallystick.client.FrameReader;
-import org.tallystick.client.access.ClientKey;
-import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.trading.DialogListener;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.connector.ConnectorConfig;
@@ -36,28 +23,24 @@ import org.tallystick.connector.HttpCredentials;
 import org.tallystick.connector.HttpVenue;
 import org.tallystick.connector.PolledExchange;
 import org.tallystick.connector.PollingConnector;
-import org.tallystick.embedded.EmbeddedConfig;
-import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.gateway.StoppableExchange;
 import org.tallystick.gateway.door.ApiTokens;
-import org.tallystick.node.Durability;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
 /** A gateway whose exchange is started again at the same address, from its own folder or from a backup. */
 @Timeout(300)
 @Tag("slow")
-class RestoredExchangeTest implements ExchangeEndpoint {
+class RestoredExchangeTest {
     private static final String BOOK = "/assets/ABC/data/LOBSnapshot";
     private static final String MAKE = "/assets/ABC/orders/makeOrder";
     private static final String HISTORY = "Tally-History";
 
     private final List<String> log = new CopyOnWriteArrayList<>();
-    private final AtomicInteger streamIds = new AtomicInteger(200_000);
-    private volatile EmbeddedExchange exchange;
-    private volatile ClientKey key;
+    private StoppableExchange exchange;
     private Gateway gateway;
     private String token;
 
@@ -71,8 +54,9 @@ class RestoredExchangeTest implements ExchangeEndpoint {
 
     @Test
     void shouldServeOnlyThePresentHistory() throws IOException {
-        startExchange("node");
-        try (MarketSetup market = MarketSetup.on(this)) {
+        exchange = new StoppableExchange(folder);
+        exchange.start("node");
+        try (MarketSetup market = MarketSetup.on(exchange)) {
             market.instrument("ABC").participant("ALICE").participant("BOB");
         }
         token = new ApiTokens(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
@@ -81,8 +65,8 @@ class RestoredExchangeTest implements ExchangeEndpoint {
         Watcher watcher = new Watcher(gateway.address(), token).subscribe("book ABC");
 
         exchange.close();
-        copy(folder.resolve("node"), folder.resolve("backup"));
-        startExchange("node");
+        exchange.copy("node", "backup");
+        exchange.start("node");
         assertEquals(
                 "0",
                 alice.await("/health", answer -> answer.status() == 200).header(HISTORY),
@@ -101,12 +85,12 @@ class RestoredExchangeTest implements ExchangeEndpoint {
                 PollingConnector connector =
                         new PollingConnector(venue, ConnectorConfig.defaults(), new DialogListener() {})) {
             exchange.close();
-            startExchange("backup");
+            exchange.start("backup");
             assertEquals("9.00", bids(alice), "the first answer is of the backup");
             connector.watch("ABC", 1, book -> {});
             assertThrows(PolledExchange.OtherHistory.class, () -> {
                 while (!Thread.currentThread().isInterrupted()) {
-                    idleStrategy().idle(connector.poll());
+                    exchange.idleStrategy().idle(connector.poll());
                 }
             });
         }
@@ -132,7 +116,7 @@ class RestoredExchangeTest implements ExchangeEndpoint {
         gateway.close();
         exchange.close();
         log.clear();
-        startExchange("node");
+        exchange.start("node");
         alice = startGateway();
         assertTrue(log.toString().contains("another history than the one that was served"), log::toString);
         assertEquals("10.00, 9.00", bids(alice));
@@ -158,85 +142,11 @@ class RestoredExchangeTest implements ExchangeEndpoint {
     }
 
     private WebClient startGateway() {
-        gateway = Gateway.launch(GatewayConfig.of(this, GatewayFixture.OPERATOR, folder.resolve("gateway"))
+        gateway = Gateway.launch(GatewayConfig.of(exchange, GatewayFixture.OPERATOR, folder.resolve("gateway"))
                 .port(TestPorts.free())
                 .timeout(Duration.ofSeconds(30))
                 .log(log::add)
                 .build());
         return new WebClient(gateway.address()).bearing(token);
-    }
-
-    /** Clients find its media driver through a link, which keeps its name. */
-    private void startExchange(String name) throws IOException {
-        exchange = EmbeddedExchange.launch(
-                EmbeddedConfig.defaults().folder(folder.resolve(name)).durability(Durability.MEMORY));
-        key = exchange.developmentKey();
-        Files.deleteIfExists(driver());
-        Files.createSymbolicLink(driver(), Path.of(exchange.eventStreamConfig().aeronFolder()));
-    }
-
-    private Path driver() {
-        return folder.resolve("driver");
-    }
-
-    @Override
-    public ConnectionConfig connectionConfig(String principal) {
-        return new ConnectionConfig(
-                        driver().toString(),
-                        "aeron:ipc",
-                        null,
-                        "aeron:ipc?term-length=8m",
-                        streamIds.incrementAndGet(),
-                        principal,
-                        Duration.ofSeconds(30),
-                        idleStrategy())
-                .key(key);
-    }
-
-    @Override
-    public EventStreamConfig eventStreamConfig() {
-        EventStreamConfig own = exchange.eventStreamConfig();
-        return new EventStreamConfig(
-                        driver().toString(),
-                        own.archives().get(0),
-                        own.requestStreamId(),
-                        own.responseChannel(),
-                        streamIds.incrementAndGet(),
-                        own.replayChannel(),
-                        streamIds.incrementAndGet(),
-                        own.checkpoint(),
-                        1,
-                        FrameReader.ALL_TOPICS,
-                        Duration.ofSeconds(3),
-                        idleStrategy())
-                .key(key);
-    }
-
-    @Override
-    public IdleStrategy idleStrategy() {
-        return new SleepingMillisIdleStrategy(1);
-    }
-
-    /** Leaves out the zeros, of which a node's files mostly consist. */
-    private static void copy(Path from, Path to) throws IOException {
-        byte[] zeros = new byte[1 << 16];
-        byte[] block = new byte[zeros.length];
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = to.resolve(from.relativize(file));
-                Files.createDirectories(copy.getParent());
-                try (InputStream in = Files.newInputStream(file);
-                        RandomAccessFile out = new RandomAccessFile(copy.toFile(), "rw")) {
-                    out.setLength(Files.size(file));
-                    for (long at = 0, length; (length = in.readNBytes(block, 0, block.length)) > 0; at += length) {
-                        if (!Arrays.equals(block, zeros)) {
-                            out.seek(at);
-                            out.write(block, 0, (int) length);
-                        }
-                    }
-                }
-                Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(file));
-            }
-        }
     }
 }

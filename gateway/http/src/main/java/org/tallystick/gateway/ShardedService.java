@@ -1,0 +1,60 @@
+package org.tallystick.gateway;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.agrona.CloseHelper;
+import org.tallystick.client.access.Shard;
+import org.tallystick.gateway.door.Allowances;
+import org.tallystick.gateway.door.Sites;
+import org.tallystick.gateway.shard.ShardRoutes;
+
+/** All that a gateway makes of an exchange of shards: a {@link ShardKeeper} for each, and the routes over them. */
+final class ShardedService implements AutoCloseable {
+    final ShardRoutes routes;
+
+    private final List<ShardKeeper> keepers = new ArrayList<>();
+
+    /** Starts to reach all shards. {@code onFailure} hears what ends the whole gateway. */
+    ShardedService(
+            GatewayConfig config,
+            Sites sites,
+            List<Shard> shards,
+            Function<Shard, GatewayConfig.Builder> configs,
+            Consumer<RuntimeException> onFailure)
+            throws IOException {
+        for (Shard shard :
+                shards.stream().sorted(Comparator.comparingInt(Shard::number)).toList()) {
+            keepers.add(new ShardKeeper(shard, config));
+        }
+        routes = new ShardRoutes(
+                config, sites, keepers.stream().map(keeper -> keeper.slot).toList(), onFailure);
+        ShardKeeper.Shared shared = new ShardKeeper.Shared(configs, sites, Allowances.of(config), routes);
+        keepers.forEach(keeper -> keeper.start(shared, onFailure));
+    }
+
+    /** Waits until each shard serves or is known to be away. If all refuse the gateway, waiting would not help. */
+    void awaitFirstTries(CompletableFuture<Void> ended) {
+        CompletableFuture.anyOf(
+                        ended,
+                        CompletableFuture.allOf(
+                                keepers.stream().map(keeper -> keeper.firstTry).toArray(CompletableFuture<?>[]::new)))
+                .join();
+        if (keepers.stream().allMatch(keeper -> keeper.firstTry.getNow(null) != null)) {
+            throw keepers.get(0).firstTry.join();
+        }
+    }
+
+    @Override
+    public void close() {
+        try (routes) {
+            keepers.forEach(ShardKeeper::stop);
+        } finally {
+            CloseHelper.closeAll(keepers);
+        }
+    }
+}

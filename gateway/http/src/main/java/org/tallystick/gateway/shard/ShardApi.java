@@ -1,0 +1,84 @@
+package org.tallystick.gateway.shard;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.OpenApi;
+
+/** Adds to the description of the API what a gateway over shards takes and answers besides. */
+final class ShardApi {
+    private static final String PROPERTIES = "properties";
+    private static final String TYPE = "type";
+    private static final String ITEMS = "items";
+    private static final String SCHEMAS = "#/components/schemas/";
+    private static final List<String> NUMBER_OR_CURSOR = List.of("integer", "string");
+
+    private ShardApi() {}
+
+    static ObjectNode describe(ObjectNode api) {
+        for (Map.Entry<String, JsonNode> path : api.get("paths").properties()) {
+            Scope scope = Scope.orOne(path.getKey());
+            if (scope.takesShard()) {
+                path.getValue().forEach(operation -> describe(api, (ObjectNode) operation, scope));
+            }
+        }
+        for (String name : List.of("beforeSeq", "afterSeq", "afterAccount")) {
+            api.withObject("/components/parameters/" + name + "/schema")
+                    .set(TYPE, ApiJson.MAPPER.valueToTree(NUMBER_OR_CURSOR));
+        }
+        api.withObject("/components/schemas/Asset/properties").remove("phase");
+        OpenApi.merge(api, "shards");
+        return api;
+    }
+
+    private static void describe(ObjectNode api, ObjectNode operation, Scope scope) {
+        addParameter(operation, ShardDirectory.SHARD);
+        if (scope.isList() && operation.has("x-csv")) {
+            addParameter(operation, ShardReplies.PARTIAL);
+        }
+        JsonNode described = operation.at("/responses/200" + OpenApi.JSON_SCHEMA);
+        if (described.isMissingNode()) {
+            return;
+        }
+        ObjectNode answer = addShard(api, described);
+        boolean isUnited = scope.isList() && !described.has(ITEMS);
+        ObjectNode properties = answer.withObjectProperty(PROPERTIES);
+        if (isUnited) {
+            properties.valueStream().filter(list -> list.has(ITEMS)).toList().forEach(list -> addShard(api, list));
+            if (properties.get("next") instanceof ObjectNode next) {
+                next.set(TYPE, ApiJson.MAPPER.valueToTree(NUMBER_OR_CURSOR));
+            }
+            if (answer.get("required") instanceof ArrayNode required
+                    && required.removeIf(name -> name.asText().matches("seq|history"))
+                            .isEmpty()) {
+                answer.remove("required");
+            }
+            properties.putObject(ShardReplies.MISSING).put(OpenApi.REF, SCHEMAS + "MissingShards");
+        }
+        if (isUnited || scope == Scope.ALL || scope == Scope.NEW_CURRENCY) {
+            properties.putObject("shards").put(OpenApi.REF, SCHEMAS + "ShardAnswers");
+        }
+    }
+
+    private static void addParameter(ObjectNode operation, String name) {
+        operation.withArrayProperty("parameters").addObject().put(OpenApi.REF, "#/components/parameters/" + name);
+    }
+
+    /** Returns the schema that has got the key: that of an object, or of the rows of an array. */
+    private static ObjectNode addShard(ObjectNode api, JsonNode described) {
+        JsonNode schema = OpenApi.resolve(api, described);
+        if (schema.has(ITEMS) || schema.has("allOf")) {
+            return addShard(api, schema.has(ITEMS) ? schema.get(ITEMS) : schema.at("/allOf/0"));
+        }
+        ((ObjectNode) schema)
+                .withObjectProperty(PROPERTIES)
+                .putObject(ShardDirectory.SHARD)
+                .put(TYPE, "integer")
+                .put("maximum", MessageLimits.MAX_SHARD);
+        return (ObjectNode) schema;
+    }
+}

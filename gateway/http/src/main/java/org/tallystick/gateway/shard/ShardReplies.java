@@ -1,0 +1,183 @@
+package org.tallystick.gateway.shard;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.tallystick.gateway.door.SignedRequest;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.PlainText;
+
+/** Takes a request through the door and the route of shards. Each judges the credential by its own log, and none waits for another. */
+record ShardReplies(ShardDirectory directory, Consumer<String> log) {
+    static final String MISSING = "missingShards";
+    static final String MISSING_HEADER = "Tally-Missing-Shards";
+    static final String PARTIAL = "partial";
+
+    /** These hold for the whole request, whichever shard finds them. */
+    private static final Set<String> DECISIVE = Set.of("REPLAYED", "OTHER_HISTORY");
+
+    /** Changes the copy of a request for one shard. */
+    @FunctionalInterface
+    interface Change {
+        Change NONE = (slot, copy) -> {};
+
+        void apply(ShardSlot slot, Call copy);
+    }
+
+    /** Sets a parameter of a copy, wherever the request has it; null removes it. */
+    static void set(Call copy, String name, Object value) {
+        copy.body().remove(name);
+        copy.query().compute(name, (same, old) -> value == null ? null : value.toString());
+    }
+
+    private CompletableFuture<ShardReply> admit(ShardSlot slot, Call call, Change change) {
+        try {
+            ServedShard served = slot.served();
+            Call copy = served.copyOf(call);
+            change.apply(slot, copy);
+            return served.entrance().admit(copy).handle((caller, failure) -> {
+                copy.admit(caller);
+                return new ShardReply(slot, copy, null, errorOf(slot, copy, failure));
+            });
+        } catch (ApiException e) {
+            return CompletableFuture.completedFuture(new ShardReply(slot, null, null, e));
+        }
+    }
+
+    private ApiException errorOf(ShardSlot slot, Call call, Throwable failure) {
+        return failure == null
+                ? null
+                : ApiException.of(
+                        failure,
+                        trace -> log.accept(
+                                "shard " + slot.number() + ": " + call.route().path() + " failed: " + trace));
+    }
+
+    /** Lets the route answer a request that its shard has admitted. */
+    CompletableFuture<ShardReply> answer(ShardReply admitted) {
+        if (!admitted.isGood()) {
+            return CompletableFuture.completedFuture(admitted);
+        }
+        Call copy = admitted.call();
+        return CompletableFuture.completedFuture(copy)
+                .thenCompose(ShardReplies::act)
+                .thenApply(answer -> answer instanceof PlainText || answer instanceof JsonNode
+                        ? answer
+                        : ApiJson.MAPPER.<JsonNode>valueToTree(answer))
+                .handle((answer, failure) ->
+                        new ShardReply(admitted.slot(), copy, answer, errorOf(admitted.slot(), copy, failure)));
+    }
+
+    private static CompletionStage<Object> act(Call call) {
+        try {
+            Object answer = call.route().action().answer(call);
+            return answer instanceof CompletionStage<?> later
+                    ? later.thenApply(value -> value)
+                    : CompletableFuture.completedFuture(answer);
+        } catch (Exception e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** A route may wait for its store, so each runs on a thread of its own. */
+    CompletableFuture<ShardReply> ask(ShardSlot slot, Call call, Change change) {
+        return admit(slot, call, change).thenComposeAsync(this::answer, call.executor());
+    }
+
+    CompletableFuture<List<ShardReply>> ask(List<ShardSlot> slots, Call call, Change change) {
+        return all(slots.stream().map(slot -> ask(slot, call, change)).toList());
+    }
+
+    static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+    }
+
+    /**
+     * {@return the first shard that knows the caller, or else any that lets the request in} It fails where none does.
+     * A signed request that may pass only once waits for all, since any of them may have seen it.
+     */
+    CompletableFuture<ShardReply> admitAnywhere(Call call) {
+        List<CompletableFuture<ShardReply>> each = directory.all.stream()
+                .map(slot -> admit(slot, call, Change.NONE))
+                .toList();
+        boolean needsAll = SignedRequest.isSigned(call) && (call.route().isOnce() || call.header("Upgrade") != null)
+                || each.stream().anyMatch(reply -> reply.isDone() && isDecisive(reply.join()));
+        CompletableFuture<ShardReply> first = new CompletableFuture<>();
+        if (!needsAll) {
+            each.forEach(later -> later.thenAccept(reply -> {
+                if (knowsCaller(reply)) {
+                    first.complete(reply);
+                }
+            }));
+        }
+        all(each)
+                .thenAccept(replies -> first.complete(Stream.<Predicate<ShardReply>>of(
+                                ShardReplies::isDecisive, ShardReplies::knowsCaller, ShardReply::isGood)
+                        .flatMap(test -> replies.stream().filter(test))
+                        .findFirst()
+                        .orElseGet(() -> mostTelling(replies))));
+        return first.thenApplyAsync(
+                reply -> {
+                    reply.passHeaders(call);
+                    if (!reply.isGood()) {
+                        throw reply.refusal();
+                    }
+                    call.admit(reply.call().caller());
+                    return reply;
+                },
+                call.executor());
+    }
+
+    static boolean isDecisive(ShardReply reply) {
+        return !reply.isGood() && DECISIVE.contains(reply.error().code());
+    }
+
+    private static boolean knowsCaller(ShardReply reply) {
+        return reply.isGood() && reply.call().caller() != null;
+    }
+
+    /** Of errors, an unknown outcome says most, and a shard that is away least. */
+    static ShardReply mostTelling(List<ShardReply> refusals) {
+        return refusals.stream()
+                .min(Comparator.comparingInt(reply -> switch (reply.error().status()) {
+                    case 500, 504 -> 0;
+                    case 503 -> 2;
+                    default -> 1;
+                }))
+                .orElseThrow();
+    }
+
+    /** {@return the answer of one shard as that of the whole request} It and its rows name the shard. */
+    static Object alone(ShardReply reply, Call call) {
+        reply.passHeaders(call);
+        if (!reply.isGood()) {
+            throw reply.refusal();
+        }
+        if (reply.answer() instanceof JsonNode json) {
+            boolean hasRows = json.isArray() || Scope.orOne(call.route().path()).isList();
+            (json.isArray() ? Stream.of(json) : json.valueStream())
+                    .filter(list -> hasRows && list.isArray())
+                    .forEach(list -> mark(list, reply.shard()));
+            if (json instanceof ObjectNode object) {
+                object.put(ShardDirectory.SHARD, reply.shard());
+            }
+        }
+        return reply.answer();
+    }
+
+    static ArrayNode mark(JsonNode rows, int shard) {
+        rows.forEach(row -> ((ObjectNode) row).put(ShardDirectory.SHARD, shard));
+        return (ArrayNode) rows;
+    }
+}

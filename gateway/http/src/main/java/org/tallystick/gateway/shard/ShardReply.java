@@ -1,0 +1,64 @@
+package org.tallystick.gateway.shard;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
+import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.market.HistoryLoss;
+
+/**
+ * What one shard has said to a request.
+ *
+ * @param call   the shard's copy of the request; null where it is away
+ * @param answer a tree, or a text; null after the door alone, and with an error
+ */
+record ShardReply(ShardSlot slot, Call call, Object answer, ApiException error) {
+    boolean isGood() {
+        return error == null;
+    }
+
+    int shard() {
+        return slot.number();
+    }
+
+    JsonNode json() {
+        return (JsonNode) answer;
+    }
+
+    String header(String name) {
+        return call.response().getHeaders().get(name);
+    }
+
+    /** Its error as a new one that names the shard. */
+    ApiException refusal() {
+        return marked(error, shard());
+    }
+
+    static ApiException marked(ApiException error, int shard) {
+        ApiException copy = new ApiException(error.status(), error.code(), error.getMessage());
+        copy.body().setAll(error.body());
+        if (error.status() >= 500 && !error.body().has(ShardDirectory.SHARD)) {
+            copy.body().put("message", "shard " + shard + ": " + error.getMessage());
+        }
+        copy.body().put(ShardDirectory.SHARD, shard);
+        return copy;
+    }
+
+    /** Gives its headers to the answer of the whole request. */
+    void passHeaders(Call whole) {
+        if (call != null) {
+            call.response().getHeaders().stream()
+                    .filter(header -> !header.is(HistoryLoss.HEADER))
+                    .forEach(whole.response().getHeaders()::put);
+        }
+    }
+
+    /** Its entry in the {@code shards} of an answer. */
+    ObjectNode entry() {
+        ObjectNode entry = ApiJson.object().put(ShardDirectory.SHARD, shard());
+        return isGood()
+                ? entry.setAll((ObjectNode) answer)
+                : entry.put("status", error.status()).set("error", refusal().body());
+    }
+}
