@@ -8,11 +8,6 @@ public final class OrderNumber {
 
     private OrderNumber() {}
 
-    /** The shard that has given an id. */
-    public static int shardOf(long id) {
-        return (int) (id >>> SHARD_SHIFT);
-    }
-
     static void append(ByteText out, long id) {
         if (id >>> SHARD_SHIFT != 0) {
             out.number(id >>> SHARD_SHIFT).put('-');
