@@ -57,7 +57,7 @@ const WHY = {
 };
 
 function action(title, key, run, fits = () => may("trade")) {
-  return { title, key, run, subject: describe, applies: (order) => !order.ended && fits(order) };
+  return { title, key, run, subject: describe, applies: (order) => !order.ended && !isAway(order) && fits(order) };
 }
 
 /** The profit of the open quantity: in a derivative at the mark, else at the last price. */

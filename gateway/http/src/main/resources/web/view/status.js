@@ -41,7 +41,7 @@ draw(["shards", "assets", "asset", "link"], () => {
   );
   setText(
     byId("away-text"),
-    `The gateway gets no news from ${which}. Your orders there stay, but cannot be changed now. ` +
+    `The gateway gets no news from ${which}. Your orders there cannot be changed now. ` +
       "Your rows from there may be old or missing. All other instruments trade on.",
   );
 });

@@ -30,6 +30,7 @@ import quickfix.field.PossDupFlag;
 import quickfix.field.Price;
 import quickfix.field.Side;
 import quickfix.field.Symbol;
+import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
 /** One session of an unchanged QuickFIX/J initiator with failover addresses. It notes what reaches its application. */
@@ -42,6 +43,9 @@ final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
 
     /** Rejects, resets, logouts and notices, in either direction. */
     final List<String> surprises = new CopyOnWriteArrayList<>();
+
+    /** The Text(58) of each report that has one. */
+    final List<String> texts = new CopyOnWriteArrayList<>();
 
     final AtomicInteger accepted = new AtomicInteger();
     final AtomicInteger filled = new AtomicInteger();
@@ -135,6 +139,7 @@ final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
                 message.getChar(ExecType.FIELD),
                 message.getInt(CumQty.FIELD),
                 message.getInt(LeavesQty.FIELD));
+        message.getOptionalString(Text.FIELD).ifPresent(texts::add);
         execIds.add(message.getString(ExecID.FIELD));
         reports.add(report);
         resentReports.addAndGet(message.getHeader().isSetField(PossDupFlag.FIELD) ? 1 : 0);

@@ -31,6 +31,9 @@ final class ShardKeeper implements AutoCloseable {
     /** A shard that runs answers sooner. */
     private static final long FIRST_ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final String OTHER_HISTORY =
+            "it has another history, as after a restore, and the gateway reads it anew";
+
     final ShardSlot slot;
 
     /** Completes when the shard serves, is silent or fails for the first time: with its refusal of the gateway, or null. */
@@ -137,7 +140,7 @@ final class ShardKeeper implements AutoCloseable {
             try {
                 watch(service, ended);
             } finally {
-                slot.leave(ShardSlot.SILENT);
+                slot.leave(service.otherHistory.isDone() ? OTHER_HISTORY : ShardSlot.SILENT);
             }
             if (service.otherHistory.isDone()) {
                 tell(service.otherHistory.join() + ". The gateway drops what it has, and starts anew");

@@ -94,7 +94,8 @@ public final class FixGateway implements AutoCloseable {
         ExchangeEndpoint exchange = config.exchange();
         SessionLease lease = own(exchange.leaseSession("fixgw"));
         connection = own(exchange.connect(config.principal(), new News()));
-        lists = new ExchangeLists(connection, config.principal(), lease.name());
+        lists = new ExchangeLists(
+                connection, config.principal(), lease.name(), config.exchange().shard());
         CompletableFuture<ListEndDecoder> bounds = lists.readBounds();
         IdleStrategy idle = exchange.idleStrategy();
         while (!bounds.isDone()) {

@@ -34,6 +34,14 @@ public final class ListedReference {
     private final Int2ObjectHashMap<String> accountNames = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Map<String, Integer>> accountsByOwner = new Int2ObjectHashMap<>();
 
+    /** Ends the refusal of an unknown symbol, which another shard may have. */
+    private final String place;
+
+    /** The shard is negative for an exchange of one cluster. */
+    public ListedReference(int shard) {
+        place = shard < 0 ? "" : " on shard " + shard + ", the only one that this gateway serves";
+    }
+
     /** An instrument. Prices and quantities are in its smallest units. */
     public record Security(
             int id,
@@ -107,7 +115,7 @@ public final class ListedReference {
         Security security = bySymbol.get(symbol);
         if (security == null) {
             throw new RefusedRequestException(
-                    RejectReason.UNKNOWN_INSTRUMENT, "no instrument has the symbol " + FixFields.echo(symbol));
+                    RejectReason.UNKNOWN_INSTRUMENT, "no instrument has the symbol " + FixFields.echo(symbol) + place);
         }
         return security;
     }

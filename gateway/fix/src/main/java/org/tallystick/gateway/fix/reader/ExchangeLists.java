@@ -35,14 +35,15 @@ import org.tallystick.gateway.fix.message.ListedReference;
 public final class ExchangeLists {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    public final ListedReference reference = new ListedReference();
+    public final ListedReference reference;
     public final KeyTable keys = new KeyTable();
     public final SharedReading referenceReading = new SharedReading(this::readReference);
     public final SharedReading keyReading = new SharedReading(() -> readKeys(1));
 
     private final RequestClient client;
 
-    public ExchangeLists(ExchangeConnection connection, String principal, String sessionName) {
+    public ExchangeLists(ExchangeConnection connection, String principal, String sessionName, int shard) {
+        reference = new ListedReference(shard);
         ExchangeSession session =
                 connection.openSession(SessionConfig.of(principal, sessionName), new SessionListener() {});
         // In clock mode FLOW a command needs a time, and one that has passed moves no clock.
