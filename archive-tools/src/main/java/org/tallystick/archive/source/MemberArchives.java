@@ -1,5 +1,6 @@
 package org.tallystick.archive.source;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,8 @@ import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
+import org.tallystick.node.storage.Recording;
+import org.tallystick.node.storage.RecordsComparison;
 
 /** The archives of those members of a cluster that answer. */
 public final class MemberArchives implements AutoCloseable {
@@ -58,9 +61,17 @@ public final class MemberArchives implements AutoCloseable {
         return List.copyOf(archives.values());
     }
 
-    /** Null for a member that does not answer. */
-    public NodeArchive get(int id) {
-        return archives.get(id);
+    /** Compares the event streams of those that answer, as far as they were recorded when this began. */
+    public RecordsComparison.Result compareEvents() {
+        List<RecordsComparison.Source> sources = new ArrayList<>();
+        archives.forEach((id, archive) -> {
+            Recording events = archive.events();
+            sources.add(new RecordsComparison.Source(
+                    Path.of("node-" + id),
+                    events,
+                    events == null ? null : archive.frames(events, events.startPosition(), Long.MAX_VALUE)));
+        });
+        return RecordsComparison.compareSources(sources);
     }
 
     /** Ids of the members that do not answer. */

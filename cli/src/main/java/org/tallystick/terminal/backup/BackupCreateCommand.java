@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.backup.BackupJob;
@@ -14,6 +15,8 @@ import org.tallystick.archive.backup.Manifest;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
@@ -21,6 +24,7 @@ import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.MetricsPages;
+import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -70,6 +74,18 @@ final class BackupCreateCommand extends TallyCommand {
     private String members;
 
     @Option(
+            names = "--shard-file",
+            paramLabel = "FILE",
+            description = "Or the file that names several clusters as shards; default: TALLY_SHARD_FILE.")
+    private Path shardFile;
+
+    @Option(
+            names = "--shard",
+            paramLabel = "N",
+            description = "One of those shards, since each has a backup of its own; default: TALLY_SHARD.")
+    private Integer shard;
+
+    @Option(
             names = "--connect",
             paramLabel = "HOST:PORT",
             description = "Or the archive of a running node, at its base port plus four; may be repeated.")
@@ -78,7 +94,7 @@ final class BackupCreateCommand extends TallyCommand {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "With --members or --connect: a key with the role view; default: TALLY_KEY.")
+            description = "Over the network: a key with the role view; default: TALLY_KEY.")
     private Path keyFile;
 
     @Option(
@@ -170,15 +186,42 @@ final class BackupCreateCommand extends TallyCommand {
         }
     }
 
-    private BackupSources sources() {
-        long ways = Stream.of(cluster != null, !dirs.isEmpty(), members != null, !archives.isEmpty())
+    /** The cluster as a whole; null where single nodes are named. */
+    private ShardFile.Entry named() {
+        long ways = Stream.of(cluster != null, !dirs.isEmpty(), members != null, shardFile != null, !archives.isEmpty())
                 .filter(way -> way)
                 .count();
-        String variable = System.getenv("TALLY_CLUSTER");
-        Path local = ways == 0 && variable != null && !variable.isEmpty() ? Path.of(variable) : cluster;
+        Path file = ways == 0 ? ConnectionOptions.shardFileOf(null) : shardFile;
+        Path local = ways == 0 && file == null ? ConnectionOptions.folderOfVariable() : cluster;
         check(
-                ways == 1 || ways == 0 && local != null,
-                "Name the source in one way: --cluster DIR, --dir NODE_DIR, --members or --connect");
+                ways == 1 || ways == 0 && (local != null || file != null),
+                "Name the source in one way: --cluster DIR, --dir NODE_DIR, --members, --shard-file or --connect");
+        Integer number = checked("TALLY_SHARD: ", () -> ConnectionOptions.shardOf(shard));
+        ShardFile shards = checked(
+                "",
+                () -> file == null
+                        ? Optional.ofNullable(local).flatMap(ShardFile::in).orElse(null)
+                        : ShardFile.read(file));
+        if (shards != null) {
+            check(
+                    number != null || shards.entries().size() == 1,
+                    "Which shard? Each has a backup of its own: give --shard, one of " + shards.numbers());
+            return number == null ? shards.entries().get(0) : checked("--shard: ", () -> shards.entry(number));
+        }
+        if (members != null) {
+            return new ShardFile.Entry(
+                    number == null ? ExchangeEndpoint.ANY_SHARD : number,
+                    checked("--members: ", () -> Member.parse(members)),
+                    null,
+                    null);
+        }
+        check(shard == null, "--shard " + shard + ": the source has no shards");
+        return local == null ? null : new ShardFile.Entry(ExchangeEndpoint.ANY_SHARD, null, local, null);
+    }
+
+    private BackupSources sources() {
+        ShardFile.Entry named = named();
+        Path local = named == null ? null : named.cluster();
         // A folder that was named by mistake is refused before the backup's is made.
         dirs.forEach(NodeFolder::open);
         List<Path> folders = local == null
@@ -193,15 +236,16 @@ final class BackupCreateCommand extends TallyCommand {
                             .startsWith(folder.toAbsolutePath().normalize()),
                     "--to " + to + " lies in the folder of a node: name one elsewhere, best on another disk");
         }
-        List<ArchiveAddress> addresses = members == null
+        List<ArchiveAddress> addresses = named == null || local != null
                 ? archives
-                : checked(
-                        "--members: ",
-                        () -> Member.parse(members).stream()
-                                .map(member -> ArchiveAddress.of(member, null))
-                                .toList());
+                : named.members().stream()
+                        .map(member -> ArchiveAddress.of(member, null))
+                        .toList();
         ClientKey key = addresses.isEmpty() ? null : ConnectionOptions.keyOf(keyFile);
-        retention.open(local, members, keyFile);
+        if (named != null && local == null) {
+            new NamedMembers(named.members(), named.number(), key).check();
+        }
+        retention.open(named, keyFile);
         return new BackupSources(
                 folders,
                 addresses.stream()

@@ -11,8 +11,7 @@ import org.tallystick.archive.purge.PurgeJob;
 import org.tallystick.archive.purge.PurgePlan;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.node.Member;
-import org.tallystick.node.local.LocalCluster;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.Figures;
@@ -57,18 +56,14 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
     private volatile boolean isStopping;
 
     /** Prepares to purge a local cluster, or the one with these members. Both are null where single nodes were named. */
-    void open(Path localCluster, String members, Path keyFile) {
+    void open(ShardFile.Entry named, Path keyFile) {
         check(retention != null || feeds == null && seal == null, "--feed and --seal need --retention");
         if (retention == null) {
             return;
         }
-        check(
-                localCluster != null || members != null,
-                "--retention needs all members: name them with --cluster or --members");
-        cluster = localCluster;
-        RemoteExchange.Builder way = cluster == null
-                ? RemoteExchange.at(Member.parse(members))
-                : RemoteExchange.at(LocalCluster.open(cluster));
+        check(named != null, "--retention needs all members: name them with --cluster or --members");
+        cluster = named.cluster();
+        RemoteExchange.Builder way = named.way();
         ClientKey key = ConnectionOptions.keyOf(keyFile);
         if (feeds != null) {
             checked("--feed: ", () -> way.feeds(feeds));

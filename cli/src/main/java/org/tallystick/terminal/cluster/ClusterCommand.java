@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
             ClusterCommands.Snapshot.class,
             ClusterUpgradeCommand.class,
             ClusterViewCommands.Logs.class,
-            ClusterCommands.ReseedNode.class,
+            ReseedCommand.class,
             PurgeCommand.class,
             ClusterViewCommands.Verify.class,
             ClusterTrialCommands.Torture.class,
@@ -24,7 +24,8 @@ import picocli.CommandLine.Command;
         },
         description = {
             "Runs a cluster on this machine, each node a process of its own.",
-            "All of it is in one folder: the settings of the cluster, and for each node its settings, data and log."
+            "All of it is in one folder: the settings of the cluster, and for each node its settings, data and log.",
+            "status, snapshot, upgrade, reseed, purge and verify also work on any cluster, by --members."
         },
         footerHeading = "%nExample:%n",
         footer = {

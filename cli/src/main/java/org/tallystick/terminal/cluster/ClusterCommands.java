@@ -4,13 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
@@ -24,12 +22,10 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotTaken;
-import org.tallystick.node.storage.Reseed;
-import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
-import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -352,14 +348,35 @@ final class ClusterCommands {
             name = "snapshot",
             description = {
                 "Takes a snapshot on every running node.",
-                "Asks the leader for it and waits until all of them have it."
+                "Asks the leader for it and waits until all of them have it. With --members, the key must be an",
+                "operator's with the role admin."
             },
-            exitCodeList = {"0:taken", "1:there is no leader, or a node did not take it"},
-            footer = "  tally cluster snapshot --dir target/c3")
+            exitCodeList = {"0:taken", "1:there is no leader, a node did not take it, or the key was refused"},
+            footer = {
+                "  tally cluster snapshot --dir target/c3",
+                "  tally cluster snapshot --members a:9000,b:9000,c:9000 --key admin.key"
+            })
     static final class Snapshot extends WaitingJob {
+        @Mixin
+        private MembersOptions members;
+
+        @Override
+        MembersOptions remote() {
+            return members;
+        }
+
+        private SnapshotTaken ask(NamedMembers named) {
+            for (NodeStatus node : named.status().nodes()) {
+                if (node.state() == NodeStatus.State.UNREACHABLE) {
+                    warn("node " + node.id() + ": " + node.warning());
+                }
+            }
+            return named.cluster().snapshot(limit());
+        }
+
         @Override
         int run() {
-            SnapshotTaken taken = open().snapshot(limit());
+            SnapshotTaken taken = dir() == null ? ask(members.open(cluster())) : open().snapshot(limit());
             say(
                     taken.nodes(),
                     "took a snapshot at log position " + taken.logPosition() + ", in "
@@ -368,68 +385,7 @@ final class ClusterCommands {
         }
     }
 
-    /** {@code tally cluster reseed}: lets a node get its data anew from the others. */
-    @Command(
-            name = "reseed",
-            description = {
-                "Gives a stopped node its data anew, from the other nodes or a backup.",
-                "For a node whose data is damaged or missing. Its vote stays; the old data moves to a dated folder",
-                "in its own, and 'start' starts the node. Without a copy, the node replays the whole log from its",
-                "leader. Reseed a node only while the others have everything that was acknowledged: see 'Reseeding a",
-                "node' in docs/failures.md."
-            },
-            exitCodeList = {"0:the folder is ready to be filled", "1:the node runs, or nobody could fill it"},
-            footerHeading = "%nExample:%n",
-            footer = {"  tally cluster reseed --node 2 --dir target/c3", "  tally cluster start --dir target/c3"})
-    static final class ReseedNode extends ClusterJob {
-        @Option(names = "--node", paramLabel = "N", required = true, description = "The node.")
-        private int node;
-
-        @Mixin
-        private ReseedOptions options;
-
-        @Override
-        boolean needsOneShard() {
-            return true;
-        }
-
-        @Override
-        int run() throws IOException {
-            LocalCluster cluster = open();
-            int id = nodes(cluster, List.of(node)).get(0);
-            if (cluster.status().nodes().get(id).isRunning()) {
-                throw new IllegalStateException("node " + id + " runs: stop it first");
-            }
-            boolean hasSource =
-                    cluster.nodes().stream().anyMatch(other -> other.id() != id && Reseed.mayBeSource(other.folder()));
-            if (!hasSource) {
-                throw new IllegalStateException(
-                        "node " + id + " is not emptied: every other node was emptied itself, or has"
-                                + " no data; nobody could fill it again");
-            }
-            try (Progress progress = progress("reseeding", "bytes")) {
-                options.reseed(
-                        cluster.nodes().get(id).config(), peers(cluster, id), progress, text -> say(List.of(id), text));
-            }
-            return ExitCodes.DONE;
-        }
-
-        private List<NodeFolder> peers(LocalCluster cluster, int id) {
-            List<NodeFolder> peers = new ArrayList<>();
-            for (LocalNode other : cluster.nodes()) {
-                try {
-                    if (other.id() != id && Reseed.mayBeSource(other.folder())) {
-                        peers.add(NodeFolder.open(other.folder()));
-                    }
-                } catch (StorageException e) {
-                    warn("node " + other.id() + " cannot be read: " + e.getMessage());
-                }
-            }
-            return peers;
-        }
-    }
-
-    /** A command about a cluster of this machine, which is known by its folder. */
+    /** A command about the nodes of a cluster. */
     @Command
     abstract static class ClusterJob extends TallyCommand {
         @Option(names = "--dir", paramLabel = "DIR", description = "Folder of the cluster; default: TALLY_CLUSTER.")
@@ -439,7 +395,7 @@ final class ClusterCommands {
         private LocalShardOption shard;
 
         /** Null unless the job runs. */
-        private Path cluster;
+        private ShardFile.Entry cluster;
 
         /** Does the job with the cluster in {@link #dir}, which is one shard after the other where there are several. */
         abstract int run() throws IOException, InterruptedException;
@@ -451,11 +407,27 @@ final class ClusterCommands {
 
         @Override
         public Integer call() throws Exception {
-            check(!needsOneShard() || shards().size() < 2, "Which shard? This command works on one: give --shard N");
-            return shard.each(namedDir(), out(), err(), folder -> {
-                cluster = folder;
+            List<ShardFile.Entry> clusters = clusters();
+            check(!needsOneShard() || clusters.size() < 2, "Which shard? This command works on one: give --shard N");
+            return LocalShardOption.each(clusters, out(), err(), each -> {
+                cluster = each;
                 return run();
             });
+        }
+
+        /** Null for a job that needs the folder of a cluster. */
+        MembersOptions remote() {
+            return null;
+        }
+
+        /** All that the job is to be done with. */
+        final List<ShardFile.Entry> clusters() {
+            return remote() == null ? shard.clusters(namedDir()) : remote().clusters(dir, shard);
+        }
+
+        /** The one that the job is at. */
+        final ShardFile.Entry cluster() {
+            return cluster;
         }
 
         /** The chosen shards; none for a folder of one cluster. */
@@ -463,9 +435,9 @@ final class ClusterCommands {
             return shard.in(namedDir());
         }
 
-        /** The folder of the cluster that the job is at. */
+        /** The folder of the cluster that the job is at; null where that is named by its members. */
         final Path dir() {
-            return cluster;
+            return cluster.cluster();
         }
 
         final Path namedDir() {

@@ -18,14 +18,13 @@ import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.node.Member;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
-import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.TallyCommand;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,25 +51,15 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
     private static final int VERSION = MessageLimits.MAX_RULES_VERSION;
     private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
 
-    @ArgGroup
-    private Where where;
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Folder of a cluster of this machine, whose development key is the default key;"
+                    + " default: TALLY_CLUSTER.")
+    private Path dir;
 
-    /** Which cluster: one of these. */
-    private static final class Where {
-        @Option(
-                names = "--dir",
-                paramLabel = "DIR",
-                required = true,
-                description = "Folder of a cluster of this machine; default: TALLY_CLUSTER.")
-        private Path dir;
-
-        @Option(
-                names = "--members",
-                paramLabel = "HOST:PORT,...",
-                required = true,
-                description = "The nodes of any cluster, as in their setting 'members'.")
-        private String members;
-    }
+    @Mixin
+    private MembersOptions members;
 
     @Option(
             names = "--operator",
@@ -84,17 +73,14 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
             description = "How long to wait for the cluster, at each step; default: ${DEFAULT-VALUE}.")
     private int timeout = 15;
 
-    @Option(
-            names = "--key",
-            paramLabel = "FILE",
-            description = "A bootstrap key; default: TALLY_KEY, else the development key in the folder.")
-    private Path keyFile;
-
     @Mixin
     private LocalShardOption shard;
 
     /** The last answer: {@code NONE} where the rules were taken, null before the first. */
     private RejectReason answer;
+
+    /** Members that gave no status. */
+    private List<Integer> silent;
 
     @Override
     public Integer call() {
@@ -102,26 +88,35 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         check(
                 operator == null || operator.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
                 "--operator '" + operator + "': no participant can have this name");
-        if (where == null) {
-            where = new Where();
-            where.dir = ConnectionOptions.folderOfVariable();
-            check(where.dir != null, "Which cluster? Give --dir DIR or --members, or set TALLY_CLUSTER");
-        }
-        if (where.dir == null) {
-            ask(RemoteExchange.at(checked("--members: ", () -> Member.parse(where.members))));
-            return tell();
-        }
         String named = operator;
-        return shard.each(where.dir, out(), err(), folder -> {
+        return LocalShardOption.each(members.clusters(dir, shard), out(), err(), cluster -> {
             // The genesis of each shard names its own.
             operator = named;
-            LocalCluster cluster = LocalCluster.open(folder);
-            answer = answerFrom(cluster.glance());
+            silent = List.of();
+            answer = cluster.cluster() == null
+                    ? answerFrom(members.open(cluster))
+                    : answerFrom(LocalCluster.open(cluster.cluster()).glance(), true);
             if (answer == null) {
-                ask(RemoteExchange.at(cluster));
+                ask(cluster.way());
             }
             return tell();
         });
+    }
+
+    /** A member that tells no status may still be ready, behind a firewall. Then only the exchange knows. */
+    private RejectReason answerFrom(NamedMembers named) {
+        ClusterStatus status = named.look();
+        if (operator == null) {
+            operator = named.cluster()
+                    .identity()
+                    .map(RemoteCluster.Identity::operator)
+                    .orElse(null);
+        }
+        silent = status.nodes().stream()
+                .filter(node -> node.state() == NodeStatus.State.UNREACHABLE)
+                .map(NodeStatus::id)
+                .toList();
+        return status.nodes().stream().allMatch(NodeStatus::isRunning) ? answerFrom(status, false) : null;
     }
 
     private int tell() {
@@ -135,17 +130,18 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
     }
 
     /** The answer that the status foretells, or null. Names nodes that are not ready, which the exchange cannot do. */
-    private static RejectReason answerFrom(ClusterStatus status) {
+    private static RejectReason answerFrom(ClusterStatus status, boolean isLocal) {
         if (status.nodes().stream().anyMatch(node -> node.market().rulesVersion() >= VERSION)) {
             return RejectReason.RULES_IN_FORCE;
         }
         List<String> obstacles = new ArrayList<>();
         for (NodeStatus node : status.nodes()) {
             if (!status.takesPart(node.id())) {
-                obstacles.add("node " + node.id() + " does not take part ('tally cluster start')");
+                obstacles.add(
+                        "node " + node.id() + " does not take part" + (isLocal ? " ('tally cluster start')" : ""));
             } else if (node.market().knownRulesVersion() < VERSION) {
-                obstacles.add("node " + node.id() + " runs an older build ('tally cluster restart --node " + node.id()
-                        + "')");
+                obstacles.add("node " + node.id() + " runs an older build"
+                        + (isLocal ? " ('tally cluster restart --node " + node.id() + "')" : ""));
             }
         }
         if (!obstacles.isEmpty()) {
@@ -156,7 +152,7 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
     }
 
     private void ask(RemoteExchange.Builder way) {
-        ClientKey key = ConnectionOptions.keyOf(keyFile);
+        ClientKey key = members.key();
         try (RemoteExchange exchange = (key == null ? way : way.key(key)).open()) {
             if (operator == null) {
                 findOperator(exchange.eventStreamConfig(), exchange.idleStrategy());
@@ -221,7 +217,8 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         String why = switch (answer) {
             case MEMBERS_NOT_READY ->
                 "not every member has stated that it knows version " + VERSION
-                        + " of the rules. All must run this build and take part, and the exchange needs free connections";
+                        + " of the rules. All must run this build and take part, and the exchange needs free connections"
+                        + (silent.isEmpty() ? "" : ". Nodes " + silent + " tell no status: down, or an older build?");
             case UNKNOWN_TEMPLATE -> "the leader runs an older build; restart every node with this one";
             case NOT_AUTHORIZED -> "'" + operator + "' is no operator; name one with --operator";
             case NO_GENESIS -> "the exchange is empty, and will get its rules with its genesis";

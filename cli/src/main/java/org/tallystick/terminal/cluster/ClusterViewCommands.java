@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
+import org.tallystick.archive.source.MemberArchives;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
@@ -25,6 +26,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The commands that show what the nodes of a cluster say and have. */
@@ -38,10 +40,15 @@ final class ClusterViewCommands {
                 "Shows the state of each node, one a line.",
                 "Reads the nodes' shared memory and changes nothing there. Positions are bytes of the log and of the",
                 "event stream; lag is how far the commit position of a node is behind that of the leader. A last line",
-                "shows the feed process, which does not change the exit code."
+                "shows the feed process, which does not change the exit code. With --members it asks each node by",
+                "TCP at its first port, with a key of the role view or an operator's with admin. It needs no leader."
             },
-            exitCodeList = {"0:every node takes part", "1:a node does not"},
-            footer = {"  tally cluster status --dir target/c3", "  tally cluster status --json --dir target/c3"})
+            exitCodeList = {"0:every node takes part", "1:a node does not, or the key was refused"},
+            footer = {
+                "  tally cluster status --dir target/c3",
+                "  tally cluster status --json --dir target/c3",
+                "  tally cluster status --members a:9000,b:9000,c:9000 --key view.key"
+            })
     static final class Status extends ClusterCommands.ClusterJob {
         private static final String HOME_AND_CLEAR = "\033[H\033[J";
 
@@ -56,6 +63,14 @@ final class ClusterViewCommands {
                 description = "Show it anew every so many seconds, until Ctrl-C; default: 1.")
         private Double watch;
 
+        @Mixin
+        private MembersOptions members;
+
+        @Override
+        MembersOptions remote() {
+            return members;
+        }
+
         @Override
         public Integer call() throws Exception {
             while (watch != null) {
@@ -68,16 +83,15 @@ final class ClusterViewCommands {
 
         /** Several shards are one object in JSON. */
         private int showAll() throws Exception {
-            if (!isJson || shards().size() < 2) {
+            if (!isJson || clusters().size() < 2) {
                 return super.call();
             }
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             ObjectNode all = json.putObject("shards");
             int exitCode = ExitCodes.DONE;
-            for (ShardFile.Entry shard : shards()) {
-                LocalCluster cluster = LocalCluster.open(shard.cluster());
-                ClusterStatus status = cluster.status();
-                all.set(Integer.toString(shard.number()), json(status, cluster.feed()));
+            for (ShardFile.Entry shard : clusters()) {
+                ClusterStatus status = statusOf(shard);
+                all.set(Integer.toString(shard.number()), json(status, feedOf(shard)));
                 exitCode = Math.max(exitCode, exitCode(status));
             }
             say("%s", json.toPrettyString());
@@ -86,10 +100,23 @@ final class ClusterViewCommands {
 
         @Override
         int run() {
-            LocalCluster cluster = open();
-            ClusterStatus status = cluster.status();
-            show(status, cluster.feed());
+            ClusterStatus status = statusOf(cluster());
+            show(status, feedOf(cluster()));
             return exitCode(status);
+        }
+
+        private ClusterStatus statusOf(ShardFile.Entry cluster) {
+            return cluster.cluster() == null
+                    ? members.open(cluster).status()
+                    : LocalCluster.open(cluster.cluster()).status();
+        }
+
+        /** Null unless it is a cluster of this machine that has one. */
+        private static LocalFeed feedOf(ShardFile.Entry cluster) {
+            LocalFeed feed = cluster.cluster() == null
+                    ? null
+                    : LocalCluster.open(cluster.cluster()).feed();
+            return feed != null && feed.isWanted() ? feed : null;
         }
 
         private static int exitCode(ClusterStatus status) {
@@ -100,7 +127,7 @@ final class ClusterViewCommands {
 
         private static ObjectNode json(ClusterStatus status, LocalFeed feed) {
             ObjectNode json = ClusterTable.tree(status);
-            if (feed.isWanted()) {
+            if (feed != null) {
                 ObjectNode process =
                         json.putObject("feed").put("state", state(feed)).put("address", feed.address());
                 feed.pid().ifPresent(pid -> process.put("pid", pid));
@@ -114,7 +141,7 @@ final class ClusterViewCommands {
                 out.println(json(status, feed).toPrettyString());
             } else {
                 ClusterTable.lines(status).forEach(out::println);
-                if (feed.isWanted()) {
+                if (feed != null) {
                     out.println("feed: " + state(feed)
                             + feed.pid()
                                     .map(pid -> " at " + feed.address() + ", pid " + pid)
@@ -205,15 +232,43 @@ final class ClusterViewCommands {
             description = {
                 "Compares the event streams that the nodes have recorded.",
                 "Reads them from the nodes' files and compares bytes, positions, numbers and hashes. While the",
-                "cluster runs, it compares the part that all nodes have. Changes nothing."
+                "cluster runs, it compares the part that all nodes have. Changes nothing. With --members it reads",
+                "the archives of the running nodes, with a key of the role view."
             },
-            exitCodeList = {"0:the nodes have the same", "1:they differ, or a record is damaged"},
-            footer = "  tally cluster verify --dir target/c3")
+            exitCodeList = {"0:the nodes have the same", "1:they differ, a record is damaged, or a node does not answer"
+            },
+            footer = {
+                "  tally cluster verify --dir target/c3",
+                "  tally cluster verify --members a:9000,b:9000,c:9000 --key view.key"
+            })
     static final class Verify extends ClusterCommands.ClusterJob {
+        @Mixin
+        private MembersOptions members;
+
+        @Override
+        MembersOptions remote() {
+            return members;
+        }
+
         @Override
         int run() {
-            RecordsComparison.Result result = RecordsComparison.compare(
-                    open().nodes().stream().map(LocalNode::folder).toList());
+            if (dir() != null) {
+                return tell(
+                        RecordsComparison.compare(
+                                open().nodes().stream().map(LocalNode::folder).toList()),
+                        List.of());
+            }
+            members.open(cluster()).check();
+            try (MemberArchives archives = MemberArchives.of(cluster().members(), members.key())) {
+                if (archives.answering().isEmpty()) {
+                    throw new IllegalStateException("no archive of " + cluster().members()
+                            + " answers: does the cluster run, and does it reach this machine?");
+                }
+                return tell(archives.compareEvents(), archives.silent());
+            }
+        }
+
+        private int tell(RecordsComparison.Result result, List<Integer> silent) {
             sayAll(lines(result));
             if (!result.isGood()) {
                 result.doubts().forEach(doubt -> say("doubt: %s", doubt));
@@ -221,6 +276,10 @@ final class ClusterViewCommands {
                 return ExitCodes.FAILED;
             }
             sayWhoHasLess(result);
+            if (!silent.isEmpty()) {
+                say(silent, "gave no answer, so not all were compared. Those that answered agree");
+                return ExitCodes.FAILED;
+            }
             say("the nodes have the same record: %,d frames, up to position %,d", result.frames(), result.position());
             return ExitCodes.DONE;
         }

@@ -4,6 +4,8 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.terminal.console.ExitCodes;
@@ -16,13 +18,13 @@ final class LocalShardOption extends SharedOptions {
     @Option(
             names = "--shard",
             paramLabel = "N",
-            description = "Only this shard of a folder with shards; default: TALLY_SHARD, else all.")
+            description = "Only this one of several shards; default: TALLY_SHARD, else all.")
     private Integer shard;
 
-    /** What a command does with the cluster in a folder; returns its exit code. */
+    /** What a command does with a cluster; returns its exit code. */
     @FunctionalInterface
     interface Job<E extends Exception> {
-        int run(Path cluster) throws E;
+        int run(ShardFile.Entry cluster) throws E;
     }
 
     /** The shard that the user chose, or null. */
@@ -48,19 +50,25 @@ final class LocalShardOption extends SharedOptions {
         return local;
     }
 
-    /** Does a job with the folder's cluster, or with each chosen shard under a heading. One that fails stops no other. */
-    <E extends Exception> int each(Path dir, PrintWriter out, PrintWriter err, Job<E> job) throws E {
+    /** Those shards, or the folder's one cluster. */
+    List<ShardFile.Entry> clusters(Path dir) {
         List<ShardFile.Entry> shards = in(dir);
+        return shards.isEmpty() ? List.of(new ShardFile.Entry(ExchangeEndpoint.ANY_SHARD, null, dir, null)) : shards;
+    }
+
+    /** Does a job with one cluster, or with each shard under a heading. One that fails stops no other. */
+    static <E extends Exception> int each(List<ShardFile.Entry> shards, PrintWriter out, PrintWriter err, Job<E> job)
+            throws E {
         if (shards.size() < 2) {
-            return job.run(shards.isEmpty() ? dir : shards.get(0).cluster());
+            return job.run(shards.get(0));
         }
         int exitCode = ExitCodes.DONE;
         for (ShardFile.Entry entry : shards) {
             out.println("shard " + entry.number() + ":");
             out.flush();
             try {
-                exitCode = Math.max(exitCode, job.run(entry.cluster()));
-            } catch (LocalClusterException | IllegalStateException | UncheckedIOException e) {
+                exitCode = Math.max(exitCode, job.run(entry));
+            } catch (LocalClusterException | IllegalStateException | UncheckedIOException | AccessRefusedException e) {
                 err.println("tally: shard " + entry.number() + ": " + Failures.messageOf(e));
                 err.flush();
                 exitCode = Math.max(exitCode, ExitCodes.FAILED);

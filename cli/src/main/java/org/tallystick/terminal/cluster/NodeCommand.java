@@ -2,24 +2,13 @@ package org.tallystick.terminal.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Properties;
-import org.agrona.CloseHelper;
 import org.tallystick.archive.restore.PeerCopier;
-import org.tallystick.archive.source.ArchiveAddress;
-import org.tallystick.archive.source.NodeArchive;
-import org.tallystick.archive.source.NodeLostException;
-import org.tallystick.client.access.ClientKey;
-import org.tallystick.codecs.keys.SigningKey;
-import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.NodeMain;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.node.RunningFile;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TextTable;
 import picocli.CommandLine.Command;
@@ -38,7 +27,8 @@ public final class NodeCommand extends CommandGroup {
             name = "run",
             description = {
                 "Runs a node until Ctrl-C or SIGTERM.",
-                "It writes its log to standard error. 'tally node settings' lists what the file can hold."
+                "It writes its log to standard error. 'tally node settings' lists what the file can hold.",
+                "With whenEmpty=reseed, a node that has lost its data copies it from another member."
             },
             exitCodeList = {
                 "0:it was told to stop",
@@ -79,33 +69,8 @@ public final class NodeCommand extends CommandGroup {
         @Override
         public Integer call() throws IOException {
             NodeConfig node = checked("", () -> NodeSettings.read(config, System.getenv(), new Properties()));
-            if (RunningFile.read(node.folder()).filter(RunningFile::isAlive).isPresent()) {
-                throw new IllegalStateException("node " + node.memberId() + " runs: stop it first");
-            }
-            List<NodeArchive> peers = new ArrayList<>();
-            try (Progress progress = progress("reseeding", "bytes")) {
-                node.members().stream()
-                        .filter(member -> !member.equals(node.self()))
-                        .forEach(member -> connect(member, node.access().nodeKey(), peers));
-                if (peers.isEmpty()) {
-                    throw new IllegalStateException("node " + node.memberId()
-                            + " is not emptied: no other member answers, so nobody could fill it again");
-                }
-                options.reseed(node, peers, progress, text -> say("node %d %s", node.memberId(), text));
-            } finally {
-                CloseHelper.quietCloseAll(peers);
-            }
+            options.reseedOverNetwork(node, this::warn, text -> say("node %d %s", node.memberId(), text));
             return ExitCodes.DONE;
-        }
-
-        private void connect(Member member, SigningKey key, List<NodeArchive> peers) {
-            try {
-                peers.add(NodeArchive.connect(ArchiveAddress.of(member, key == null ? null : ClientKey.of(key))));
-            } catch (NodeLostException e) {
-                warn(
-                        "the member at " + member
-                                + " does not answer. Start this node only when that one runs: it may have orders that the others lack");
-            }
         }
     }
 

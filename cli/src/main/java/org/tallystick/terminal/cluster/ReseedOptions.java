@@ -7,9 +7,11 @@ import java.util.function.Consumer;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.restore.RecordSpan;
 import org.tallystick.archive.restore.ReseedPlan;
+import org.tallystick.archive.source.MemberArchives;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.storage.CopyNote;
+import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
@@ -32,6 +34,29 @@ final class ReseedOptions extends SharedOptions {
 
     @Option(names = "--delete", description = "Delete what was there instead of moving it aside.")
     private boolean isDelete;
+
+    /** Reseeds a node on its own machine, from the archives of the other members. */
+    void reseedOverNetwork(NodeConfig node, Consumer<String> warn, Consumer<String> say) throws IOException {
+        try {
+            // Only the lock tells for sure: in another container, a process id means another process.
+            DataFolder.take(node.folder()).close();
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException("node " + node.memberId() + " runs: stop it first", e);
+        }
+        try (MemberArchives peers = MemberArchives.ofPeers(node);
+                Progress progress = progress("reseeding", "bytes")) {
+            for (int id : peers.silent()) {
+                warn.accept(
+                        "the member at " + node.members().get(id)
+                                + " does not answer. Start this node only when that one runs: it may have orders that the others lack");
+            }
+            if (peers.answering().stream().allMatch(peer -> peer.log() == null)) {
+                throw new IllegalStateException("node " + node.memberId() + " is not emptied: no other member "
+                        + (peers.answering().isEmpty() ? "answers" : "has a log") + ", so nobody could fill it again");
+            }
+            reseed(node, peers.answering(), progress, say);
+        }
+    }
 
     /** Reseeds a node whose readable peers these are, and says what it did. */
     void reseed(NodeConfig node, List<? extends NodeSource> peers, Progress progress, Consumer<String> say)

@@ -174,7 +174,7 @@ public final class ConnectionOptions extends SharedOptions {
 
     /** The shard that the user chose, or null. */
     public Integer shard() {
-        return checked("TALLY_SHARD: ", () -> orVariable(shard, "TALLY_SHARD", Integer::valueOf));
+        return checked("TALLY_SHARD: ", () -> shardOf(shard));
     }
 
     private ShardFile.Entry chosen(ShardFile shards) {
@@ -192,12 +192,22 @@ public final class ConnectionOptions extends SharedOptions {
         return orVariable(null, "TALLY_CLUSTER", Path::of);
     }
 
+    /** The shard file that an option names, else that of TALLY_SHARD_FILE; null for none. */
+    public static Path shardFileOf(Path option) {
+        return orVariable(option, "TALLY_SHARD_FILE", Path::of);
+    }
+
+    /** The shard that an option names, else that of TALLY_SHARD; null for none. */
+    public static Integer shardOf(Integer option) {
+        return orVariable(option, "TALLY_SHARD", Integer::valueOf);
+    }
+
     private Path namedFolder() {
         return members == null && namedShardFile() == null ? orVariable(folder, "TALLY_CLUSTER", Path::of) : null;
     }
 
     private Path namedShardFile() {
-        return members == null && folder == null ? orVariable(shardFile, "TALLY_SHARD_FILE", Path::of) : shardFile;
+        return members == null && folder == null ? shardFileOf(shardFile) : shardFile;
     }
 
     /** The key that the user named, or null. */

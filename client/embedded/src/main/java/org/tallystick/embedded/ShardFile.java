@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.node.Member;
@@ -43,7 +44,7 @@ public record ShardFile(Path path, List<Entry> entries) {
     /**
      * One shard.
      *
-     * @param number  that its genesis has
+     * @param number  that its genesis has; {@link ExchangeEndpoint#ANY_SHARD} for a cluster that no file names
      * @param members its nodes; null for a cluster of this machine
      * @param cluster the folder of a cluster of this machine; else null
      * @param feeds   its feed processes; null for those beside the nodes
@@ -53,7 +54,8 @@ public record ShardFile(Path path, List<Entry> entries) {
         public RemoteExchange.Builder way() {
             RemoteExchange.Builder way =
                     cluster == null ? RemoteExchange.at(members) : RemoteExchange.at(LocalCluster.open(cluster));
-            return (feeds == null ? way : way.feeds(feeds)).shard(number);
+            RemoteExchange.Builder fed = feeds == null ? way : way.feeds(feeds);
+            return number == ExchangeEndpoint.ANY_SHARD ? fed : fed.shard(number);
         }
     }
 

@@ -43,6 +43,8 @@ import org.tallystick.node.memory.MemoryWatch;
 import org.tallystick.node.metrics.Health;
 import org.tallystick.node.metrics.MetricsServer;
 import org.tallystick.node.service.ExchangeService;
+import org.tallystick.node.status.OwnStatus;
+import org.tallystick.node.status.StatusServer;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.LostLog;
@@ -88,6 +90,7 @@ public final class ExchangeNode implements Agent {
     private final Gate gate;
     private MetricsServer metrics;
     private InetAddress ownAddress;
+    private StatusServer statusServer;
     private DataFolder folder;
     private SharedMemory sharedMemory;
     private NodeStorage storage;
@@ -186,6 +189,10 @@ public final class ExchangeNode implements Agent {
             RunningFile.read(config.folder()).map(RunningFile::aeronFolder).ifPresent(SharedMemory::remove);
             ownAddress = MachineCheck.check(config, Path.of(aeronFolder), ownAddress);
             launchMetrics();
+            if (!config.isSharedMemoryAlone()) {
+                statusServer = StatusServer.launch(
+                        new OwnStatus(config, gate, Path.of(aeronFolder), this::waiting), ownAddress, log::warn);
+            }
             sharedMemory = SharedMemory.take(aeronFolder);
             new RunningFile(ProcessHandle.current().pid(), config.memberId(), Path.of(aeronFolder))
                     .write(config.folder());
@@ -265,7 +272,7 @@ public final class ExchangeNode implements Agent {
         }
         ErrorHandler warn = e -> log.warn("while closing: " + e);
         dutyCycle.beginClosing(DRIVER, ARCHIVE);
-        CloseHelper.closeAll(warn, purgedLog, rules, ownConnection);
+        CloseHelper.closeAll(warn, statusServer, purgedLog, rules, ownConnection);
         CloseHelper.close(warn, container);
         if (wasLeader) {
             CloseHelper.close(warn, last::sendData);

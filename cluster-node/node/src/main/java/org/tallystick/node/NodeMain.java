@@ -2,17 +2,20 @@ package org.tallystick.node;
 
 import io.aeron.AeronCounters;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.NodeDivergedException;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
@@ -20,6 +23,8 @@ import org.tallystick.node.driver.FollowerNaps;
 import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.driver.QuietRest;
 import org.tallystick.node.log.NodeLog;
+import org.tallystick.node.status.OwnStatus;
+import org.tallystick.node.status.StatusServer;
 import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.DiskRoom;
 import org.tallystick.node.storage.Reseed;
@@ -120,7 +125,7 @@ public final class NodeMain {
         ExchangeNode node;
         try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
             OwnName name = new OwnName(config);
-            if (!name.await(wait) || !awaitCopy(wait)) {
+            if (!name.await(wait) || !awaitCopy(wait, name.address())) {
                 log.info("stopped as told");
                 return ExitCode.STOPPED;
             }
@@ -133,20 +138,31 @@ public final class NodeMain {
     }
 
     /** Reseeds a node that has started empty, unless it has a copy to go on with. False where it is told to stop before. */
-    private boolean awaitCopy(StartWait wait) {
+    private boolean awaitCopy(StartWait wait, InetAddress address) {
         Path folder = config.folder();
         if (!isReseeding() || !hasFailedToCatchUp && !CopyNote.exists(folder) && Reseed.hasLog(folder)) {
             return true;
         }
         hasFailedToCatchUp = false;
-        String first = "waits for a reseed: asks the other members";
-        AtomicBoolean isFirst = new AtomicBoolean(true);
-        return wait.await(first, () -> {
-            if (isFirst.getAndSet(false)) {
-                wait.say(first);
-            }
-            return copier.copy(config, wait::say);
-        });
+        AtomicReference<String> reason = new AtomicReference<>("waits for a reseed: asks the other members");
+        Consumer<String> say = text -> {
+            reason.set(text);
+            wait.say(text);
+        };
+        Gate gate = new Gate(config.access(), config.self(), log::warn);
+        StatusServer server = StatusServer.launch(new OwnStatus(config, gate, null, reason::get), address, log::warn);
+        try {
+            return wait.await(reason.get(), () -> {
+                wait.say(reason.get());
+                String obstacle = copier.copy(config, say);
+                if (obstacle != null) {
+                    say.accept(obstacle);
+                }
+                return obstacle;
+            });
+        } finally {
+            CloseHelper.close(server);
+        }
     }
 
     private boolean isReseeding() {

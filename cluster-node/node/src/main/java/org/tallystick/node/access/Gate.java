@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.NodePrincipal;
@@ -95,7 +96,7 @@ public final class Gate {
         sweepSoon();
     }
 
-    Genesis genesis() {
+    public Genesis genesis() {
         return genesis;
     }
 
@@ -138,6 +139,33 @@ public final class Gate {
     boolean isAdministrator(String publicKey) {
         RegisteredKey key = keys.get(publicKey);
         return key == null ? bootstrapKeys.contains(publicKey) : key.isOperatorAdmin();
+    }
+
+    /**
+     * Why a key, which may be null, gets no status or no snapshot; {@code NONE} where it does. Refusals are counted. Only a key
+     * that would be admitted has its signature checked.
+     */
+    public RejectReason admitOperation(String publicKey, boolean isSnapshot, BooleanSupplier isSigned) {
+        if (!areKeysRequired) {
+            return RejectReason.NONE;
+        }
+        RejectReason reason = publicKey == null ? RejectReason.KEY_REQUIRED : admitReader(publicKey);
+        if (reason == RejectReason.NONE || reason == RejectReason.MISSING_ROLE) {
+            boolean mayAsk =
+                    isAdministrator(publicKey) || isNodeKey(publicKey) || reason == RejectReason.NONE && !isSnapshot;
+            reason = mayAsk ? RejectReason.NONE : RejectReason.MISSING_ROLE;
+        }
+        if (reason == RejectReason.NONE && !isSigned.getAsBoolean()) {
+            reason = RejectReason.BAD_SIGNATURE;
+        }
+        if (reason != RejectReason.NONE) {
+            onRefused(
+                    (isSnapshot ? "a snapshot to " : "its status to ")
+                            + (publicKey == null ? "a client without a key" : "the key " + publicKey),
+                    reason,
+                    System.currentTimeMillis());
+        }
+        return reason;
     }
 
     /** Counts every refusal, and logs one a second. */

@@ -1,7 +1,5 @@
 package org.tallystick.node.local;
 
-import io.aeron.AeronCounters;
-import io.aeron.cluster.ElectionState;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -16,20 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
-import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.RunningFile;
-import org.tallystick.node.counters.CounterValues;
-import org.tallystick.node.counters.CountersFile;
-import org.tallystick.node.counters.NodeCounter;
-import org.tallystick.node.memory.MemoryAdvice;
+import org.tallystick.node.status.StatusReader;
+import org.tallystick.node.storage.Reseed;
 
 /** Sees what the nodes of a cluster do, waits for them, and says what is wrong with those that do not come. */
 record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
     private static final int MAX_BYTES = 1 << 20;
-
-    /** Aeron's stream of the Raft log. */
-    private static final int LOG_STREAM_ID = 100;
 
     ClusterStatus status() {
         return new ClusterStatus(nodes.stream()
@@ -124,50 +116,37 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
     private NodeStatus statusOf(int id, long diskBytes, String diskShortage) {
         NodeProcess process = processes.get(id);
         Optional<ProcessHandle> handle = process.find();
-        CounterValues counters = handle.flatMap(alive -> process.runningFile())
-                .flatMap(ClusterWatch::read)
-                .orElse(CounterValues.NONE);
-        long role = counters.ofAeron(AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID);
+        StatusReader reader = StatusReader.of(
+                id,
+                handle.flatMap(alive -> process.runningFile())
+                        .map(RunningFile::aeronFolder)
+                        .orElse(null));
         NodeStatus.State state = handle.isEmpty()
                 ? stateOfDead(process)
-                : process.isPaused() ? NodeStatus.State.PAUSED : stateOf(counters);
-        return new NodeStatus(
-                id,
+                : process.isPaused()
+                        ? NodeStatus.State.PAUSED
+                        : reader.state(Reseed.hasStartedEmpty(nodes.get(id).folder()));
+        return reader.status(
                 handle.map(ProcessHandle::pid).orElse(NodeStatus.NONE),
                 state,
-                NodeStatus.Role.values()[(int) role + 1],
-                counters.ofAeron(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID),
-                counters.ofAeron(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID),
-                recorded(counters, LOG_STREAM_ID),
-                recorded(counters, EventStreamFormat.STREAM_ID),
-                counters.get(NodeCounter.CONNECTIONS),
-                counters.ofAeron(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID),
-                new NodeStatus.Market(
-                        counters.get(NodeCounter.SESSIONS_ATTACHED),
-                        counters.get(NodeCounter.BOOKS),
-                        counters.get(NodeCounter.LIVE_ORDERS),
-                        counters.get(NodeCounter.EVENT_SEQUENCE),
-                        counters.get(NodeCounter.RULES_VERSION),
-                        counters.get(NodeCounter.RULES_VERSION_KNOWN)),
                 diskBytes,
                 process.uptime(),
-                join(diskShortage, MemoryAdvice.shortage(counters)));
+                state == NodeStatus.State.WAITING ? "started empty; its log says what it waits for" : null,
+                diskShortage);
     }
 
-    private static String join(String one, String other) {
-        return one == null ? other : other == null ? one : one + "; " + other;
+    SnapshotTaken snapshot(Duration timeout) {
+        return new SnapshotRequest(
+                        this::glance,
+                        this::requestSnapshot,
+                        id -> StatusReader.snapshotPosition(nodes.get(id).folder()))
+                .run(timeout);
     }
 
-    private static Optional<CounterValues> read(RunningFile node) {
-        return CountersFile.read(node.aeronFolder(), counters -> CounterValues.read(counters, node.memberId()));
-    }
-
-    private static long recorded(CounterValues counters, int streamId) {
-        return counters.recordings().stream()
-                .filter(recording -> recording.streamId() == streamId)
-                .mapToLong(CounterValues.Recording::position)
-                .max()
-                .orElse(NodeStatus.NONE);
+    private boolean requestSnapshot(int leader) {
+        return StatusReader.requestSnapshot(RunningFile.read(nodes.get(leader).folder())
+                .map(RunningFile::aeronFolder)
+                .orElseThrow(() -> new LocalClusterException("node " + leader + " led, and has stopped")));
     }
 
     private static NodeStatus.State stateOfDead(NodeProcess process) {
@@ -175,14 +154,6 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
             return NodeStatus.State.KILLED;
         }
         return process.wasStarted() ? NodeStatus.State.ENDED : NodeStatus.State.STOPPED;
-    }
-
-    private static NodeStatus.State stateOf(CounterValues counters) {
-        long election = counters.ofAeron(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID);
-        if (election == NodeCounter.UNKNOWN) {
-            return NodeStatus.State.STARTING;
-        }
-        return election == ElectionState.CLOSED.code() ? NodeStatus.State.UP : NodeStatus.State.ELECTION;
     }
 
     /** At most so many lines of a log, fewer where they are longer than a mebibyte */

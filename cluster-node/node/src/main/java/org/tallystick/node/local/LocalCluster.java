@@ -383,7 +383,7 @@ public final class LocalCluster implements AutoCloseable {
      * @throws LocalClusterException where there is no leader, it works on something else, or a node does not take it
      */
     public SnapshotTaken snapshot(Duration timeout) {
-        return new SnapshotRequest(nodes, watch::glance).run(timeout);
+        return watch.snapshot(timeout);
     }
 
     /**

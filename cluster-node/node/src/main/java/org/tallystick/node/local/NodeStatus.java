@@ -109,7 +109,11 @@ public record NodeStatus(
         /** It looks for a leader, or catches up with one. */
         ELECTION,
         /** It takes part. */
-        UP
+        UP,
+        /** It has started empty, and neither votes nor leads unchecked. */
+        WAITING,
+        /** It was asked over the network, and does not answer. */
+        UNREACHABLE
     }
 
     /** What a node is in its cluster. */

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -32,24 +33,45 @@ public final class RecordsComparison {
 
     private RecordsComparison() {}
 
+    /** A node's event stream that is not read from its folder. The name stands for the folder. */
+    public record Source(Path name, Recording events, Frames frames) {}
+
     public static Result compare(List<Path> folders) {
+        return compare(comparison -> folders.forEach(comparison::open));
+    }
+
+    /** Compares and closes frames that begin where their recordings do. Both are null for a node without an event stream. */
+    public static Result compareSources(List<Source> sources) {
+        return compare(comparison -> sources.forEach(comparison::add));
+    }
+
+    private static Result compare(Consumer<RecordsComparison> opening) {
         RecordsComparison comparison = new RecordsComparison();
         try {
-            folders.forEach(comparison::open);
+            opening.accept(comparison);
             return comparison.compare();
         } finally {
             comparison.streams.forEach(stream -> stream.frames.close());
         }
     }
 
+    private void add(Source source) {
+        if (source.events == null) {
+            doubts.add(source.name + " has no event stream");
+        } else {
+            streams.add(new Stream(source));
+        }
+    }
+
     private void open(Path folder) {
         try {
             Recording recording = EventRecording.find(ArchiveCatalog.read(folder.resolve("archive")));
-            if (recording == null) {
-                doubts.add(folder + " has no event stream");
-            } else {
-                streams.add(new Stream(folder, recording));
-            }
+            add(new Source(
+                    folder,
+                    recording,
+                    recording == null
+                            ? null
+                            : new RecordingFrames(recording, recording.startPosition(), Long.MAX_VALUE)));
         } catch (StorageException e) {
             doubts.add(folder + ": " + e.getMessage());
         }
@@ -105,7 +127,7 @@ public final class RecordsComparison {
 
     private static final class Stream {
         private final Path folder;
-        private final RecordingFrames frames;
+        private final Frames frames;
         private final EventChain chain;
         private String stateHash;
         private String marketHash;
@@ -114,10 +136,10 @@ public final class RecordsComparison {
         /** Whether the frame that was read last has yet to be compared. */
         private boolean isPending;
 
-        private Stream(Path folder, Recording recording) {
-            this.folder = folder;
-            this.frames = new RecordingFrames(recording, recording.startPosition(), Long.MAX_VALUE);
-            this.chain = EventChain.atStartOf(recording);
+        private Stream(Source source) {
+            this.folder = source.name;
+            this.frames = source.frames;
+            this.chain = EventChain.atStartOf(source.events);
         }
 
         private void skipTo(long start) {

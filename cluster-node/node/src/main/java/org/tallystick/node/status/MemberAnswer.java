@@ -1,0 +1,125 @@
+package org.tallystick.node.status;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.node.local.NodeStatus;
+
+/** What a member answers: lines of a name and a value, and an empty line. A reader ignores names that it does not know. */
+final class MemberAnswer {
+    static final String MEMBER = "member";
+    static final String MEMBERS = "members";
+    static final String REFUSAL = "refusal";
+    static final String CLUSTER_ID = "clusterId";
+    static final String SHARD = "shard";
+    static final String OPERATOR = "operator";
+    static final String SNAPSHOT_POSITION = "snapshotPosition";
+    static final String SNAPSHOT_BEGUN = "snapshotBegun";
+
+    static final int MAX_LENGTH = 4096;
+
+    private static final int MAX_VALUE_LENGTH = 1024;
+    private static final String STATE = "state";
+    private static final String END = "\n\n";
+
+    private final Map<String, String> values = new LinkedHashMap<>();
+
+    /** All that anybody is told. */
+    static MemberAnswer of(int id, int members, NodeStatus.State state) {
+        return new MemberAnswer().put(MEMBER, id).put(MEMBERS, members).put(STATE, state);
+    }
+
+    /** Throws an {@link IllegalArgumentException} for a text that is no whole answer. */
+    static MemberAnswer parse(String text) {
+        if (!text.endsWith(END)) {
+            throw new IllegalArgumentException("its answer was cut off");
+        }
+        MemberAnswer answer = new MemberAnswer();
+        text.lines()
+                .map(line -> line.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> answer.put(parts[0], parts[1]));
+        return answer;
+    }
+
+    /** Leaves out null. */
+    MemberAnswer put(String name, Object value) {
+        if (value != null) {
+            String line = value.toString().replaceAll("\\p{Cc}", " ");
+            values.put(name, line.substring(0, Math.min(line.length(), MAX_VALUE_LENGTH)));
+        }
+        return this;
+    }
+
+    MemberAnswer add(NodeStatus node) {
+        NodeStatus.Market market = node.market();
+        return put("pid", node.pid())
+                .put("role", node.role())
+                .put("term", node.term())
+                .put("commitPosition", node.commitPosition())
+                .put("logPosition", node.logPosition())
+                .put("eventPosition", node.eventPosition())
+                .put("connections", node.connections())
+                .put("snapshots", node.snapshots())
+                .put("sessions", market.sessions())
+                .put("books", market.books())
+                .put("orders", market.orders())
+                .put("lastEvent", market.lastSeq())
+                .put("rulesVersion", market.rulesVersion())
+                .put("knownRulesVersion", market.knownRulesVersion())
+                .put("diskBytes", node.diskBytes())
+                .put("uptimeMs", node.uptime() == null ? null : node.uptime().toMillis())
+                .put("warning", node.warning());
+    }
+
+    /** Throws an {@link IllegalArgumentException} for a value of another kind. */
+    NodeStatus status() {
+        return new NodeStatus(
+                (int) number(MEMBER),
+                number("pid"),
+                NodeStatus.State.valueOf(values.getOrDefault(STATE, "")),
+                NodeStatus.Role.valueOf(values.getOrDefault("role", NodeStatus.Role.NONE.name())),
+                number("term"),
+                number("commitPosition"),
+                number("logPosition"),
+                number("eventPosition"),
+                number("connections"),
+                number("snapshots"),
+                new NodeStatus.Market(
+                        number("sessions"),
+                        number("books"),
+                        number("orders"),
+                        number("lastEvent"),
+                        number("rulesVersion"),
+                        number("knownRulesVersion")),
+                number("diskBytes"),
+                number("uptimeMs") == NodeStatus.NONE ? null : Duration.ofMillis(number("uptimeMs")),
+                text("warning"));
+    }
+
+    MemberAnswer warn(String warning) {
+        return put("warning", warning);
+    }
+
+    /** {@link NodeStatus#NONE} where it is not told. */
+    long number(String name) {
+        return values.containsKey(name) ? Long.parseLong(values.get(name)) : NodeStatus.NONE;
+    }
+
+    /** Null where it is not told. */
+    String text(String name) {
+        return values.get(name);
+    }
+
+    boolean isRefused(RejectReason reason) {
+        return reason.name().equals(text(REFUSAL));
+    }
+
+    String encode() {
+        return values.entrySet().stream()
+                .map(value -> value.getKey() + "=" + value.getValue())
+                .collect(Collectors.joining("\n", "", END));
+    }
+}

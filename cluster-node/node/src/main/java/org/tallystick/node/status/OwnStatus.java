@@ -1,0 +1,85 @@
+package org.tallystick.node.status;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.node.NodeConfig;
+import org.tallystick.node.access.Gate;
+import org.tallystick.node.local.DiskUse;
+import org.tallystick.node.local.NodeStatus;
+
+/** Answers requests about this node as another process would, from its counters and files. So the node never waits for it. */
+public final class OwnStatus {
+    private static final long DISK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final NodeConfig config;
+    private final Gate gate;
+    private final Path aeronFolder;
+    private final Supplier<String> waiting;
+    private long diskBytes;
+    private long diskNs = System.nanoTime() - DISK_INTERVAL_NS;
+
+    /**
+     * @param aeronFolder null for a node that has not started
+     * @param waiting     gives what the node waits for, or null
+     */
+    public OwnStatus(NodeConfig config, Gate gate, Path aeronFolder, Supplier<String> waiting) {
+        this.config = config;
+        this.gate = gate;
+        this.aeronFolder = aeronFolder;
+        this.waiting = waiting;
+    }
+
+    NodeConfig config() {
+        return config;
+    }
+
+    MemberAnswer answer(StatusRequest request, String greeting) {
+        StatusReader reader = StatusReader.of(config.memberId(), aeronFolder);
+        String reason = waiting.get();
+        NodeStatus.State state = reader.state(reason != null);
+        MemberAnswer answer =
+                MemberAnswer.of(config.memberId(), config.members().size(), state);
+        boolean isSnapshot = StatusRequest.SNAPSHOT.equals(request.verb());
+        RejectReason refusal =
+                gate.admitOperation(request.publicKey(), isSnapshot, () -> request.isSignedFor(greeting));
+        if (refusal != RejectReason.NONE) {
+            return answer.put(MemberAnswer.REFUSAL, refusal);
+        }
+        ProcessHandle process = ProcessHandle.current();
+        Duration uptime = process.info()
+                .startInstant()
+                .map(began -> Duration.between(began, Instant.now()))
+                .orElse(null);
+        NodeStatus status = reader.status(
+                process.pid(),
+                state,
+                diskBytes(),
+                uptime,
+                reason,
+                config.diskRoom().shortage());
+        if (isSnapshot) {
+            answer.put(MemberAnswer.SNAPSHOT_BEGUN, status.isLeading() && StatusReader.requestSnapshot(aeronFolder));
+        }
+        if (gate.genesis().clusterId() != 0) {
+            answer.put(MemberAnswer.CLUSTER_ID, gate.genesis().clusterId())
+                    .put(MemberAnswer.SHARD, gate.genesis().shard())
+                    .put(MemberAnswer.OPERATOR, gate.genesis().operator());
+        }
+        if (status.snapshots() > 0) {
+            answer.put(MemberAnswer.SNAPSHOT_POSITION, StatusReader.snapshotPosition(config.folder()));
+        }
+        return answer.add(status);
+    }
+
+    private long diskBytes() {
+        if (System.nanoTime() - diskNs >= DISK_INTERVAL_NS) {
+            diskBytes = DiskUse.of(config.folder());
+            diskNs = System.nanoTime();
+        }
+        return diskBytes;
+    }
+}

@@ -1,0 +1,166 @@
+package org.tallystick.node.status;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.node.Member;
+import org.tallystick.node.local.ClusterStatus;
+import org.tallystick.node.local.NodeStatus;
+import org.tallystick.node.local.SnapshotRequest;
+import org.tallystick.node.local.SnapshotTaken;
+
+/** Any cluster, known by the addresses of its members. It needs no leader and no media driver. For one thread. */
+public final class RemoteCluster {
+    /** For all members together, since they are asked at once. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final List<Member> members;
+    private final SigningKey key;
+
+    /** Of the last status, by the ids that the members gave. */
+    private final Map<Integer, Reply> answers = new TreeMap<>();
+
+    /** Either an answer or a failure. */
+    private record Reply(Member member, MemberAnswer answer, String failure) {}
+
+    /** What the members tell of their genesis. */
+    public record Identity(int shard, String operator) {}
+
+    /** The key may be null. */
+    public RemoteCluster(List<Member> members, SigningKey key) {
+        this.members = List.copyOf(members);
+        this.key = key;
+    }
+
+    /**
+     * Asks all members.
+     *
+     * @throws IllegalStateException where they refuse the key, or are not of one cluster
+     */
+    public ClusterStatus status() {
+        ClusterStatus status = look();
+        boolean isAdmitted = answers.values().stream().anyMatch(reply -> refusal(reply) == null);
+        for (Reply reply : answers.values()) {
+            // Only a member that takes part is sure to know all registered keys.
+            boolean isFinal = reply.answer.status().state() == NodeStatus.State.UP
+                    || !reply.answer.isRefused(RejectReason.UNKNOWN_KEY);
+            if (!isAdmitted && isFinal) {
+                throw refused(reply, "the status needs a key with the role view, or an operator's with admin");
+            }
+        }
+        return status;
+    }
+
+    /** The same without failing for the key: a member that refuses it tells only its state. */
+    public ClusterStatus look() {
+        List<CompletableFuture<Reply>> asked = members.stream()
+                .map(member -> CompletableFuture.supplyAsync(() -> ask(member, StatusRequest.STATUS), this::begin))
+                .toList();
+        List<Reply> replies = asked.stream().map(CompletableFuture::join).toList();
+        answers.clear();
+        replies.stream().filter(reply -> reply.answer != null).forEach(this::add);
+        int size = answers.values().stream()
+                .mapToInt(reply -> (int) reply.answer.number(MemberAnswer.MEMBERS))
+                .max()
+                .orElse(members.size());
+        return new ClusterStatus(IntStream.range(0, size)
+                .mapToObj(id -> answers.containsKey(id) ? statusOf(answers.get(id)) : unreachable(id, size, replies))
+                .toList());
+    }
+
+    /** As of the last status; empty before the genesis, and where no member has told it. */
+    public Optional<Identity> identity() {
+        return answers.values().stream()
+                .map(Reply::answer)
+                .filter(answer -> answer.text(MemberAnswer.CLUSTER_ID) != null)
+                .map(answer ->
+                        new Identity((int) answer.number(MemberAnswer.SHARD), answer.text(MemberAnswer.OPERATOR)))
+                .findFirst();
+    }
+
+    /** Asks the leader for a snapshot, and waits until every member that answers has taken it. */
+    public SnapshotTaken snapshot(Duration timeout) {
+        return new SnapshotRequest(
+                        this::status,
+                        this::requestSnapshot,
+                        id -> answers.get(id).answer.number(MemberAnswer.SNAPSHOT_POSITION))
+                .run(timeout);
+    }
+
+    private boolean requestSnapshot(int leader) {
+        Reply reply = ask(answers.get(leader).member, StatusRequest.SNAPSHOT);
+        if (reply.answer == null) {
+            throw new IllegalStateException("node " + leader + " led, and does not answer: " + reply.failure);
+        }
+        if (refusal(reply) != null) {
+            throw refused(reply, "a snapshot needs an operator's key with the role admin");
+        }
+        return Boolean.parseBoolean(reply.answer.text(MemberAnswer.SNAPSHOT_BEGUN));
+    }
+
+    private void begin(Runnable question) {
+        Thread thread = new Thread(question, "status-question");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private Reply ask(Member member, String verb) {
+        try {
+            return new Reply(member, new StatusClient(member, key, TIMEOUT).ask(verb), null);
+        } catch (IOException e) {
+            return new Reply(member, null, e.getMessage());
+        }
+    }
+
+    private void add(Reply reply) {
+        int id = reply.answer.status().id();
+        String cluster = reply.answer.text(MemberAnswer.CLUSTER_ID);
+        for (Reply other : answers.values()) {
+            String otherCluster = other.answer.text(MemberAnswer.CLUSTER_ID);
+            if (cluster != null && otherCluster != null && !cluster.equals(otherCluster)) {
+                throw new IllegalStateException(
+                        other.member + " and " + reply.member + " are members of different clusters");
+            }
+        }
+        Reply same = answers.put(id, reply);
+        if (same != null) {
+            throw new IllegalStateException(same.member + " and " + reply.member + " both answer as member " + id);
+        }
+    }
+
+    private static NodeStatus statusOf(Reply reply) {
+        return refusal(reply) == null
+                ? reply.answer.status()
+                : reply.answer
+                        .warn("tells no more to this key (" + refusal(reply)
+                                + "): it knows registered keys only once it has caught up")
+                        .status();
+    }
+
+    private static NodeStatus unreachable(int id, int size, List<Reply> replies) {
+        Reply reply = replies.size() == size ? replies.get(id) : null;
+        return MemberAnswer.of(id, size, NodeStatus.State.UNREACHABLE)
+                .warn(
+                        reply == null || reply.failure == null
+                                ? "none of the named addresses answers as this member"
+                                : "no answer by TCP at " + reply.member + " (" + reply.failure
+                                        + "): it is down, runs an older build, or a firewall is in the way")
+                .status();
+    }
+
+    private static String refusal(Reply reply) {
+        return reply.answer.text(MemberAnswer.REFUSAL);
+    }
+
+    private IllegalStateException refused(Reply reply, String need) {
+        return new IllegalStateException("the member at " + reply.member + " refused "
+                + (key == null ? "a request without a key" : key) + ": " + need + " (" + refusal(reply) + ")");
+    }
+}

@@ -1,0 +1,101 @@
+package org.tallystick.node.status;
+
+import io.aeron.AeronCounters;
+import io.aeron.cluster.ClusterControl;
+import io.aeron.cluster.ElectionState;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.concurrent.status.AtomicCounter;
+import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.node.counters.CounterValues;
+import org.tallystick.node.counters.CountersFile;
+import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.node.local.NodeStatus;
+import org.tallystick.node.memory.MemoryAdvice;
+import org.tallystick.node.storage.LogEntries;
+
+/** Reads a node's status from its counters and its folder. Any thread and process of its machine may, also the node's own. */
+public record StatusReader(int id, CounterValues counters) {
+    /** Aeron's stream of the Raft log. */
+    private static final int LOG_STREAM_ID = 100;
+
+    private static final int CLUSTER_ID = 0;
+
+    /** Reads the counters of a media driver, which may be null, or not running. */
+    public static StatusReader of(int id, Path aeronFolder) {
+        return new StatusReader(
+                id,
+                aeronFolder == null
+                        ? CounterValues.NONE
+                        : CountersFile.read(aeronFolder, counters -> CounterValues.read(counters, id))
+                                .orElse(CounterValues.NONE));
+    }
+
+    /** The state of a node whose process runs; {@code isEmpty} says that it has started empty, and lacks the log. */
+    public NodeStatus.State state(boolean isEmpty) {
+        long election = counters.ofAeron(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID);
+        if (election == ElectionState.CLOSED.code()) {
+            return NodeStatus.State.UP;
+        }
+        if (isEmpty) {
+            return NodeStatus.State.WAITING;
+        }
+        return election == NodeCounter.UNKNOWN ? NodeStatus.State.STARTING : NodeStatus.State.ELECTION;
+    }
+
+    /** Adds the counters to what is known of the process and the disk. Each warning may be null. */
+    public NodeStatus status(long pid, NodeStatus.State state, long diskBytes, Duration uptime, String... warnings) {
+        String warning = Stream.concat(Stream.of(warnings), Stream.of(MemoryAdvice.shortage(counters)))
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("; "));
+        return new NodeStatus(
+                id,
+                pid,
+                state,
+                NodeStatus.Role.values()[(int) counters.ofAeron(AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID) + 1],
+                counters.ofAeron(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID),
+                counters.ofAeron(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID),
+                recorded(LOG_STREAM_ID),
+                recorded(EventStreamFormat.STREAM_ID),
+                counters.get(NodeCounter.CONNECTIONS),
+                counters.ofAeron(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID),
+                new NodeStatus.Market(
+                        counters.get(NodeCounter.SESSIONS_ATTACHED),
+                        counters.get(NodeCounter.BOOKS),
+                        counters.get(NodeCounter.LIVE_ORDERS),
+                        counters.get(NodeCounter.EVENT_SEQUENCE),
+                        counters.get(NodeCounter.RULES_VERSION),
+                        counters.get(NodeCounter.RULES_VERSION_KNOWN)),
+                diskBytes,
+                uptime,
+                warning.isEmpty() ? null : warning);
+    }
+
+    private long recorded(int streamId) {
+        return counters.recordings().stream()
+                .filter(recording -> recording.streamId() == streamId)
+                .mapToLong(CounterValues.Recording::position)
+                .max()
+                .orElse(NodeStatus.NONE);
+    }
+
+    /** Log position of the newest snapshot in a node's folder; {@link NodeStatus#NONE} without one, and while one is written. */
+    public static long snapshotPosition(Path folder) {
+        LogEntries entries = new LogEntries(folder.resolve("cluster"));
+        List<LogEntries.Snapshot> snapshots = entries.hasUnfinished() ? List.of() : entries.snapshots();
+        return snapshots.isEmpty() ? NodeStatus.NONE : snapshots.get(0).logPosition();
+    }
+
+    /** Sets the control toggle of a leader; false where it works on an earlier request, or has stopped. */
+    public static boolean requestSnapshot(Path aeronFolder) {
+        return CountersFile.change(aeronFolder, counters -> {
+                    AtomicCounter toggle = ClusterControl.findControlToggle(counters, CLUSTER_ID);
+                    return toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle);
+                })
+                .orElse(false);
+    }
+}
