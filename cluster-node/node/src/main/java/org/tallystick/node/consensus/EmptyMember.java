@@ -96,20 +96,25 @@ public final class EmptyMember {
     boolean onCandidate(int memberId, long logTerm, long position) {
         Log log = new Log(memberId, logTerm, position);
         onStated(log);
-        boolean mayVote = mayFollow() && (isFree() || log.compareTo(needed) >= 0);
-        if (!mayVote) {
-            // Each canvass of this member lets that candidate stand in vain, and every member must later list all those
-            // terms.
-            context.electionStatusIntervalNs(
-                    Math.min(SLOWEST_CANVASS_NS, SLOWING * context.electionStatusIntervalNs()));
-        }
-        return mayVote;
+        return orSlowDown(mayFollow() && (isFree() || log.compareTo(needed) >= 0));
     }
 
     /** Answers whether the member may follow. */
     boolean onAnnouncement(int leaderId, long term, long position) {
         onStated(new Log(leaderId, term, position));
-        return mayFollow() && (needed == null || term >= needed.term);
+        return orSlowDown(mayFollow() && (needed == null || term >= needed.term));
+    }
+
+    /**
+     * A canvass counts for the majority of a member that this one will not support. A leader would stay although it cannot
+     * commit. A candidate would stand again and again, and every member must later list all those terms.
+     */
+    private boolean orSlowDown(boolean isSupported) {
+        if (!isSupported) {
+            context.electionStatusIntervalNs(
+                    Math.min(SLOWEST_CANVASS_NS, SLOWING * context.electionStatusIntervalNs()));
+        }
+        return isSupported;
     }
 
     /** Answers whether the member may follow. */
