@@ -85,7 +85,7 @@ final class EmptyVolumeTest {
         try (RemoteExchange exchange = RemoteExchange.at(nodes.cluster).open();
                 Trader trader = Trader.connect(exchange, TraderConfig.of("OPERATOR", "filler"))) {
             List<CompletableFuture<?>> placed = new ArrayList<>();
-            for (int i = 0; i < 3000; i++) {
+            for (int i = 0; i < 8000; i++) {
                 placed.add(trader.place(trader.order("ABC").buy(1).limit(100)));
             }
             placed.forEach(CompletableFuture::join);

@@ -43,6 +43,7 @@ public final class NodeMain {
     private volatile boolean isStopping;
     private volatile ExitCode exitCode;
     private boolean hasFailedToCatchUp;
+    private boolean hasCopied;
 
     private NodeMain(NodeConfig config, ServiceFactory service, RecordCopier copier, PrintStream out) {
         this.config = config;
@@ -144,6 +145,7 @@ public final class NodeMain {
             return true;
         }
         hasFailedToCatchUp = false;
+        hasCopied = true;
         AtomicReference<String> reason = new AtomicReference<>("waits for a reseed: asks the other members");
         Consumer<String> say = text -> {
             reason.set(text);
@@ -179,6 +181,12 @@ public final class NodeMain {
         try {
             node.onStart();
         } catch (IllegalStateException e) {
+            // A power cut may have damaged what an earlier process had got from the others.
+            hasFailedToCatchUp = e instanceof StorageException && isReseeding() && !hasCopied;
+            if (hasFailedToCatchUp) {
+                log.warn(e.getMessage() + "; it starts anew");
+                return null;
+            }
             log.error("refuses to start: " + e.getMessage(), null);
             return ExitCode.REFUSED;
         } catch (NodeFailedException e) {
