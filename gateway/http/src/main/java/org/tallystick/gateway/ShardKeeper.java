@@ -74,9 +74,10 @@ final class ShardKeeper implements AutoCloseable {
             try {
                 awaitLeader();
                 serve(shared.configs.apply(shard).log(log).build());
+            } catch (CompletionException e) {
+                onFailure(e.getCause());
             } catch (IOException | RuntimeException e) {
-                onFailure(e instanceof CompletionException ? e.getCause() : e);
-                LockSupport.parkNanos(PAUSE_NS);
+                onFailure(e);
             }
         }
     }
@@ -94,6 +95,7 @@ final class ShardKeeper implements AutoCloseable {
         }
         tell("the gateway cannot serve it, and tries again: " + failure.getMessage());
         firstTry.complete(refusal);
+        LockSupport.parkNanos(isStopped ? 0 : PAUSE_NS);
     }
 
     private void tell(String news) {
@@ -134,8 +136,7 @@ final class ShardKeeper implements AutoCloseable {
             loss = null;
             shared.routes.learn(served);
             slot.serve(served);
-            service.otherHistory.thenRun(
-                    () -> slot.leave("it has another history, as after a restore, and the gateway reads it anew"));
+            service.otherHistory.thenRun(() -> slot.leave(OTHER_HISTORY));
             CompletableFuture.anyOf(ended, service.otherHistory).whenComplete((why, failure) -> worker.wake());
             try {
                 watch(service, ended);

@@ -96,10 +96,11 @@ public final class StoppableExchange implements ExchangeEndpoint, AutoCloseable 
                 try (InputStream in = Files.newInputStream(file);
                         RandomAccessFile out = new RandomAccessFile(copy.toFile(), "rw")) {
                     out.setLength(Files.size(file));
-                    for (long at = 0, length; (length = in.readNBytes(block, 0, block.length)) > 0; at += length) {
+                    for (long at = 0; at < out.length(); at += block.length) {
+                        int length = in.readNBytes(block, 0, block.length);
                         if (!Arrays.equals(block, zeros)) {
                             out.seek(at);
-                            out.write(block, 0, (int) length);
+                            out.write(block, 0, length);
                         }
                     }
                 }

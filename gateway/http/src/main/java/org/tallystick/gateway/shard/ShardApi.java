@@ -30,7 +30,8 @@ final class ShardApi {
             api.withObject("/components/parameters/" + name + "/schema")
                     .set(TYPE, ApiJson.MAPPER.valueToTree(NUMBER_OR_CURSOR));
         }
-        api.withObject("/components/schemas/Asset/properties").remove("phase");
+        // The resource describes it anew, and it keeps its place among the columns of CSV.
+        api.withObject("/components/schemas/Asset/properties/phase").removeAll();
         OpenApi.merge(api, "shards");
         return api;
     }

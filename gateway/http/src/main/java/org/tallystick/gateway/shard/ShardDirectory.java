@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
-import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.gateway.http.ApiException;
