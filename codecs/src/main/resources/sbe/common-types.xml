@@ -130,6 +130,7 @@
         <choice name="read" description="The orders, fills, positions and money of the own participant" sinceVersion="2">6</choice>
     </set>
     <type name="PublicKey" primitiveType="char" length="64" characterEncoding="US-ASCII" description="Ed25519 public key (RFC 8032) as small hexadecimal digits"/>
+    <type name="TokenHash" primitiveType="char" length="64" characterEncoding="US-ASCII" description="SHA-256 of an API token as small hexadecimal digits. The first twelve are its id"/>
     <enum name="CancelOnDisconnect" encodingType="uint8" description="When the orders of a session are cancelled for it (compare FIX 35002 of several venues)">
         <validValue name="NEVER">0</validValue>
         <validValue name="DISCONNECT">1</validValue>
@@ -291,6 +292,9 @@
         <validValue name="FRACTIONAL_VALUE" description="A lot at one tick, or a lot, is no whole number of the smallest unit of its asset" sinceVersion="2">144</validValue>
         <validValue name="BAD_TIERS" description="Margin tiers begin at 0 and ascend, each with 0 &lt; maintenance &lt; initial &lt;= 1,000,000" sinceVersion="2">145</validValue>
         <validValue name="WRONG_SHARD" description="The genesis of this cluster has another shard than the client expects" sinceVersion="2">146</validValue>
+
+        <validValue name="TOKEN_REVOKED" description="The API token was revoked, for ever" sinceVersion="2">150</validValue>
+        <validValue name="TOO_MANY_TOKENS" description="The participant has the most live API tokens: revoke one first" sinceVersion="2">151</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>

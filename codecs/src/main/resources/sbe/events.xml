@@ -354,6 +354,27 @@
         <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
     </sbe:message>
+    <sbe:message name="TokenRegistered" id="58" sinceVersion="2" description="An API token holds at all gateways">
+        <field name="created" id="5421" type="TimeNs" description="When the token was made, by the clock of its maker"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="owner" id="448" type="Name"/>
+        <field name="sha256" id="5420" type="TokenHash"/>
+        <field name="label" id="5422" type="Description"/>
+    </sbe:message>
+    <sbe:message name="TokenRevoked" id="59" sinceVersion="2" description="An API token has ended for ever. One that was never registered has no roles">
+        <field name="created" id="5421" type="TimeNs" description="When the token was made, by the clock of its maker"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="owner" id="448" type="Name"/>
+        <field name="sha256" id="5420" type="TokenHash"/>
+        <field name="label" id="5422" type="Description"/>
+    </sbe:message>
+    <sbe:message name="LoggedOut" id="150" sinceVersion="2" description="A log-in at the gateways has ended">
+        <field name="logInId" id="5424" type="Count" description="The number in the cookie of a log-in"/>
+        <field name="expires" id="5425" type="TimeNs" description="When the log-in would have ended by itself"/>
+        <field name="participantId" id="453" type="Id"/>
+    </sbe:message>
     <sbe:message name="LimitChanged" id="55" sinceVersion="2" description="A limit was set; without value and permission, it was removed">
         <field name="participantId" id="453" type="Id"/>
         <field name="accountId" id="1" type="OptionalId"/>

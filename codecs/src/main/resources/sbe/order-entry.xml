@@ -411,6 +411,28 @@
         <field name="header" id="5000" type="commandHeader"/>
         <field name="fromKeyId" id="5400" type="Id"/>
     </sbe:message>
+    <sbe:message name="TokenRegistration" id="127" sinceVersion="2" description="Register the hash of an API token; AdminReport answers. Repeating it is harmless. It needs no transactTime">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="created" id="5421" type="TimeNs" description="When the token was made, by the clock of its maker"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="participant" id="448" type="Name"/>
+        <field name="sha256" id="5420" type="TokenHash"/>
+        <field name="label" id="5422" type="Description"/>
+    </sbe:message>
+    <sbe:message name="TokenRevocation" id="128" sinceVersion="2" description="Revoke an API token for ever, also one that was never registered; AdminReport answers. Repeating it is harmless. It needs no transactTime">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="participant" id="448" type="Name"/>
+        <field name="sha256" id="5420" type="TokenHash"/>
+    </sbe:message>
+    <sbe:message name="TokenListRequest" id="129" sinceVersion="2" description="Ask for the tokens that changed from a number on: up to 16 TokenReport, then an AdminReport whose entityId is the number to go on with. It needs no transactTime">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="fromChange" id="5423" type="Id" description="Each registration and revocation has the next number, from 1"/>
+    </sbe:message>
+    <sbe:message name="LogOut" id="140" sinceVersion="2" description="Tell all gateways that a log-in of the session's participant has ended; AdminReport answers. It needs no transactTime">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="logInId" id="5424" type="Count" description="The number in the cookie of a log-in"/>
+        <field name="expires" id="5425" type="TimeNs" description="When the log-in would have ended by itself"/>
+    </sbe:message>
     <sbe:message name="ConnectionCut" id="51" sinceVersion="1" description="Exchange, not sequenced: this connection counts no more. Connect again, unless the reason forbids it">
         <field name="reason" id="5006" type="RejectReason"/>
     </sbe:message>
@@ -694,6 +716,16 @@
         <field name="owner" id="448" type="Name"/>
         <field name="client" id="5401" type="Name" description="Which client of the participant has the key"/>
         <field name="publicKey" id="5402" type="PublicKey"/>
+        <field name="revoked" id="5404" type="uint8" description="1 where it is"/>
+    </sbe:message>
+    <sbe:message name="TokenReport" id="90" sinceVersion="2" description="One API token, in answer to TokenListRequest">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="created" id="5421" type="TimeNs" description="When the token was made, by the clock of its maker"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="owner" id="448" type="Name"/>
+        <field name="sha256" id="5420" type="TokenHash"/>
+        <field name="label" id="5422" type="Description"/>
         <field name="revoked" id="5404" type="uint8" description="1 where it is"/>
     </sbe:message>
     <sbe:message name="ListedInstrument" id="68" sinceVersion="1" description="An entry of the list INSTRUMENTS">

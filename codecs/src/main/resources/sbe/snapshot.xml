@@ -378,6 +378,15 @@
         <field name="mark" id="5900" type="Count"/>
         <field name="sessionId" id="5005" type="Id"/>
     </sbe:message>
+    <sbe:message name="TokenRecord" id="65" sinceVersion="2" description="In the order of their last changes">
+        <field name="created" id="5421" type="TimeNs"/>
+        <field name="change" id="5423" type="Id"/>
+        <field name="participantId" id="453" type="Id"/>
+        <field name="roles" id="5403" type="KeyRoles"/>
+        <field name="sha256" id="5420" type="TokenHash"/>
+        <field name="label" id="5422" type="Description"/>
+        <field name="revoked" id="5404" type="uint8"/>
+    </sbe:message>
     <sbe:message name="SnapshotFooter" id="10" description="Last message: what must have been read">
         <field name="participants" id="1" type="Count"/>
         <field name="accounts" id="2" type="Count"/>

@@ -118,6 +118,21 @@ public final class MessageLimits {
     /** Keys of a participant, revoked ones included, beyond which only an operator can register more. */
     public static final int MAX_OWN_KEYS = 256;
 
+    /** API tokens that an exchange can ever have, revoked ones included. */
+    public static final int MAX_TOKENS = 65_536;
+
+    /** API tokens of a participant, revoked ones included, beyond which only an operator's admin can register more. */
+    public static final int MAX_OWN_TOKENS = 1_024;
+
+    /** Live API tokens of one participant. */
+    public static final int MAX_LIVE_TOKENS = 256;
+
+    /** API tokens in one answer: they fit the smallest ring. */
+    public static final int TOKENS_PER_PAGE = 16;
+
+    /** The first digits of an API token's hash, which name it. */
+    public static final int TOKEN_ID_LENGTH = 12;
+
     /** Live keys of one client: the old and the new one of a rotation. */
     public static final int MAX_LIVE_KEYS_PER_CLIENT = 2;
 

@@ -32,7 +32,9 @@ public record Rules(int version) {
         /** A message of the log may be a bundle of several. */
         BUNDLES(3),
         /** A session keeps the sequence numbers of a gateway. */
-        GATEWAY_NUMBERS(3);
+        GATEWAY_NUMBERS(3),
+        /** The hashes of API tokens, and log-outs, are in the log. */
+        TOKENS(3);
 
         private final int since;
 

@@ -23,6 +23,7 @@ import org.tallystick.codecs.entry.KeyListRequestEncoder;
 import org.tallystick.codecs.entry.KeyRegistrationEncoder;
 import org.tallystick.codecs.entry.KeyRevocationEncoder;
 import org.tallystick.codecs.entry.ListRequestEncoder;
+import org.tallystick.codecs.entry.LogOutEncoder;
 import org.tallystick.codecs.entry.MassCancelRequestEncoder;
 import org.tallystick.codecs.entry.MassQuoteEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
@@ -49,6 +50,9 @@ import org.tallystick.codecs.entry.SequenceFillEncoder;
 import org.tallystick.codecs.entry.SessionNoteEncoder;
 import org.tallystick.codecs.entry.SessionRemovalRequestEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
+import org.tallystick.codecs.entry.TokenListRequestEncoder;
+import org.tallystick.codecs.entry.TokenRegistrationEncoder;
+import org.tallystick.codecs.entry.TokenRevocationEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.schema.FieldKind;
@@ -361,6 +365,28 @@ final class SampleMessages {
                 sample("KeyListRequest", new KeyListRequestEncoder(), (m, b) -> {
                     header(m.wrapAndApplyHeader(b, 0, HEADER).header());
                     m.fromKeyId(1);
+                }),
+                sample("TokenRegistration", new TokenRegistrationEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.created(5)
+                            .participant("FIRM")
+                            .sha256("ab".repeat(32))
+                            .label("a bot")
+                            .roles()
+                            .clear()
+                            .trade(true);
+                }),
+                sample("TokenRevocation", new TokenRevocationEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.participant("FIRM").sha256("ab".repeat(32));
+                }),
+                sample("TokenListRequest", new TokenListRequestEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.fromChange(1);
+                }),
+                sample("LogOut", new LogOutEncoder(), (m, b) -> {
+                    header(m.wrapAndApplyHeader(b, 0, HEADER).header());
+                    m.logInId(7).expires(9);
                 }));
     }
 

@@ -8,12 +8,15 @@ import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.events.KeyRegisteredDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.LimitChangedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.events.OrderCancelledDecoder;
+import org.tallystick.codecs.events.TokenRegisteredDecoder;
+import org.tallystick.codecs.events.TokenRevokedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TraderStatusChangedDecoder;
@@ -27,6 +30,7 @@ public final class LostEvents {
 
     private final Map<String, Long> counts = new LinkedHashMap<>();
     private final List<RevokedKey> revokedKeys = new ArrayList<>();
+    private final TokenTable tokens = new TokenTable();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TransferBookedDecoder transfer = new TransferBookedDecoder();
     private long firstSeq;
@@ -86,6 +90,7 @@ public final class LostEvents {
             case LimitChangedDecoder.TEMPLATE_ID -> "changes of limits";
             case TraderStatusChangedDecoder.TEMPLATE_ID -> "blocks, kills and releases";
             case KeyRegisteredDecoder.TEMPLATE_ID -> "new keys";
+            case TokenRegisteredDecoder.TEMPLATE_ID -> "new tokens";
             default -> null;
         };
         if (kind != null) {
@@ -93,6 +98,8 @@ public final class LostEvents {
         } else if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
             KeyRevokedDecoder key = new KeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header);
             revokedKeys.add(new RevokedKey(key.publicKey(), key.owner(), key.client()));
+        } else if (templateId == TokenRevokedDecoder.TEMPLATE_ID) {
+            tokens.onEvent(seq, 0, templateId, buffer, offset, 0);
         }
     }
 
@@ -125,6 +132,11 @@ public final class LostEvents {
 
     public List<RevokedKey> revokedKeys() {
         return revokedKeys;
+    }
+
+    /** API tokens that the restored exchange does not know as revoked. */
+    public List<TokenTable.Entry> revokedTokens() {
+        return tokens.all();
     }
 
     /** What ended the reading early, or null. */

@@ -94,6 +94,9 @@ final class EveryEventTest {
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));
         admin.revokeKey(key);
+        admin.registerToken("c".repeat(64), "ALICE", Set.of(KeyRole.TRADE), "a bot", 1);
+        admin.revokeToken("c".repeat(64), "ALICE");
+        admin.logOut(7, 9);
         read((seq, topic, templateId, buffer, offset, length) -> EVENTS.add(SCHEMA.nameOf(templateId)));
         node = NodeFolder.open(day.writeTo(folder.resolve("node")));
     }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.scenario.Scenario;
@@ -20,6 +22,7 @@ import org.tallystick.archive.scenario.Scenario.GenesisChanges;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
@@ -75,6 +78,7 @@ final class ExplainStories {
                 attaching(),
                 administration(),
                 keys(),
+                tokens(),
                 blocks());
     }
 
@@ -91,6 +95,21 @@ final class ExplainStories {
         story.chapter("a name revokes", () -> story.ops.revokeKey(keys.get(1)));
         story.chapter("the admin revokes", () -> keys.subList(0, 2).forEach(admin::revokeKey));
         story.chapter("a revoked key returns", () -> register.accept(keys.get(1)));
+        return story;
+    }
+
+    private static ExplainStories tokens() {
+        ExplainStories story =
+                new ExplainStories("tokens", ClockMode.LOG, genesis -> genesis.rulesVersion = 3).market();
+        ScenarioClient admin = story.node.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
+        IntConsumer register = number ->
+                admin.registerToken("%012x%052x".formatted(number, 0), "ALICE", Set.of(KeyRole.TRADE), "a bot", 0);
+        story.chapter("a new token", () -> register.accept(0));
+        story.chapter("the admin revokes", () -> admin.revokeToken("0".repeat(64), "ALICE"));
+        story.chapter("a revoked token returns", () -> register.accept(0));
+        IntStream.rangeClosed(1, MessageLimits.MAX_LIVE_TOKENS).forEach(register);
+        story.chapter("a token too many", () -> register.accept(1000));
+        story.chapter("a user logs out", () -> story.alice.logOut(7, 0));
         return story;
     }
 

@@ -18,6 +18,7 @@ import org.tallystick.archive.restore.LostEvents;
 import org.tallystick.archive.restore.RecordSpan;
 import org.tallystick.archive.restore.Restore;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeConfig;
@@ -229,6 +230,15 @@ final class RestoreCommand extends TallyCommand {
             say("keys that were revoked later. Revoke them again before you let traders in:");
             keys.forEach(key ->
                     say("  tally keys revoke %s --unregistered   # %s %s", key.publicKey(), key.owner(), key.client()));
+        }
+        List<TokenTable.Entry> tokens = records.stream()
+                .flatMap(lost -> lost.revokedTokens().stream())
+                .distinct()
+                .toList();
+        if (!tokens.isEmpty()) {
+            say("tokens that were revoked later. Revoke them again before you start a gateway:");
+            tokens.forEach(token ->
+                    say("  tally gateway token revoke %s   # %s %s", token.id(), token.participant(), token.label()));
         }
     }
 

@@ -38,10 +38,10 @@ public final class ClusterWait {
         while (true) {
             try {
                 return step.get();
+            } catch (NodeLostException e) {
+                tell(e.getMessage());
             } catch (IllegalStateException e) {
-                if (!(e instanceof NodeLostException
-                        || e.getCause() instanceof IOException
-                        || e.getCause() instanceof UncheckedIOException)) {
+                if (!(e.getCause() instanceof IOException || e.getCause() instanceof UncheckedIOException)) {
                     throw e;
                 }
                 tell(e.getMessage());

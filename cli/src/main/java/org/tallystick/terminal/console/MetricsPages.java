@@ -40,8 +40,8 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         try {
             server = new PageServer(socket, "metrics")
                     .metrics(this::allMetrics)
-                    .probe("/live", () -> stall.get())
-                    .probe("/ready", () -> obstacle.get())
+                    .probe("/live", this::whyStalled)
+                    .probe("/ready", this::whyNotReady)
                     .start();
         } catch (IOException e) {
             throw new IllegalStateException("--metrics cannot bind " + address + ": " + e.getMessage(), e);
@@ -63,6 +63,14 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
                             + " is no loopback address: whoever reaches it can read it. On a private network, add --open-network");
         }
         return socket;
+    }
+
+    private String whyStalled() {
+        return stall.get();
+    }
+
+    private String whyNotReady() {
+        return obstacle.get();
     }
 
     private String allMetrics() {

@@ -7,19 +7,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
-import org.tallystick.codecs.keys.KeyRole;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.door.Secrets;
+import org.tallystick.gateway.door.TokenMover;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixGateway;
 import org.tallystick.gateway.fix.message.FixDictionary;
@@ -57,8 +55,8 @@ public final class FixCommand extends TallyCommand {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "The tokens, as for 'tally gateway'; default: 'gateway' in the cluster's folder."
-                    + " Without a folder, only signatures log on.")
+            description =
+                    "For the message log, and tokens that the log lacks; default: 'gateway' in the cluster's folder.")
     private Path data;
 
     @Option(names = "--port", paramLabel = "PORT", description = "0 for any free one; default: ${DEFAULT-VALUE}.")
@@ -146,15 +144,20 @@ public final class FixCommand extends TallyCommand {
                     maxSessions,
                     logFile,
                     log);
-            try (FixGateway gateway = FixGateway.launch(config)) {
+            try (FixGateway gateway = FixGateway.launch(config);
+                    TokenMover mover = folder == null
+                            ? null
+                            : new TokenMover(folder, gateway.tokens(), participant -> true, gateway::send, log)) {
+                if (mover != null) {
+                    mover.start();
+                }
                 pages.metrics(gateway::metrics);
                 pages.readiness(gateway::obstacle);
                 pages.liveness(gateway::stall);
                 say("FIX 4.4      %s:%d%s", host, gateway.address().getPort(), tls == null ? "" : " with TLS");
                 say(
-                        "Log on       to %s, with a signature%s",
-                        FixFields.COMP_ID,
-                        folder == null ? "" : " or a token from: tally gateway token new PARTICIPANT --data " + folder);
+                        "Log on       to %s, with a signature or a token from: tally gateway token new PARTICIPANT",
+                        FixFields.COMP_ID);
                 say("Message log  %s", logFile == null ? "none" : logFile);
 
                 say("Ctrl-C stops the gateway.");
@@ -177,21 +180,18 @@ public final class FixCommand extends TallyCommand {
         return folder == null ? null : folder.resolve("fix").resolve("messages-" + name + ".log");
     }
 
-    /** The tokens of the HTTP gateway hold here too. */
+    /** The tokens and the revocations of a gateway's folder. */
     static Function<String, Credential> tokensOf(Path folder) {
         ApiTokens tokens = new ApiTokens(folder);
         return token -> {
-            ApiTokens.Grant grant = tokens.find(token);
-            return grant == null
+            TokenTable.Entry entry = tokens.entry(ApiTokens.idOf(token));
+            return entry == null || !entry.sha256().equals(TokenTable.hashOf(token))
                     ? null
                     : new Credential(
-                            grant.participant(),
-                            Arrays.stream(KeyRole.values())
-                                    .filter(role ->
-                                            grant.roles().contains(role.name().toLowerCase(Locale.ROOT)))
-                                    .collect(Collectors.toUnmodifiableSet()),
-                            "token " + grant.id(),
-                            () -> tokens.byId(grant.id()) != null);
+                            entry.participant(),
+                            entry.roles(),
+                            "token " + entry.id(),
+                            () -> tokens.byId(entry.id()) != null);
         };
     }
 

@@ -17,8 +17,12 @@ import org.tallystick.codecs.entry.InstrumentDefinitionEncoder;
 import org.tallystick.codecs.entry.KeyListRequestEncoder;
 import org.tallystick.codecs.entry.KeyRegistrationEncoder;
 import org.tallystick.codecs.entry.KeyRevocationEncoder;
+import org.tallystick.codecs.entry.LogOutEncoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestEncoder;
+import org.tallystick.codecs.entry.TokenListRequestEncoder;
+import org.tallystick.codecs.entry.TokenRegistrationEncoder;
+import org.tallystick.codecs.entry.TokenRevocationEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.keys.KeyRole;
@@ -297,5 +301,63 @@ public abstract class AdminRequests extends CommandWriter {
     public long listKeys(int fromKeyId) {
         KeyListRequestEncoder message = new KeyListRequestEncoder();
         return send(message, () -> message.fromKeyId(fromKeyId));
+    }
+
+    /**
+     * Registers an API token of the gateways; see "API tokens" in the page on keys for who may. An {@code AdminReport} answers it.
+     *
+     * @param sha256      of the token, as 64 small hexadecimal digits
+     * @param participant for whom its bearer acts
+     * @param roles       one or more
+     * @param label       a note of up to 40 printable ASCII characters
+     * @param createdNs   when it was made, ns since the epoch
+     * @return clientSeq or a negative result
+     */
+    public long registerToken(String sha256, String participant, Set<KeyRole> roles, String label, long createdNs) {
+        TokenRegistrationEncoder message = new TokenRegistrationEncoder();
+        return send(
+                message,
+                () -> KeyRole.encode(
+                        KeyRole.bits(roles),
+                        message.created(createdNs)
+                                .participant(participant)
+                                .sha256(sha256)
+                                .label(label)
+                                .roles()));
+    }
+
+    /**
+     * Revokes an API token for ever. An {@code AdminReport} answers it.
+     *
+     * @param sha256      of the token
+     * @param participant whose it is; it counts only if the token was never registered
+     * @return clientSeq or a negative result
+     */
+    public long revokeToken(String sha256, String participant) {
+        TokenRevocationEncoder message = new TokenRevocationEncoder();
+        return send(message, () -> message.participant(participant).sha256(sha256));
+    }
+
+    /**
+     * Asks for up to 16 API tokens. An {@code AdminReport} follows them; its entity is the number to go on with, now or later.
+     *
+     * @param fromChange 1 for all
+     * @return clientSeq or a negative result
+     */
+    public long listTokens(int fromChange) {
+        TokenListRequestEncoder message = new TokenListRequestEncoder();
+        return send(message, () -> message.fromChange(fromChange));
+    }
+
+    /**
+     * Tells all gateways that a log-in of the session's participant has ended. An {@code AdminReport} answers it.
+     *
+     * @param logInId   the number in its cookie, 0 or more
+     * @param expiresNs when it would have ended by itself
+     * @return clientSeq or a negative result
+     */
+    public long logOut(long logInId, long expiresNs) {
+        LogOutEncoder message = new LogOutEncoder();
+        return send(message, () -> message.logInId(logInId).expires(expiresNs));
     }
 }

@@ -28,6 +28,7 @@ import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
+import org.tallystick.codecs.entry.TokenReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 
 /** The reports of a session: handed on in order, each once; what is missing is asked for again. */
@@ -187,6 +188,8 @@ final class IncomingReports {
                 listener.onListedBalance(new ListedBalanceDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedPositionDecoder.TEMPLATE_ID ->
                 listener.onListedPosition(new ListedPositionDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case TokenReportDecoder.TEMPLATE_ID ->
+                listener.onTokenReport(new TokenReportDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedStepDecoder.TEMPLATE_ID ->
                 listener.onListedStep(new ListedStepDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {

@@ -32,6 +32,7 @@ import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
+import org.tallystick.codecs.entry.TokenReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
@@ -140,6 +141,13 @@ public interface SessionListener {
      * @param report the key, live or revoked
      */
     default void onKeyReport(KeyReportDecoder report) {}
+
+    /**
+     * One API token, in answer to {@code listTokens}.
+     *
+     * @param report valid during the call only
+     */
+    default void onTokenReport(TokenReportDecoder report) {}
 
     /**
      * Answer to a request for the indicative price.

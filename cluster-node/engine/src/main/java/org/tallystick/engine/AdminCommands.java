@@ -23,6 +23,7 @@ import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.Session;
+import org.tallystick.engine.session.TokenCommands;
 
 /** Decodes and applies the commands of operators and auditors: reference data, trading phases, hashes. */
 final class AdminCommands {
@@ -31,6 +32,7 @@ final class AdminCommands {
     private final Participants participants;
     private final Accounts accounts;
     private final KeyCommands keys;
+    private final TokenCommands tokens;
     private final SessionRemovals removals;
     private final EventSink events;
 
@@ -46,6 +48,7 @@ final class AdminCommands {
     AdminCommands(ExchangeEngine engine, TradingVenue venue, KeyCommands keys, EventSink events) {
         this.engine = engine;
         this.keys = keys;
+        this.tokens = new TokenCommands(venue.participants(), keys.connections(), events);
         this.removals = new SessionRemovals(venue);
         this.exchange = venue.exchange();
         this.participants = venue.participants();
@@ -61,7 +64,13 @@ final class AdminCommands {
                 keys.revoke(session, new KeyRevocationDecoder().wrap(buffer, body, blockLength, version));
             case KeyListRequestDecoder.TEMPLATE_ID ->
                 keys.list(session, new KeyListRequestDecoder().wrap(buffer, body, blockLength, version));
-            default -> administer(session, templateId, version, blockLength, buffer, body);
+            default -> {
+                if (TokenCommands.include(templateId)) {
+                    tokens.dispatch(session, templateId, version, blockLength, buffer, body);
+                } else {
+                    administer(session, templateId, version, blockLength, buffer, body);
+                }
+            }
         }
     }
 

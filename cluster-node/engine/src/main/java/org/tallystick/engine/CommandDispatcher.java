@@ -46,6 +46,7 @@ import org.tallystick.engine.session.Accounts;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.Participants;
 import org.tallystick.engine.session.Session;
+import org.tallystick.engine.session.TokenCommands;
 
 /** Decodes sequenced messages whose bytes were validated, decides who may ask for what, and calls the market. */
 final class CommandDispatcher {
@@ -92,9 +93,11 @@ final class CommandDispatcher {
         this.events = events;
     }
 
-    /** A list tells the clock mode, so its sender cannot know it yet. A note has no effect on the market. */
+    /** A list tells the clock mode, so its sender cannot know it yet. Notes and tokens have no effect on the market. */
     static boolean needsNoTime(int templateId) {
-        return templateId == ListRequestDecoder.TEMPLATE_ID || templateId == SessionNoteDecoder.TEMPLATE_ID;
+        return templateId == ListRequestDecoder.TEMPLATE_ID
+                || templateId == SessionNoteDecoder.TEMPLATE_ID
+                || TokenCommands.include(templateId);
     }
 
     /** Whether a message can stand for a row of a flow. A flow's runner sends the others when it needs them. */

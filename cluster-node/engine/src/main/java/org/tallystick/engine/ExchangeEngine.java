@@ -251,7 +251,9 @@ public final class ExchangeEngine {
         if (reason == RejectReason.NONE
                 && session.roles() != KeyRole.ALL
                 && !RequiredRoles.allow(
-                        session.roles(), templateId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)) {
+                        session.roles(), templateId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)
+                && !new SessionRemovals(venue)
+                        .isByGateway(connections.principal(connectionId), session, templateId, buffer, offset)) {
             reason = RejectReason.MISSING_ROLE;
         }
         if (reason == RejectReason.NONE) {

@@ -60,6 +60,7 @@ public final class MemoryNeed {
 
     private static final long CONNECTION_BYTES = 1 << 10;
     private static final long KEY_BYTES = 448;
+    private static final long TOKEN_BYTES = 384;
     private static final long ALERT_BYTES = 256;
     private static final long REQUEST_KEY_BYTES = 80 + INDEX_BYTES;
 
@@ -97,6 +98,7 @@ public final class MemoryNeed {
                 + ofControls(genesis)
                 + ofClearing(genesis)
                 + ofKeys(MessageLimits.MAX_KEYS)
+                + ofTokens(MessageLimits.MAX_TOKENS)
                 + ofAlerts(Math.min(
                         MessageLimits.MAX_ALERTS,
                         (long) genesis.maxParticipants() * MessageLimits.MAX_ALERTS_PER_PARTICIPANT))
@@ -192,6 +194,10 @@ public final class MemoryNeed {
 
     static long ofKeys(long count) {
         return count * KEY_BYTES;
+    }
+
+    static long ofTokens(long count) {
+        return count * TOKEN_BYTES;
     }
 
     static long ofAlerts(long count) {

@@ -1,6 +1,10 @@
 package org.tallystick.engine;
 
+import org.agrona.DirectBuffer;
 import org.tallystick.codecs.entry.ListedSessionStateEncoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.SessionRemovalRequestDecoder;
+import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.session.Participant;
@@ -31,6 +35,21 @@ record SessionRemovals(TradingVenue venue) {
         venue.exchange().forgetSession(sessionId);
         venue.sessions().remove(session);
         return RejectReason.NONE;
+    }
+
+    /**
+     * Whether a message is a removal that a gateway's key may send with the role trade alone: one within the sender's participant.
+     * Such a key could take the session over anyway.
+     */
+    boolean isByGateway(String principal, Session sender, int templateId, DirectBuffer buffer, int offset) {
+        if (templateId != SessionRemovalRequestDecoder.TEMPLATE_ID || (sender.roles() & KeyRole.TRADE.bit()) == 0) {
+            return false;
+        }
+        Participant holder = venue.participants().byName(principal);
+        int owner = new SessionRemovalRequestDecoder()
+                .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                .participantId();
+        return holder != null && (holder.roles() & Participant.GATEWAY) != 0 && owner == sender.participantId();
     }
 
     /** Whether a client has it, or the exchange still has to do or to report something for it. */

@@ -47,6 +47,9 @@ import org.tallystick.codecs.entry.SequenceFillEncoder;
 import org.tallystick.codecs.entry.SessionNoteEncoder;
 import org.tallystick.codecs.entry.SessionRemovalRequestEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
+import org.tallystick.codecs.entry.TokenListRequestEncoder;
+import org.tallystick.codecs.entry.TokenRegistrationEncoder;
+import org.tallystick.codecs.entry.TokenRevocationEncoder;
 import org.tallystick.codecs.entry.TradingPhaseRequestEncoder;
 import org.tallystick.codecs.entry.UncrossRequestEncoder;
 import org.tallystick.codecs.keys.KeyRole;
@@ -424,6 +427,31 @@ final class EngineFixture {
         KeyListRequestEncoder message = new KeyListRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
         return send(message.fromKeyId(fromKeyId).encodedLength());
+    }
+
+    EngineFixture registerToken(String participant, String sha256, int roles) {
+        TokenRegistrationEncoder message = new TokenRegistrationEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        KeyRole.encode(
+                roles,
+                message.created(1)
+                        .participant(participant)
+                        .sha256(sha256)
+                        .label("a bot")
+                        .roles());
+        return send(message.encodedLength());
+    }
+
+    EngineFixture revokeToken(String participant, String sha256) {
+        TokenRevocationEncoder message = new TokenRevocationEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        return send(message.participant(participant).sha256(sha256).encodedLength());
+    }
+
+    EngineFixture listTokens(int fromChange) {
+        TokenListRequestEncoder message = new TokenListRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        return send(message.fromChange(fromChange).encodedLength());
     }
 
     EngineFixture removeSession(int participantId, int sessionId) {

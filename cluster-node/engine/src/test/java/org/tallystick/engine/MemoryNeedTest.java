@@ -34,6 +34,7 @@ import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.ReportRing;
 import org.tallystick.engine.session.RingBudget;
+import org.tallystick.engine.session.Tokens;
 
 /** Each part of the estimate against what the engine's objects take, filled in the most costly way. */
 class MemoryNeedTest {
@@ -253,6 +254,17 @@ class MemoryNeedTest {
         // As it would stand in a map that has just doubled: a key, a value, and two empty places.
         long map = OTHERS * 3L * (Long.BYTES + Integer.BYTES);
         assertEstimate("keys", HeapSize.of(keys) + map, OTHERS, MemoryNeed::ofKeys);
+    }
+
+    @Test
+    void shouldCoverTokens() {
+        Participant owner = engine.venue().participants().get(1);
+        Tokens tokens = new Tokens();
+        for (int i = 0; i < OTHERS; i++) {
+            tokens.put(
+                    2 * i + 2, new Tokens.Token("%012x%052x".formatted(i, i), owner, 1, "%040d".formatted(i), i, true));
+        }
+        assertEstimate("tokens", HeapSize.of(tokens), OTHERS, MemoryNeed::ofTokens);
     }
 
     @Test

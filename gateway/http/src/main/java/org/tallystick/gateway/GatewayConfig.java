@@ -21,7 +21,7 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param exchange       the exchange, with the gateway's own key; null for a recorded day
  * @param principal      participant of that key
  * @param recorded       a node's folder to play; null for a live exchange
- * @param folder         tokens, the secret of cookies, peers and stores; the gateways of a cluster share it
+ * @param folder         state and stores, and files of tokens; gateways may share it
  * @param host           address to listen on
  * @param port           port to listen on; 0 for any
  * @param url            the address that users call; null where host and port say it

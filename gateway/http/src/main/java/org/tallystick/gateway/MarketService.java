@@ -16,12 +16,14 @@ import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamReader;
-import org.tallystick.client.access.KeyTable;
+import org.tallystick.codecs.Rules;
 import org.tallystick.gateway.door.Allowances;
+import org.tallystick.gateway.door.Credentials;
 import org.tallystick.gateway.door.Identities;
 import org.tallystick.gateway.door.RequestAuthenticator;
 import org.tallystick.gateway.door.SessionRoutes;
 import org.tallystick.gateway.door.Sites;
+import org.tallystick.gateway.door.TokenMover;
 import org.tallystick.gateway.entry.CommandTrail;
 import org.tallystick.gateway.entry.ExchangeLink;
 import org.tallystick.gateway.entry.OrderMessages;
@@ -65,8 +67,8 @@ final class MarketService implements AutoCloseable {
     private final Allowances allowances;
     private final CompletableFuture<Void> ended;
     private final MarketState market;
-    private final KeyTable keys = new KeyTable();
-    private final CommandTrail trail = new CommandTrail(keys);
+    private final Credentials credentials = new Credentials();
+    private final CommandTrail trail = new CommandTrail(credentials);
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private HistoryLoss loss = HistoryLoss.NONE;
     private ServedHistory served;
@@ -109,7 +111,7 @@ final class MarketService implements AutoCloseable {
 
     /** The same without sockets and dispatcher, which the shards of a gateway have in common. */
     ServedShard startShard(Sites sites, HistoryLoss before) throws IOException {
-        Identities identities = new Identities(config, market, keys, allowances);
+        Identities identities = new Identities(config, market, credentials, allowances);
         HistoryStore.Limits limits = new HistoryStore.Limits(config.keepHistory(), config.historyMemoryMb());
         store = own(
                 new HistoryStore(folder, config.exchange() == null ? play() : follow(before), limits, config.log()));
@@ -118,9 +120,9 @@ final class MarketService implements AutoCloseable {
         routes.get("/openapi.json", RouteRole.PUBLIC, call -> OpenApi.describe(routes))
                 .local();
         routes.get("/health", RouteRole.PUBLIC, call -> health());
-        new SessionRoutes(config, market, identities, sites).addTo(routes);
-        RequestAuthenticator entrance = new RequestAuthenticator(
-                allowances, sites, identities, link == null ? RequestAuthenticator.Log.NONE : link, loss);
+        RequestAuthenticator.Log log = link == null ? RequestAuthenticator.Log.NONE : link;
+        new SessionRoutes(config, market, identities, sites, log).addTo(routes);
+        RequestAuthenticator entrance = new RequestAuthenticator(allowances, sites, identities, log, loss);
         OrderRequests orders = new OrderRequests(link, trail, market, new History(market, store));
         orders.addTo(routes);
         OrderMessages messages = new OrderMessages(routes, OrderMessages.senders(orders, entrance), config.log());
@@ -151,8 +153,17 @@ final class MarketService implements AutoCloseable {
                 () -> config.log().accept("reading the event stream: " + market.seq() + " of " + newest + " events"));
         loss = served.check(before);
         keeper.start();
+        link.beginSweeps();
+        own(new TokenMover(config.folder(), credentials.tokens(), this::canRegister, link::send, config.log()))
+                .start();
         return new HistoryStore.Origin(
                 this::eventsForStore, true, market::savedFeed, keeper.filled(), keeper::filledSeq);
+    }
+
+    private boolean canRegister(String participant) {
+        return !otherHistory.isDone()
+                && new Rules(market.rulesVersion()).has(Rules.Feature.TOKENS)
+                && market.participant(participant) != null;
     }
 
     private EventStreamReader reader(Checkpoint place, EventHandler handler) {

@@ -224,8 +224,9 @@ class DoorTest {
     @Test
     void shouldEndACookieByLogOutByTimeAndWithItsToken() throws IOException {
         String token = fixture.token("ALICE");
-        assertFalse(Files.readString(fixture.folder().resolve("tokens/" + ApiTokens.idOf(token)))
-                .contains(token));
+        Path file = fixture.folder().resolve("moved-tokens/" + ApiTokens.idOf(token));
+        Polling.await(() -> Files.exists(file));
+        assertFalse(Files.readString(file).contains(token));
         Supplier<WebClient> logIn = () -> withCookie(one.post("/session", "{'api_key':'" + token + "'}"));
         WebClient page = logIn.get();
         assertEquals("ALICE main", page.get("/session").text("user/participant", "user/accounts/0/name"));

@@ -298,7 +298,7 @@ public enum ExportTable {
                             "window_count", "windows that begin anew with a new leader", "CancelWindowsRestarted.count")
                     .searchedByTimeAnd("session_id")),
     CONTROLS(
-            "the genesis, upgrades, self-trade defaults, own fee rates, keys, shares, and hashes of the state that were asked for",
+            "the genesis, upgrades, self-trade defaults, own fee rates, keys, API tokens, log-outs, shares, and hashes of the state that were asked for",
             Columns.of("controls")
                     .kind("what happened")
                     .optional("cluster_id", "id of the cluster, hexadecimal")
@@ -314,11 +314,11 @@ public enum ExportTable {
                     .optional("state_hash", "hash of the whole state, hexadecimal")
                     .optional("hashed_seq", "last event before the hashes", "eventSeq")
                     .optional("previous_rules_version", "version before an upgrade")
-                    .optional("participant_id", "participant whose default, fee rates or key it is")
+                    .optional("participant_id", "participant whose default, fee rates, key or token it is")
                     .optional("self_trade_prevention", "that default")
                     .optional("key_id", "number of a key")
                     .optional("client", "which client of the participant has it")
-                    .optional("roles", "what the key may do, separated by blanks")
+                    .optional("roles", "what the key or token may do, separated by blanks")
                     .optional("public_key", "the key, hexadecimal")
                     .futureId("instrument_id", "instrument that the event is about")
                     .futureId("account_id", "account that the event is about")

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.access.LogOuts;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.events.AlertCancelledDecoder;
 import org.tallystick.codecs.events.AlertSetDecoder;
@@ -18,6 +19,7 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.KeyRegisteredDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
+import org.tallystick.codecs.events.LoggedOutDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.NextPhaseSetDecoder;
@@ -27,6 +29,8 @@ import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.ScheduleSetDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.TokenRegisteredDecoder;
+import org.tallystick.codecs.events.TokenRevokedDecoder;
 import org.tallystick.codecs.events.TraderStatusChangedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireSchema;
@@ -35,7 +39,7 @@ import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.TraderStatus;
 
 /**
- * The past events that still say how things are: definitions, keys, alerts, blocks, and the last of each setting. A reader that
+ * The past events that still say how things are: definitions, keys, tokens, log-outs, alerts, blocks, and the last of each setting. A reader that
  * starts from a state gets them as they were, with their numbers and times. Their count follows the live state.
  */
 public final class KeptEvents {
@@ -51,6 +55,7 @@ public final class KeptEvents {
     private final KeptCalendars calendars = KeptCalendars.none();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AlertStateDecoder alert = new AlertStateDecoder();
+    private final LogOuts logOuts = new LogOuts(seq -> byKey.remove(new Key(LoggedOutDecoder.TEMPLATE_ID, seq)));
     private KeptOrders orders;
 
     KeptEvents(FeedState state) {
@@ -77,6 +82,10 @@ public final class KeptEvents {
         }
         if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
             calendars.onSet(new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, header), frame.engineTime());
+        }
+        if (templateId == LoggedOutDecoder.TEMPLATE_ID) {
+            logOuts.onBegin(frame);
+            logOuts.onEvent(seq, topic, templateId, buffer, offset, length);
         }
         Key key = take(seq, templateId, buffer, offset);
         if (key != null) {
@@ -110,8 +119,12 @@ public final class KeptEvents {
                 onAlert(templateId, buffer, offset);
             case TraderStatusChangedDecoder.TEMPLATE_ID ->
                 onStatus(new TraderStatusChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
-            case KeyRegisteredDecoder.TEMPLATE_ID, KeyRevokedDecoder.TEMPLATE_ID, RulesUpgradedDecoder.TEMPLATE_ID ->
-                new Key(templateId, seq);
+            case KeyRegisteredDecoder.TEMPLATE_ID,
+                    KeyRevokedDecoder.TEMPLATE_ID,
+                    TokenRegisteredDecoder.TEMPLATE_ID,
+                    TokenRevokedDecoder.TEMPLATE_ID,
+                    LoggedOutDecoder.TEMPLATE_ID,
+                    RulesUpgradedDecoder.TEMPLATE_ID -> new Key(templateId, seq);
             default -> Names.isDefinition(templateId) ? new Key(templateId, seq) : null;
         };
     }
@@ -190,6 +203,7 @@ public final class KeptEvents {
         for (int left = in.getInt(); left > 0; left--) {
             byKey.put(new Key(in.getInt(), in.getLong()), new KeptEvent(in));
         }
+        replay(logOuts);
         calendars.read(in);
         if (in.get() == 0) {
             orders = null;

@@ -20,6 +20,7 @@ import org.tallystick.codecs.events.HashReportedEncoder;
 import org.tallystick.codecs.events.InstrumentDefinedEncoder;
 import org.tallystick.codecs.events.KeyRegisteredEncoder;
 import org.tallystick.codecs.events.KeyRevokedEncoder;
+import org.tallystick.codecs.events.LoggedOutEncoder;
 import org.tallystick.codecs.events.MassCancelCompletedEncoder;
 import org.tallystick.codecs.events.MassCancelRejectedEncoder;
 import org.tallystick.codecs.events.MessageRefusedEncoder;
@@ -35,6 +36,8 @@ import org.tallystick.codecs.events.SessionAttachedEncoder;
 import org.tallystick.codecs.events.SessionCreatedEncoder;
 import org.tallystick.codecs.events.SessionDetachedEncoder;
 import org.tallystick.codecs.events.SessionRemovedEncoder;
+import org.tallystick.codecs.events.TokenRegisteredEncoder;
+import org.tallystick.codecs.events.TokenRevokedEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.PhaseReason;
@@ -59,6 +62,7 @@ import org.tallystick.engine.session.Account;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.Session;
+import org.tallystick.engine.session.Tokens;
 
 /**
  * Encodes everything that happens as the event stream, one event a call, and lets {@link ReportEncoder} tell the sessions
@@ -399,6 +403,40 @@ public final class FrameEncoder extends LedgerEventEncoder {
     @Override
     public void keyListed(int sessionId, RegisteredKey key) {
         reports.keyListed(sessionId, key);
+    }
+
+    @Override
+    public void tokenChanged(Tokens.Token token) {
+        KeyRole.encode(
+                token.roles(),
+                token.isRevoked()
+                        ? begin(Topic.ACCOUNTS, new TokenRevokedEncoder())
+                                .created(token.createdNs())
+                                .participantId(token.owner().id())
+                                .owner(token.owner().name())
+                                .sha256(token.sha256())
+                                .label(token.label())
+                                .roles()
+                        : begin(Topic.ACCOUNTS, new TokenRegisteredEncoder())
+                                .created(token.createdNs())
+                                .participantId(token.owner().id())
+                                .owner(token.owner().name())
+                                .sha256(token.sha256())
+                                .label(token.label())
+                                .roles());
+    }
+
+    @Override
+    public void tokenListed(int sessionId, Tokens.Token token) {
+        reports.tokenListed(sessionId, token);
+    }
+
+    @Override
+    public void loggedOut(int participantId, long logInId, long expiresNs) {
+        begin(Topic.ACCOUNTS, new LoggedOutEncoder())
+                .logInId(logInId)
+                .expires(expiresNs)
+                .participantId(participantId);
     }
 
     /** Makes no event: what was applied is an event of its own. */

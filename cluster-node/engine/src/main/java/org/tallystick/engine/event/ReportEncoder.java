@@ -11,6 +11,7 @@ import org.tallystick.codecs.entry.KeyReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.OrderCancelRejectEncoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportEncoder;
+import org.tallystick.codecs.entry.TokenReportEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.DataDictionary;
@@ -28,6 +29,7 @@ import org.tallystick.engine.request.Problem;
 import org.tallystick.engine.session.RegisteredKey;
 import org.tallystick.engine.session.ReportRing;
 import org.tallystick.engine.session.RingBudget;
+import org.tallystick.engine.session.Tokens;
 
 /**
  * Encodes what happens as reports to the sessions that it concerns, as {@code docs/protocol.md} says. Orders and
@@ -167,6 +169,20 @@ public final class ReportEncoder extends ExecutionReports {
                 .client(key.client());
         report.publicKey(key.publicKey()).revoked((short) (key.isRevoked() ? 1 : 0));
         KeyRole.encode(key.roles(), report.roles());
+        append(sessionId, report);
+    }
+
+    @Override
+    public void tokenListed(int sessionId, Tokens.Token token) {
+        TokenReportEncoder report = new TokenReportEncoder().wrapAndApplyHeader(buffer, 0, header);
+        report.created(token.createdNs())
+                .participantId(token.owner().id())
+                .owner(token.owner().name())
+                .sha256(token.sha256())
+                .label(token.label());
+        KeyRole.encode(
+                token.roles(),
+                report.revoked((short) (token.isRevoked() ? 1 : 0)).roles());
         append(sessionId, report);
     }
 

@@ -25,6 +25,7 @@ public final class Connections {
     static final int ROOM_FOR_OPERATORS = 8;
 
     private final KeyRing keys = new KeyRing();
+    private final Tokens tokens = new Tokens();
     private Shares shares = new Shares();
     private Participants participants = new Participants(0);
     private int bound = BOUND_BEFORE_GENESIS;
@@ -35,6 +36,11 @@ public final class Connections {
     /** The keys with which connections may be opened. */
     public KeyRing keys() {
         return keys;
+    }
+
+    /** The API tokens, with which gateways let their users in. */
+    public Tokens tokens() {
+        return tokens;
     }
 
     /** Role bits of a connection that is known. */

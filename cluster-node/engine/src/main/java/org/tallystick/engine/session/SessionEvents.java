@@ -49,6 +49,15 @@ public interface SessionEvents {
     /** One key of a list; a report, and no event. */
     default void keyListed(int sessionId, RegisteredKey key) {}
 
+    /** An API token was registered, or revoked. */
+    default void tokenChanged(Tokens.Token token) {}
+
+    /** One token of a list; a report, and no event. */
+    default void tokenListed(int sessionId, Tokens.Token token) {}
+
+    /** A user of a gateway has logged out. It is no part of the state. */
+    default void loggedOut(int participantId, long logInId, long expiresNs) {}
+
     /** An admin command was applied, to one entity or {@link #NO_ENTITY}; what it changed is an event before. */
     default void adminApplied(int sessionId, int templateId, int entityId) {}
 

@@ -30,7 +30,8 @@ final class SnapshotParts {
                 new LimitRecords(venue, orders, market),
                 new TradeRecords(venue),
                 new LedgerRecords(venue),
-                new GatewayNumbersRecords(venue));
+                new GatewayNumbersRecords(venue),
+                new TokenRecords(venue.participants(), connections.tokens()));
     }
 
     /** Hands over a record whose header was written in front of it. */

@@ -13,7 +13,7 @@ import org.tallystick.gateway.fix.session.Credential;
  * How a FIX gateway runs.
  *
  * @param principal the participant of its connection, which represents those of its clients
- * @param tokens finds the credential of a token; null for one that is unknown or revoked
+ * @param tokens finds the credential of a token beside those of the log, or null. One that does not hold overrules the log
  * @param tls null for plain TCP
  * @param allowsPlain whether it listens beyond loopback without TLS
  * @param messageLog null for none

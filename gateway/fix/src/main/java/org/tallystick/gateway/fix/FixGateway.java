@@ -9,13 +9,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.SessionLease;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.reader.DropCopyReaders;
 import org.tallystick.gateway.fix.reader.ExchangeLists;
@@ -38,12 +41,13 @@ public final class FixGateway implements AutoCloseable {
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long STALL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MOST_ACCEPTED = 64;
+    private static final String SESSION_PREFIX = "fixgw";
 
     private final FixConfig config;
     private final Thread thread = new Thread(this::run, "fix-gateway");
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final Queue<CompletableFuture<String>> metricsWanted = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
 
     private ExchangeConnection connection;
     private ExchangeLists lists;
@@ -92,7 +96,7 @@ public final class FixGateway implements AutoCloseable {
         // It takes long, so it comes before the connection, which must be polled.
         DataDictionary dictionary = FixDictionary.load();
         ExchangeEndpoint exchange = config.exchange();
-        SessionLease lease = own(exchange.leaseSession("fixgw"));
+        SessionLease lease = own(exchange.leaseSession(SESSION_PREFIX));
         connection = own(exchange.connect(config.principal(), new News()));
         lists = new ExchangeLists(
                 connection, config.principal(), lease.name(), config.exchange().shard());
@@ -104,6 +108,8 @@ public final class FixGateway implements AutoCloseable {
         if (bounds.isCompletedExceptionally()) {
             throw new IllegalStateException(ParticipantViews.failureOf(bounds));
         }
+        lists.removeIdleSessions(SESSION_PREFIX);
+        lists.tokenReading.has(lists.tokenReading.next());
         market = own(new PublicMarket(exchange));
         FixServices services = new FixServices(
                 connection,
@@ -136,6 +142,7 @@ public final class FixGateway implements AutoCloseable {
         @Override
         public void onReconnected(long connectionId) {
             config.log().accept("the exchange is back");
+            lists.doubtTokens();
         }
 
         @Override
@@ -188,8 +195,8 @@ public final class FixGateway implements AutoCloseable {
         work += sessions.work(nowNs);
         connection.endBundle();
         watchExchange(nowNs);
-        while (!metricsWanted.isEmpty()) {
-            metricsWanted.remove().complete(sessions.metrics());
+        while (!inbox.isEmpty()) {
+            inbox.remove().run();
         }
         if (work > 0) {
             workedNs = nowNs;
@@ -211,7 +218,9 @@ public final class FixGateway implements AutoCloseable {
                 askedNs = nowNs;
                 isAnswerDue = true;
             }
-            question = lists.readBounds().thenRun(() -> isAnswerDue = false);
+            question = lists.readBounds().thenRun(() -> {
+                isAnswerDue = false;
+            });
         }
     }
 
@@ -239,10 +248,25 @@ public final class FixGateway implements AutoCloseable {
 
     /** In the text format of Prometheus. */
     public String metrics() {
-        CompletableFuture<String> text = new CompletableFuture<>();
-        metricsWanted.add(text);
+        return CompletableFuture.supplyAsync(sessions::metrics, this::post)
+                .completeOnTimeout("", STOP_NS, TimeUnit.NANOSECONDS)
+                .join();
+    }
+
+    private void post(Runnable task) {
+        inbox.add(task);
         LockSupport.unpark(thread);
-        return text.completeOnTimeout("", STOP_NS, TimeUnit.NANOSECONDS).join();
+    }
+
+    /** The tokens of the log, as far as it has read them. */
+    public TokenTable tokens() {
+        return lists.tokens;
+    }
+
+    /** The answer to the registration or revocation of a token. It fails without one. */
+    public CompletableFuture<RejectReason> send(TokenTable.Entry token) {
+        return CompletableFuture.supplyAsync(() -> lists.send(token), this::post)
+                .thenCompose(Function.identity());
     }
 
     /** Completes when it has stopped; exceptionally where it could not go on. */

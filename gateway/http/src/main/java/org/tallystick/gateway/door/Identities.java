@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.server.Request;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.access.LogOuts;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.http.ApiException;
@@ -38,14 +40,16 @@ public final class Identities {
     private final KeyTable keys;
     private final KeyTable.Entry ownKey;
     private final ApiTokens tokens;
+    private final LogOuts logOuts;
     private final LogIns logIns;
     private final Buckets badSignatures;
 
-    public Identities(GatewayConfig config, MarketState market, KeyTable keys, Allowances allowances)
+    public Identities(GatewayConfig config, MarketState market, Credentials logged, Allowances allowances)
             throws IOException {
         this.config = config;
         this.market = market;
-        this.keys = keys;
+        keys = logged.keys();
+        logOuts = logged.logOuts();
         ClientKey own = config.exchange() == null
                 ? null
                 : config.exchange().connectionConfig("").key();
@@ -53,7 +57,7 @@ public final class Identities {
         ownKey = own == null
                 ? null
                 : new KeyTable.Entry(0, 0, config.principal(), "", own.publicKey(), KeyRole.of(KeyRole.ALL), false);
-        tokens = new ApiTokens(config.folder());
+        tokens = new ApiTokens(config.folder(), logged.tokens());
         logIns = new LogIns(config.folder(), config.cookieSecret(), config.clock());
         badSignatures = allowances.badSignatures();
     }
@@ -70,20 +74,40 @@ public final class Identities {
         String token = token(call);
         if (token != null) {
             ApiTokens.Grant grant = tokens.find(token);
-            if (grant == null) {
-                throw new ApiException(
-                        401,
-                        "BAD_API_KEY",
-                        "the token is unknown or revoked; tally gateway token new makes one",
-                        "api_key");
-            }
-            return new Claim(
-                    market.participant(grant.participant()) == null,
-                    () -> known(TOKEN + grant.id(), new Holder(grant.participant(), grant.roles())));
+            // It may have been registered a moment ago.
+            boolean needsLog = grant == null
+                    ? hasLoggedTokens() && !tokens.isRevoked(ApiTokens.idOf(token))
+                    : market.participant(grant.participant()) == null;
+            return new Claim(needsLog, () -> bearer(token));
         }
         LogIns.LogIn logIn = logIn(call);
-        return new Claim(
-                logIn != null && logIn.credential().startsWith(KEY), () -> logIn == null ? null : caller(logIn));
+        boolean needsLog = logIn != null && (logIn.credential().startsWith(KEY) || isNewToken(logIn.credential()));
+        return new Claim(needsLog, () -> logIn == null ? null : caller(logIn));
+    }
+
+    /** {@return whether the exchange's rules keep tokens and log-outs in the log} */
+    boolean hasLoggedTokens() {
+        return config.exchange() != null && new Rules(market.rulesVersion()).has(Rules.Feature.TOKENS);
+    }
+
+    /** Another gateway may have made a cookie for a token that this one has not read yet. */
+    private boolean isNewToken(String credential) {
+        return credential.startsWith(TOKEN)
+                && holder(credential) == null
+                && hasLoggedTokens()
+                && !tokens.isRevoked(credential.substring(TOKEN.length()));
+    }
+
+    private Caller bearer(String token) {
+        ApiTokens.Grant grant = tokens.find(token);
+        if (grant == null) {
+            throw new ApiException(
+                    401,
+                    "BAD_API_KEY",
+                    "the token is unknown or revoked; tally gateway token new makes one",
+                    "api_key");
+        }
+        return known(TOKEN + grant.id(), new Holder(grant.participant(), grant.roles()));
     }
 
     /** {@return the token of a request, or null} */
@@ -109,7 +133,10 @@ public final class Identities {
 
     /** {@return who has logged in; null where his key or token does not hold any more} */
     Caller caller(LogIns.LogIn logIn) {
-        return caller(logIn.credential(), holder(logIn.credential()), () -> logIns.holds(logIn));
+        Holder holder = holder(logIn.credential());
+        Party party = holder == null ? null : market.participant(holder.participant());
+        BooleanSupplier lasts = () -> logIns.holds(logIn) && !logOuts.has(party.id(), logIn.number());
+        return party == null || !lasts.getAsBoolean() ? null : caller(logIn.credential(), holder, lasts);
     }
 
     /** {@return a caller whom another shard has admitted, as this one knows him; null where it does not} */

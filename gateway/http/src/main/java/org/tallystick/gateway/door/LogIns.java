@@ -12,13 +12,18 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Signed cookies, which hold at all gateways that share a folder. Only a log-out leaves a file there. */
+/** Signed cookies, which hold at all gateways with the same secret. Only a log-out leaves a file in the folder. */
 final class LogIns {
     static final Duration LIFE = Duration.ofHours(12);
     private static final String ALGORITHM = "HmacSHA256";
     private static final int SECRET_BYTES = 32;
 
-    record LogIn(String id, long expiresMs, String credential) {}
+    record LogIn(String id, long expiresMs, String credential) {
+        /** Names it in the log. */
+        long number() {
+            return HexFormat.fromHexDigitsToLong(id, 0, 2 * Long.BYTES) & Long.MAX_VALUE;
+        }
+    }
 
     private final SecretKeySpec secret;
     private final Path ended;

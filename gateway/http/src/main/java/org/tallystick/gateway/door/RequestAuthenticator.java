@@ -29,6 +29,16 @@ public final class RequestAuthenticator implements Entrance {
             return CompletableFuture.completedFuture(null);
         }
 
+        /** {@return done when it has seen all that was committed {@link Credentials#LAG} before this call} Mostly at once. */
+        default CompletableFuture<Void> catchUpLately() {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        /** {@return done when the log has the end of a log-in} */
+        default CompletableFuture<?> logOut(String participant, long logInId, long expiresNs) {
+            return CompletableFuture.completedFuture(null);
+        }
+
         /** {@return whether no gateway has seen this signed request before} */
         default CompletableFuture<Boolean> isFirst(String participant, String signed) {
             return CompletableFuture.completedFuture(false);
@@ -85,9 +95,16 @@ public final class RequestAuthenticator implements Entrance {
         checkPart(part);
         Caller caller = part.caller();
         // A socket outlives the check of its key, and only the log knows whether that still holds.
-        return part.response() == null && caller.credential().startsWith(Identities.KEY)
-                ? log.catchUp().thenRunAsync(() -> requireValid(caller), part.executor())
-                : CompletableFuture.completedFuture(null);
+        if (part.response() != null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> level =
+                caller.credential().startsWith(Identities.KEY) ? log.catchUp() : catchUpLately();
+        return level.thenRunAsync(() -> requireValid(caller), level.isDone() ? Runnable::run : part.executor());
+    }
+
+    private CompletableFuture<Void> catchUpLately() {
+        return identities.hasLoggedTokens() ? log.catchUpLately() : CompletableFuture.completedFuture(null);
     }
 
     private static void requireValid(Caller caller) {
@@ -125,8 +142,12 @@ public final class RequestAuthenticator implements Entrance {
                             call.request().getContext());
         }
         Caller caller = allow(call, claim.prove());
-        boolean reads = !call.route().isLocal() && !call.route().isCommand();
-        return reads ? log.catchUp().thenApply(now -> caller) : CompletableFuture.completedFuture(caller);
+        if (call.route().isLocal() || call.route().isCommand() && caller == null) {
+            return CompletableFuture.completedFuture(caller);
+        }
+        // The events that it reads meanwhile may end the token or the log-in.
+        return (call.route().isCommand() ? catchUpLately() : log.catchUp())
+                .thenApply(now -> caller == null || caller.isValid() ? caller : allow(call, claim.prove()));
     }
 
     private Caller allow(Call call, Caller caller) {

@@ -3,6 +3,7 @@ package org.tallystick.gateway.door;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpHeader;
@@ -21,7 +22,10 @@ import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Party;
 
 /** Log-in, log-out, and what a page must know first: who it is, and which other gateways there are. */
-public record SessionRoutes(GatewayConfig config, MarketState market, Identities identities, Sites sites) {
+public record SessionRoutes(
+        GatewayConfig config, MarketState market, Identities identities, Sites sites, RequestAuthenticator.Log log) {
+    private static final int LOG_OUT_SECONDS = 2;
+
     public void addTo(Routes routes) {
         routes.get("/session", RouteRole.PUBLIC, call -> describe(call, call.caller(), identities.logIn(call)))
                 .local();
@@ -49,11 +53,22 @@ public record SessionRoutes(GatewayConfig config, MarketState market, Identities
 
     private Object logOut(Call call) {
         LogIns.LogIn logIn = identities.logIn(call);
+        Caller caller = logIn == null ? null : identities.caller(logIn);
         if (logIn != null) {
             identities.logIns().end(logIn);
         }
         setCookie(call, "", Duration.ZERO);
-        return describe(call, null, null);
+        ObjectNode answer = describe(call, null, null);
+        if (caller == null || !identities.hasLoggedTokens()) {
+            return answer;
+        }
+        // Without a leader the answer does not wait: the browser drops its cookie, and the command is still sent.
+        return log.logOut(caller.participant(), logIn.number(), TimeUnit.MILLISECONDS.toNanos(logIn.expiresMs()))
+                .handleAsync(
+                        (done, failure) -> answer,
+                        CompletableFuture.delayedExecutor(
+                                Credentials.LAG.toMillis(), TimeUnit.MILLISECONDS, call.executor()))
+                .completeOnTimeout(answer, LOG_OUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private void setCookie(Call call, String value, Duration life) {

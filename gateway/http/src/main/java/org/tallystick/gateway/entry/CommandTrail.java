@@ -27,6 +27,7 @@ public final class CommandTrail implements EventHandler {
     @Override
     public void onBegin(FrameHeaderDecoder header) {
         engineTimeNs = header.engineTime();
+        next.onBegin(header);
         if (header.causeSessionId() > 0 && ofGateways.contains(header.causeSessionId())) {
             add(header.logPosition(), header.firstSeq());
         }

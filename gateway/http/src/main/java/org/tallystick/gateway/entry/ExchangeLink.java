@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -20,13 +21,18 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestClient;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.IdleSessions;
 import org.tallystick.client.access.SessionLease;
+import org.tallystick.client.access.TokenTable;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.GatewayConfig;
+import org.tallystick.gateway.door.Credentials;
 import org.tallystick.gateway.door.RequestAuthenticator;
 import org.tallystick.gateway.market.MarketState;
+import org.tallystick.gateway.market.Party;
 
 /** The gateway's connection to the exchange, on a thread that sleeps while no answer is due. Any thread may call it. */
 public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseable {
@@ -48,9 +54,14 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
     private final Map<String, RequestClient> clients = new HashMap<>();
     private final Set<RequestClient> busy = new HashSet<>();
+    private final Set<String> unswept = new HashSet<>();
     private final Map<String, DeadMansSwitch> switches = new HashMap<>();
+    private final AtomicBoolean isRenewing = new AtomicBoolean();
     private final AtomicReference<CompletableFuture<Void>> nextBarrier = new AtomicReference<>();
     private CompletableFuture<Long> barrier;
+
+    /** When the last barrier that has ended began. */
+    private volatile long levelNs = System.nanoTime() - Credentials.LAG.toNanos();
 
     /**
      * A new leader or connection may be that of a restored cluster. The market shows that it is not by reading this event,
@@ -65,6 +76,7 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
     private boolean areCommandsHeld;
     private volatile boolean isRunning = true;
     private volatile boolean isLost;
+    private volatile boolean isSweeping;
 
     /** {@code onOtherHistory} hears what shows that the exchange has lost events of the market. */
     public ExchangeLink(
@@ -153,6 +165,31 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
         });
     }
 
+    @Override
+    public CompletableFuture<Void> catchUpLately() {
+        long ageNs = System.nanoTime() - levelNs;
+        if (ageNs >= Credentials.LAG.toNanos()) {
+            return catchUp();
+        }
+        if (ageNs >= Credentials.LAG.toNanos() / 2 && !isRenewing.getAndSet(true)) {
+            // A steady flow of commands never waits.
+            catchUp().whenComplete((done, failure) -> isRenewing.set(false));
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<?> logOut(String participant, long logInId, long expiresNs) {
+        return send(new PendingCommand(
+                participant, PendingCommand.Kind.QUESTION, session -> session.logOut(logInId, expiresNs)));
+    }
+
+    /** {@return the answer to the registration or revocation of a token} */
+    public CompletableFuture<RejectReason> send(TokenTable.Entry token) {
+        return send(new PendingCommand(principal, PendingCommand.Kind.OPERATOR, token::send))
+                .thenApply(PendingCommand.Receipt::reason);
+    }
+
     /** {@return the number of the exchange's newest event} */
     public CompletableFuture<Long> newestEvent() {
         long knownSeq = market.seq();
@@ -221,8 +258,36 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
                 Duration.ofMillis(500),
                 Duration.ofMinutes(1),
                 timeout);
-        return new RequestClient(
+        RequestClient client = new RequestClient(
                 connection.openSession(config, new SessionListener() {}), timeout, SystemNanoClock.INSTANCE);
+        unswept.add(participant);
+        return client;
+    }
+
+    /** Removes what gateways that are gone have left, for each participant that gets a session here. */
+    private void sweep() {
+        // The market is still empty when the gateway's own session opens.
+        if (!unswept.isEmpty() && isSweeping) {
+            unswept.stream().filter(this::hasOtherSessions).map(clients::get).forEach(client -> {
+                client.session().transactTimeNs(trail.engineTimeNs());
+                IdleSessions.remove(client, SESSION_PREFIX);
+                busy.add(client);
+            });
+            unswept.clear();
+        }
+    }
+
+    private boolean hasOtherSessions(String participant) {
+        Party party = market.participant(participant);
+        return party != null
+                && new Rules(market.rulesVersion()).has(Rules.Feature.TOKENS)
+                && market.sessions(party.id()).values().stream()
+                        .anyMatch(name -> name.startsWith(SESSION_PREFIX + "-") && !name.equals(lease.name()));
+    }
+
+    /** To be called once the market is up to date. */
+    public void beginSweeps() {
+        isSweeping = true;
     }
 
     private CompletableFuture<Void> eventsOf(PendingCommand command, PendingCommand.Receipt receipt) {
@@ -289,15 +354,20 @@ public final class ExchangeLink implements RequestAuthenticator.Log, AutoCloseab
         areCommandsHeld = !checkHistory();
         if (nextBarrier.get() != null && (barrier == null || barrier.isDone())) {
             CompletableFuture<Void> waiting = nextBarrier.getAndSet(null);
+            long beganNs = System.nanoTime();
             barrier = newestEvent();
             barrier.thenCompose(newest -> market.reached(Math.max(newest, proofSeq)))
-                    .thenRun(() -> waiting.complete(null));
+                    .thenRun(() -> {
+                        levelNs = beganNs;
+                        waiting.complete(null);
+                    });
         }
         int tasks = 0;
         for (Runnable task = inbox.poll(); task != null; task = inbox.poll()) {
             task.run();
             tasks++;
         }
+        sweep();
         if (tasks > 1) {
             // Commands of several participants share a bundle.
             connection.beginBundle();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.SavedMarket;
 import org.tallystick.gateway.socket.SocketLimits;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
 /** Whole gateways that start from their folder or from a feed process, at one exchange. */
@@ -63,10 +65,11 @@ final class GatewayStartTest {
     private final WebClient bob = fixture.user(BOB, steady);
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final List<String> hiddenIds = new ArrayList<>();
+    private final String revoked = fixture.token(ALICE);
 
     /** Every hidden number has the digits 777. */
     @BeforeAll
-    void trade() {
+    void trade() throws IOException {
         for (String order : List.of(
                 "'side':'sell','type':'limit','qty':777009,'limit':11,'displayQty':5,'clientOrderID':'iceberg'",
                 "'side':'buy','type':'stop','qty':7771,'stopPrice':777",
@@ -77,6 +80,13 @@ final class GatewayStartTest {
         }
         alice.post("/assets/ABC/alerts/makeAlert", "{'triggerPrice':777,'note':'secret'}")
                 .ok();
+        ApiTokens tokens = new ApiTokens(fixture.folder());
+        Polling.await(() -> tokens.list().stream().allMatch(token -> tokens.isMoved(token.id())));
+        tokens.revoke(ApiTokens.idOf(revoked));
+        Path other = fixture.folder().resolve("other");
+        try (Gateway gateway = start(fixture.admin(), other)) {
+            alice.at(gateway.address()).bearing(revoked).await("/positions", answer -> answer.status() != 200);
+        }
     }
 
     @AfterAll
@@ -105,6 +115,9 @@ final class GatewayStartTest {
         WebClient.Answer health = user.await("/health", answer -> "false".equals(answer.text("history/filling")));
         assertEquals("0", health.header("Tally-History"), log::toString);
         PATHS.forEach(path -> assertEquals(alice.get(path).ok(), user.get(path).ok(), path));
+        // Its folder has neither token.
+        alice.at(gateway.address()).get("/positions").ok();
+        assertEquals(401, user.bearing(revoked).get("/positions").status());
     }
 
     @Test

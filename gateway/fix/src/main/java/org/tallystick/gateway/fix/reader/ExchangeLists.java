@@ -16,7 +16,9 @@ import org.tallystick.client.RequestClient;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.IdleSessions;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AdminReportDecoder;
@@ -31,21 +33,32 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.message.ListedReference;
 
-/** Reads reference data and keys through the gateway's own session. For the gateway's thread. */
+/** Reads reference data, keys and tokens through the gateway's own session. For the gateway's thread. */
 public final class ExchangeLists {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     public final ListedReference reference;
     public final KeyTable keys = new KeyTable();
+    public final TokenTable tokens = new TokenTable();
     public final SharedReading referenceReading = new SharedReading(this::readReference);
     public final SharedReading keyReading = new SharedReading(() -> readKeys(1));
 
-    private final RequestClient client;
+    public final SharedReading tokenReading = new SharedReading(() -> readTokens(new CompletableFuture<>()));
+
+    private final ExchangeConnection connection;
+    private final SessionConfig own;
+    private RequestClient client;
+    private boolean areTokensInDoubt;
 
     public ExchangeLists(ExchangeConnection connection, String principal, String sessionName, int shard) {
         reference = new ListedReference(shard);
-        ExchangeSession session =
-                connection.openSession(SessionConfig.of(principal, sessionName), new SessionListener() {});
+        this.connection = connection;
+        own = SessionConfig.of(principal, sessionName);
+        open();
+    }
+
+    private void open() {
+        ExchangeSession session = connection.openSession(own, new SessionListener() {});
         // In clock mode FLOW a command needs a time, and one that has passed moves no clock.
         session.transactTimeNs(0);
         client = new RequestClient(session, TIMEOUT, SystemNanoClock.INSTANCE);
@@ -121,6 +134,44 @@ public final class ExchangeLists {
         });
     }
 
+    /** Reads only what has changed since the last reading. */
+    private CompletableFuture<Void> readTokens(CompletableFuture<Void> done) {
+        if (areTokensInDoubt) {
+            areTokensInDoubt = false;
+            tokens.clear();
+        }
+        ask(() -> tokens.requestPage(client.session()), done, page -> {
+            if (tokens.onPage(page) && !areTokensInDoubt) {
+                done.complete(null);
+            } else {
+                readTokens(done);
+            }
+        });
+        return done;
+    }
+
+    /** A new connection may be one to a restored exchange, so the next reading begins anew. */
+    public void doubtTokens() {
+        areTokensInDoubt = true;
+    }
+
+    /** The answer to the registration or revocation of a token. It fails without one. */
+    public CompletableFuture<RejectReason> send(TokenTable.Entry token) {
+        return client.submit(() -> token.send(client.session())).thenApply(outcome -> {
+            if (outcome.status() != RequestOutcome.Status.APPLIED
+                    && outcome.status() != RequestOutcome.Status.REFUSED) {
+                throw failure(outcome);
+            }
+            tokenReading.has(tokenReading.next());
+            return outcome.reason();
+        });
+    }
+
+    /** Removes the own sessions of gateways that are gone. */
+    public void removeIdleSessions(String prefix) {
+        IdleSessions.remove(client, prefix);
+    }
+
     private void ask(LongSupplier request, CompletableFuture<Void> done, Consumer<RequestOutcome> taker) {
         client.submit(request).thenAccept(page -> {
             if (page.status() == RequestOutcome.Status.APPLIED && !page.hasLostReports()) {
@@ -141,17 +192,23 @@ public final class ExchangeLists {
     }
 
     public boolean isBusy() {
-        return client.openRequests() > 0 || referenceReading.isBusy() || keyReading.isBusy();
+        return client.openRequests() > 0 || referenceReading.isBusy() || keyReading.isBusy() || tokenReading.isBusy();
     }
 
     public int work(long nowNs) {
         if (client.session().isEnded()) {
             client.work();
-            throw new IllegalStateException(
-                    "the gateway's own session has ended: " + client.session().endReason());
+            Enum<?> reason = client.session().endReason();
+            if (reason != RejectReason.BAD_SEQUENCE && reason != RejectReason.UNKNOWN_SESSION) {
+                throw new IllegalStateException("the gateway's own session has ended: " + reason);
+            }
+            // A gateway that started while this one had no connection has taken the session for one that was left
+            // behind.
+            open();
         }
         referenceReading.work(nowNs);
         keyReading.work(nowNs);
+        tokenReading.work(nowNs);
         return client.work();
     }
 }

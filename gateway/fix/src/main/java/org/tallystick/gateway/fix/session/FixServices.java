@@ -13,7 +13,7 @@ import quickfix.DataDictionary;
 /**
  * What all sessions of a gateway share.
  *
- * @param tokens finds the credential of a token; null for one that is unknown or revoked
+ * @param tokens finds the credential of a token beside those of the log, or null. One that does not hold overrules the log
  * @param ringBytes what the exchange keeps of a session's reports
  * @param warnings takes what an operator should know
  */

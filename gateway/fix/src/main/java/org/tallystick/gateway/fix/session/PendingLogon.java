@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixFrames;
@@ -117,9 +118,29 @@ final class PendingLogon {
             return;
         }
         FixLogon.require(password != null, "a Logon needs a token in Password(554), or a signature in RawData(96)");
-        Credential credential = services.tokens().apply(password);
-        FixLogon.require(credential != null, "the token in Password(554) is unknown or revoked");
-        admit(credential);
+        long reading = services.lists().tokenReading.next();
+        await(() -> services.lists().tokenReading.has(reading), () -> admit(bearer(password)));
+    }
+
+    private Credential bearer(String token) {
+        String sha256 = TokenTable.hashOf(token);
+        String id = TokenTable.idOf(sha256);
+        TokenTable tokens = services.lists().tokens;
+        SharedReading reading = services.lists().tokenReading;
+        Credential other = services.tokens().apply(token);
+        BooleanSupplier holds = () -> {
+            reading.has(reading.next());
+            TokenTable.Entry now = tokens.find(id);
+            return (now == null || !now.isRevoked())
+                    && (other == null || other.holds().getAsBoolean());
+        };
+        TokenTable.Entry logged = tokens.find(id);
+        FixLogon.require(
+                (logged == null ? other != null : logged.sha256().equals(sha256)) && holds.getAsBoolean(),
+                "the token in Password(554) is unknown or revoked");
+        return logged == null
+                ? new Credential(other.participant(), other.roles(), other.name(), holds)
+                : new Credential(logged.participant(), logged.roles(), "token " + id, holds);
     }
 
     private void check() {

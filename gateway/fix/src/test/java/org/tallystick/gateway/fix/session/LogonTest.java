@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +25,8 @@ import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.TokenTable;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -141,6 +144,33 @@ class LogonTest {
             expectLogout(client, "the key " + key.fingerprint() + " is revoked");
             client.connect(second).sendBytes(signedLogon(client, key, key));
             expectLogout(client, "Username(553) is not the fingerprint of a live key");
+        }
+    }
+
+    @Test
+    void aTokenOfTheLogHoldsAtEveryGatewayUntilItIsRevoked() throws IOException {
+        String token = "tally_of_the_log";
+        // More than a page, so that the gateways must read on.
+        IntStream.range(0, MessageLimits.TOKENS_PER_PAGE)
+                .forEach(other -> operate(session -> session.revokeToken(TokenTable.hashOf("t" + other), "BOB")));
+        operate(session -> session.registerToken(TokenTable.hashOf(token), "ALICE", Set.of(KeyRole.TRADE), "", 0));
+        try (RawFixClient client = new RawFixClient("ALICE.logged", token).logOn(first)) {
+            client.order("logged", 1, "1", "10");
+            client.expect("35=8|150=0");
+
+            operate(session -> session.revokeToken(TokenTable.hashOf(token), "ALICE"));
+            expectLogout(client, "the token " + TokenTable.idOf(TokenTable.hashOf(token)) + " is revoked");
+            client.connect(second).sendLogon();
+            expectLogout(client, "the token in Password(554) is unknown or revoked");
+        }
+    }
+
+    @Test
+    void aRevocationInTheLogOverrulesAFolder() throws IOException {
+        try (RawFixClient client = venue.client("ALICE.copied")) {
+            operate(session -> session.revokeToken(TokenTable.hashOf(client.token), "ALICE"));
+            client.connect(first).sendLogon();
+            expectLogout(client, "the token in Password(554) is unknown or revoked");
         }
     }
 

@@ -1,0 +1,179 @@
+package org.tallystick.terminal.web;
+
+import io.aeron.exceptions.AeronException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.CloseHelper;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.SessionLease;
+import org.tallystick.client.access.TokenTable;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.embedded.RemoteExchange;
+import org.tallystick.embedded.RemoteShards;
+import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.Failures;
+
+/** The logs that keep tokens: that of one cluster, or those of all shards. They are asked side by side. */
+final class TokenLogs implements AutoCloseable {
+    private static final String OLD_RULES =
+            "the log keeps tokens from version 3 of the rules on: run 'tally cluster upgrade'";
+
+    /**
+     * What one log has said.
+     *
+     * @param tokens null where it has not answered
+     * @param failure null where it has all that it was to take
+     * @param reason of a refusal, else {@code NONE}
+     * @param changes how many tokens it has taken or revoked
+     */
+    record Answer(TokenTable tokens, String failure, RejectReason reason, int changes) {}
+
+    private final ConnectionOptions connection;
+    private final Map<String, ExchangeEndpoint> exchanges = new LinkedHashMap<>();
+    private final Map<String, String> silent = new ConcurrentHashMap<>();
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    TokenLogs(ConnectionOptions connection) {
+        this.connection = connection;
+        if (connection.isSharded()) {
+            RemoteShards shards = connection.openShards();
+            opened.add(shards);
+            shards.all().forEach(shard -> exchanges.put(shard + ": ", shard.exchange()));
+            return;
+        }
+        try {
+            RemoteExchange exchange = connection.open();
+            opened.add(exchange);
+            exchanges.put("", exchange);
+        } catch (IllegalStateException | UncheckedIOException e) {
+            exchanges.put("", null);
+            silent.put("", Failures.messageOf(e));
+        }
+    }
+
+    List<Answer> read() {
+        return write(List.of());
+    }
+
+    /** Gives each log those of these tokens that it lacks. One that has not answered before is not waited for again. */
+    List<Answer> write(List<TokenTable.Entry> tokens) {
+        Optional<ExchangeEndpoint> any =
+                exchanges.values().stream().filter(Objects::nonNull).findAny();
+        try (SessionLease lease =
+                any.map(exchange -> exchange.leaseSession("tally")).orElse(null)) {
+            List<CompletableFuture<Answer>> answers = exchanges.keySet().stream()
+                    .map(name -> CompletableFuture.supplyAsync(
+                            () -> write(name, lease, tokens), task -> new Thread(task, "token-log").start()))
+                    .toList();
+            return answers.stream().map(CompletableFuture::join).toList();
+        }
+    }
+
+    private Answer write(String name, SessionLease lease, List<TokenTable.Entry> tokens) {
+        if (!silent.containsKey(name)) {
+            try {
+                return write(name, exchanges.get(name), lease.name(), tokens);
+            } catch (IllegalStateException | AeronException e) {
+                silent.put(name, Failures.messageOf(e));
+            }
+        }
+        return new Answer(null, name + silent.get(name), RejectReason.NONE, 0);
+    }
+
+    private Answer write(String name, ExchangeEndpoint exchange, String session, List<TokenTable.Entry> tokens) {
+        String participant = connection.participant(exchange);
+        try (BlockingClient<IllegalStateException> client = new BlockingClient<>(
+                exchange.connect(participant, new ConnectionListener() {}),
+                exchange.idleStrategy()::idle,
+                connection.timeout(),
+                IllegalStateException::new)) {
+            client.attach(SessionConfig.of(participant, session), new SessionListener() {});
+            // A node of an older release must not get a message that it does not know.
+            ListEndDecoder end =
+                    client.request(client.session().listing()::requestPage).first(ListEndDecoder::new);
+            TokenTable table = end != null && new Rules(end.rulesVersion()).has(Rules.Feature.TOKENS)
+                    ? TokenTable.read(client)
+                    : null;
+            return table == null
+                    ? new Answer(null, name + OLD_RULES, RejectReason.UNSUPPORTED_RULES, 0)
+                    : send(name, client, table, tokens);
+        }
+    }
+
+    private static Answer send(
+            String name,
+            BlockingClient<IllegalStateException> client,
+            TokenTable table,
+            List<TokenTable.Entry> tokens) {
+        String failure = null;
+        RejectReason reason = RejectReason.NONE;
+        int changes = 0;
+        for (TokenTable.Entry token : tokens) {
+            if (table.covers(token)) {
+                continue;
+            }
+            RequestOutcome outcome = client.request(() -> token.send(client.session()));
+            if (outcome.status() == RequestOutcome.Status.APPLIED) {
+                table.put(token);
+                changes++;
+            } else if (failure == null) {
+                reason = outcome.reason();
+                failure = name + refusal(token, reason);
+            }
+        }
+        return new Answer(table, failure, reason, changes);
+    }
+
+    private static String refusal(TokenTable.Entry token, RejectReason reason) {
+        String why = switch (reason) {
+            case NONE -> "the exchange has not answered";
+            case KEY_REQUIRED -> "this needs a key; give it with --key";
+            case UNKNOWN_PARTICIPANT -> "the exchange has no such participant; 'tally participant add' defines one";
+            case NOT_AUTHORIZED -> "your key is no operator's admin key, and does not represent this participant";
+            case MISSING_ROLE -> "your key needs every role of the token, and the role admin unless it is a gateway's";
+            case TOO_MANY_TOKENS ->
+                "the participant has " + MessageLimits.MAX_LIVE_TOKENS + " live tokens; revoke one first";
+            case BOUND_REACHED -> "the exchange, or this participant, has had the most tokens; see docs/keys.md";
+            default -> "the exchange refused";
+        };
+        return "token " + token.id() + " of " + token.participant() + ": " + why
+                + (reason == RejectReason.NONE ? "" : " (" + reason + ")");
+    }
+
+    /** All tokens of the logs that have answered. A revocation in any wins. */
+    static TokenTable union(List<Answer> answers) {
+        TokenTable all = new TokenTable();
+        answers.stream()
+                .filter(answer -> answer.tokens != null)
+                .forEach(answer -> answer.tokens.all().forEach(all::put));
+        return all;
+    }
+
+    /** What went wrong, or null. */
+    static String failures(List<Answer> answers) {
+        List<String> all =
+                answers.stream().map(Answer::failure).filter(Objects::nonNull).toList();
+        return all.isEmpty() ? null : String.join("; ", all);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(opened);
+    }
+}

@@ -1,0 +1,85 @@
+package org.tallystick.client.access;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.tallystick.client.RequestClient;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedSessionStateDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ListKind;
+import org.tallystick.codecs.types.RejectReason;
+
+/**
+ * Removes the sessions that earlier runs of a program have left. A {@link SessionLease} finds its name in the temporary folder,
+ * which a new container lacks.
+ */
+public final class IdleSessions {
+    private final RequestClient client;
+    private final String prefix;
+    private final Listing listing;
+    private final List<ListedSessionStateDecoder> found = new ArrayList<>();
+
+    private IdleSessions(RequestClient client, String prefix) {
+        this.client = client;
+        this.prefix = prefix + "-";
+        listing = client.session().listing().begin(ListKind.SESSIONS);
+    }
+
+    /**
+     * Begins the removal, which goes on while the client works. It takes only sessions of the client's own participant that are
+     * not in use. A missing role or answer ends it quietly, for the next run tries again.
+     *
+     * @param client of a session under version 3 of the rules. Its key has the role admin or risk, or is a gateway's with trade
+     * @param prefix that of the leases
+     */
+    public static void remove(RequestClient client, String prefix) {
+        new IdleSessions(client, prefix).readPage();
+    }
+
+    private void readPage() {
+        client.submit(listing::requestPage).thenAccept(page -> {
+            ListEndDecoder end = page.first(ListEndDecoder::new);
+            if (end != null && listing.advance(end)) {
+                page.all(ListedSessionStateDecoder::new).stream()
+                        .filter(session -> session.name().startsWith(prefix))
+                        .forEach(found::add);
+                if (listing.isComplete()) {
+                    removeNext(leftOver());
+                } else {
+                    readPage();
+                }
+            }
+        });
+    }
+
+    private Iterator<ListedSessionStateDecoder> leftOver() {
+        int owner = found.stream()
+                .filter(session -> session.targetSessionId() == client.session().sessionId())
+                .mapToInt(ListedSessionStateDecoder::participantId)
+                .findAny()
+                .orElse(0);
+        return found.stream()
+                .filter(session -> session.participantId() == owner && session.inUse() == 0)
+                .iterator();
+    }
+
+    /** One at a time, so that the client's own requests never wait behind many. */
+    private void removeNext(Iterator<ListedSessionStateDecoder> idle) {
+        if (idle.hasNext()) {
+            ListedSessionStateDecoder session = idle.next();
+            OperatorCommand removal = OperatorCommand.of("SessionRemovalRequest")
+                    .set("participantId", session.participantId())
+                    .set("targetSessionId", session.targetSessionId());
+            client.submit(() -> client.session().command(removal)).thenAccept(outcome -> {
+                boolean isAnswered = outcome.status() == RequestOutcome.Status.APPLIED
+                        || outcome.status() == RequestOutcome.Status.REFUSED;
+                if (isAnswered && outcome.reason() != RejectReason.MISSING_ROLE) {
+                    removeNext(idle);
+                }
+            });
+        }
+    }
+}

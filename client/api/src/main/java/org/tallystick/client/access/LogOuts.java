@@ -1,0 +1,71 @@
+package org.tallystick.client.access;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
+import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.LoggedOutDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+
+/**
+ * The log-ins at gateways that have ended early, from an exchange's events. It keeps the last 1,024 of each participant, and
+ * drops those that have expired. One thread feeds it, any may read it.
+ */
+public final class LogOuts implements EventHandler {
+    private static final int MOST_OF_A_PARTICIPANT = 1_024;
+
+    private record LogIn(int participantId, long id) {}
+
+    private record Ended(LogIn logIn, long expiresNs, long seq) {}
+
+    private final Map<Integer, Queue<Ended>> byParticipant = new HashMap<>();
+    private final Map<LogIn, Ended> ended = new ConcurrentHashMap<>();
+    private final LongConsumer onDropped;
+    private long logTimeNs;
+
+    /**
+     * Makes an empty table.
+     *
+     * @param onDropped hears the number of each event that no longer counts
+     */
+    public LogOuts(LongConsumer onDropped) {
+        this.onDropped = onDropped;
+    }
+
+    @Override
+    public void onBegin(FrameHeaderDecoder header) {
+        logTimeNs = header.logTime();
+    }
+
+    @Override
+    public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (templateId != LoggedOutDecoder.TEMPLATE_ID) {
+            return;
+        }
+        LoggedOutDecoder event = new LoggedOutDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+        Queue<Ended> own = byParticipant.computeIfAbsent(event.participantId(), id -> new ArrayDeque<>());
+        while (!own.isEmpty() && (own.size() >= MOST_OF_A_PARTICIPANT || own.peek().expiresNs < logTimeNs)) {
+            Ended oldest = own.remove();
+            ended.remove(oldest.logIn, oldest);
+            onDropped.accept(oldest.seq);
+        }
+        Ended next = new Ended(new LogIn(event.participantId(), event.logInId()), event.expires(), seq);
+        own.add(next);
+        ended.put(next.logIn, next);
+    }
+
+    /**
+     * {@return whether a log-in has ended}
+     *
+     * @param participantId whose it is
+     * @param logInId       the number in its cookie
+     */
+    public boolean has(int participantId, long logInId) {
+        return ended.containsKey(new LogIn(participantId, logInId));
+    }
+}
