@@ -30,14 +30,20 @@ final class HelpTest {
     @Test
     void shouldListEveryCommandWithTheWholeSentenceThatItsOwnHelpBeginsWith() {
         assertAll(all(Tally.commandLine())
-                .flatMap(group -> group.getSubcommands().entrySet().stream().map(entry -> () -> {
-                    String listed = listed(help(group), entry.getKey());
-                    String own = description(entry.getValue());
-                    assertTrue(listed.endsWith("."), () -> name(entry.getValue()) + ": " + listed);
-                    assertTrue(
-                            own.startsWith(listed.substring(0, listed.length() - 1)),
-                            () -> name(entry.getValue()) + ": " + listed + " / " + own);
-                })));
+                .flatMap(group -> group.getSubcommands().entrySet().stream()
+                        .filter(entry -> entry.getKey().equals(entry.getValue().getCommandName()))
+                        .map(entry -> () -> {
+                            String listed = listed(
+                                    help(group),
+                                    String.join(
+                                            ", ",
+                                            entry.getValue().getCommandSpec().names()));
+                            String own = description(entry.getValue());
+                            assertTrue(listed.endsWith("."), () -> name(entry.getValue()) + ": " + listed);
+                            assertTrue(
+                                    own.startsWith(listed.substring(0, listed.length() - 1)),
+                                    () -> name(entry.getValue()) + ": " + listed + " / " + own);
+                        })));
     }
 
     /** The line of a command in the list, and those that go on with it. */

@@ -81,7 +81,9 @@ final class ClientMessagesTest {
             assertEquals(field.length(), rule.length, name);
             assertEquals(field.since(), rule.sinceVersion, name);
             assertEquals(
-                    field.optional() || MAY_BE_EMPTY.contains(name) || "part".equals(field.name()),
+                    field.optional()
+                            || MAY_BE_EMPTY.contains(name)
+                            || List.of("part", "label").contains(field.name()),
                     rule.optional,
                     name);
             assertEquals(kind(field), rule.kind, name);

@@ -1,6 +1,5 @@
 package org.tallystick.terminal.console;
 
-import io.aeron.security.AuthenticationException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
@@ -55,9 +54,7 @@ public final class ClusterWait {
         IdleStrategy idle = exchange.idleStrategy();
         long beganNs = System.nanoTime();
         try (ExchangeConnection connection = exchange.open("", new ConnectionListener() {})) {
-            while (connection.isOpen()
-                    && !connection.isConnected()
-                    && !(connection.lastFailure() instanceof AuthenticationException)) {
+            while (connection.isOpen() && !connection.isConnected() && connection.refusal() == null) {
                 idle.idle(connection.poll());
                 if (System.nanoTime() - beganNs >= SILENT_NS) {
                     tell("no leader answers: does the cluster run, and does it reach this machine?");

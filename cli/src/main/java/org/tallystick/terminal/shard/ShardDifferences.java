@@ -40,6 +40,7 @@ final class ShardDifferences {
         all.compareRules(nodesOf);
         Stream.of(SharedIds.Kind.values()).forEach(all::compare);
         all.compareKeys();
+        all.compareTokens();
         all.compareBlocks();
         return all.found;
     }
@@ -194,6 +195,25 @@ final class ShardDifferences {
                                 ? "tally keys register " + hex + " --participant " + quoted(key.participant())
                                         + " --client " + quoted(key.client()) + " --roles " + roles(key.roles())
                                 : "tally keys revoke " + hex,
+                        null);
+            }
+        });
+    }
+
+    private void compareTokens() {
+        byName(ShardState::tokens).forEach((id, holders) -> {
+            Map<String, List<Integer>> versions = versions(
+                    holders,
+                    it -> it.isRevoked() ? "revoked" : "live for " + it.participant() + " (" + roles(it.roles()) + ")",
+                    MISSING);
+            boolean isLiveAnywhere = holders.values().stream().anyMatch(it -> !it.isRevoked());
+            if (versions.size() > 1 && isLiveAnywhere) {
+                boolean isOnlyMissing = versions.size() == 2 && versions.containsKey(MISSING);
+                add(
+                        "token",
+                        id,
+                        versions,
+                        isOnlyMissing ? "tally gateway token sync" : "tally gateway token revoke " + id,
                         null);
             }
         });

@@ -5,8 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.client.protection.Block;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.TraderStatus;
@@ -21,6 +24,7 @@ import org.tallystick.terminal.keys.KeysCommand;
  * @param rulesVersion 0 for an empty shard
  * @param owners       the name of each account's participant, by OWNER/NAME
  * @param keys         by their public keys
+ * @param tokens by their ids
  * @param blocks       by the name of a participant, or by that and an account's
  */
 record ShardState(
@@ -29,8 +33,9 @@ record ShardState(
         Map<SharedIds.Kind, Map<String, SharedIds.Defined>> definitions,
         Map<String, String> owners,
         Map<String, KeyTable.Entry> keys,
+        Map<String, TokenTable.Entry> tokens,
         Map<List<String>, TraderStatus> blocks) {
-    static final ShardState EMPTY = new ShardState(0, true, Map.of(), Map.of(), Map.of(), Map.of());
+    static final ShardState EMPTY = new ShardState(0, true, Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     private static final int KEY_RULES = 2;
     private static final int BLOCK_RULES = 3;
@@ -67,7 +72,19 @@ record ShardState(
         }
         boolean seesAll = directory.self().has(DeskDirectory.FirmRole.OPERATOR)
                 || directory.self().has(DeskDirectory.FirmRole.AUDITOR);
-        return new ShardState(desk.rulesVersion(), seesAll, definitions, owners, keys, blocks);
+        return new ShardState(desk.rulesVersion(), seesAll, definitions, owners, keys, tokensAt(desk), blocks);
+    }
+
+    private static Map<String, TokenTable.Entry> tokensAt(TerminalSession desk) {
+        TokenTable table = new TokenTable();
+        boolean isRead = !new Rules(desk.rulesVersion()).has(Rules.Feature.TOKENS);
+        while (!isRead) {
+            RequestOutcome page = desk.ask(() -> table.requestPage(desk.session()));
+            isRead = page.status() == RequestOutcome.Status.REFUSED || table.onPage(page);
+        }
+        Map<String, TokenTable.Entry> tokens = new LinkedHashMap<>();
+        table.all().forEach(token -> tokens.put(token.id(), token));
+        return tokens;
     }
 
     Map<String, SharedIds.Defined> of(SharedIds.Kind kind) {

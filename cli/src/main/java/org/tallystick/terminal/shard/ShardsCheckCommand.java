@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
         name = "check",
         description = {
             "Shows where the shards differ, and the commands that mend it.",
-            "It compares participants, accounts, assets, keys, blocks and the version of the rules. It also finds a symbol"
+            "It compares participants, accounts, assets, keys, tokens, blocks and the rules. It also finds a symbol"
                     + " on two shards, a shard that is away, and a shard file that contradicts a genesis or names a cluster"
                     + " twice. It changes nothing. The exit code is 1 if there is a difference."
         },

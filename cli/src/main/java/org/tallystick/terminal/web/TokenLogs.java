@@ -1,6 +1,5 @@
 package org.tallystick.terminal.web;
 
-import io.aeron.exceptions.AeronException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -85,11 +84,12 @@ final class TokenLogs implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("PMD.AvoidCatchingGenericException") // Whatever one shard does, the others must be reported.
     private Answer write(String name, SessionLease lease, List<TokenTable.Entry> tokens) {
         if (!silent.containsKey(name)) {
             try {
                 return write(name, exchanges.get(name), lease.name(), tokens);
-            } catch (IllegalStateException | AeronException e) {
+            } catch (RuntimeException e) {
                 silent.put(name, Failures.messageOf(e));
             }
         }

@@ -100,6 +100,11 @@ class TokenCommandTest {
         String single = ApiTokens.idOf(token(0, "", "new ALICE" + second));
         String old = ApiTokens.idOf(token(0, "", "new ALICE --data ~/old"));
         token(0, single + " of ALICE is not registered everywhere", "list" + all);
+        StringWriter check = new StringWriter();
+        Tally.commandLine()
+                .setOut(new PrintWriter(check, true))
+                .execute("shards", "check", "--cluster", dir.toString());
+        assertTrue(check.toString().contains("token " + single + ": missing on shard 0"), check::toString);
         token(0, "Changes: 3.", "sync --data ~/old" + all);
         token(0, "on other folders", "revoke " + old + " --data ~/old");
         token(0, "Changes: 2.", "sync --data ~/old" + all);
