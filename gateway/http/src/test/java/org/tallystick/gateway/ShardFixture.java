@@ -89,7 +89,7 @@ public final class ShardFixture implements AutoCloseable {
         return gateway;
     }
 
-    private Path gatewayFolder() {
+    Path gatewayFolder() {
         return folder.resolve("gateway");
     }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -250,6 +251,22 @@ class ShardedApiTest {
             next = page.has("next") ? "&" + cursor + "=" + page.get("next").asText() : null;
         }
         return ids;
+    }
+
+    @Test
+    void shouldLogOutOnAllShards() {
+        String cookie = alice.post("/session", "").header("Set-Cookie").split(";")[0];
+        WebClient browser = new WebClient(gateway.address()).with("Cookie", cookie);
+        browser.get("/assets/XYZ/orders/open").ok();
+        browser.send("DELETE", "/session", "").join().ok();
+        // Now only the logs know of it, as at a gateway with another folder.
+        IoUtil.delete(fixture.gatewayFolder().resolve("logged-out").toFile(), false);
+        for (String ticker : List.of("ABC", "XYZ")) {
+            assertEquals(
+                    401,
+                    browser.await("/assets/" + ticker + "/orders/open", answer -> answer.status() != 200)
+                            .status());
+        }
     }
 
     @Test

@@ -139,6 +139,12 @@ public final class Identities {
         return party == null || !lasts.getAsBoolean() ? null : caller(logIn.credential(), holder, lasts);
     }
 
+    /** {@return the same by the log alone, whatever the folder says of the log-in} */
+    Caller callerInLog(LogIns.LogIn logIn) {
+        Caller caller = caller(logIn.credential(), holder(logIn.credential()), () -> true);
+        return caller == null || logOuts.has(caller.participantId(), logIn.number()) ? null : caller;
+    }
+
     /** {@return a caller whom another shard has admitted, as this one knows him; null where it does not} */
     public Caller recognize(Caller admitted) {
         return caller(admitted.credential(), holder(admitted.credential()), admitted.validity());

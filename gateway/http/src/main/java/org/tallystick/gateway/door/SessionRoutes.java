@@ -52,8 +52,9 @@ public record SessionRoutes(
     }
 
     private Object logOut(Call call) {
-        LogIns.LogIn logIn = identities.logIn(call);
-        Caller caller = logIn == null ? null : identities.caller(logIn);
+        // Each shard logs it, also after the first has ended it in the folder.
+        LogIns.LogIn logIn = call.shared("log-out", LogIns.LogIn.class, () -> identities.logIn(call));
+        Caller caller = logIn == null ? null : identities.callerInLog(logIn);
         if (logIn != null) {
             identities.logIns().end(logIn);
         }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpFields;
@@ -31,8 +32,8 @@ public final class Call {
     private final Executor executor;
     private final byte[] bytes;
     private final Map<String, String> query = new LinkedHashMap<>();
-    /** What this request has taken from the limits, by their names. Its copies share it. */
-    private final Map<String, Boolean> charges;
+    /** What is found out once for this request and all its copies, by name. */
+    private final Map<String, Object> findings;
 
     private ObjectNode body;
     private Caller caller;
@@ -47,7 +48,7 @@ public final class Call {
         this.path = name -> route.indexOf(name) < 0 ? null : decode(segments[route.indexOf(name)].replace("+", "%2B"));
         this.executor = request.getContext();
         this.bytes = bytes;
-        this.charges = new ConcurrentHashMap<>();
+        this.findings = new ConcurrentHashMap<>();
         for (String pair :
                 Objects.requireNonNullElse(request.getHttpURI().getQuery(), "").split("&")) {
             String[] parts = pair.split("=", 2);
@@ -71,7 +72,7 @@ public final class Call {
         this.bytes = new byte[0];
         this.body = body;
         this.caller = whole.caller;
-        this.charges = new ConcurrentHashMap<>();
+        this.findings = new ConcurrentHashMap<>();
     }
 
     private Call(Call original, Route route) {
@@ -84,7 +85,7 @@ public final class Call {
         this.bytes = original.bytes;
         this.body = original.body().deepCopy();
         this.partId = original.partId;
-        this.charges = original.charges;
+        this.findings = original.findings;
         query.putAll(original.query);
     }
 
@@ -108,7 +109,12 @@ public final class Call {
 
     /** {@return whether a limit lets it pass} The limit is asked once for the request and all its copies. */
     public boolean charge(String limit, BooleanSupplier take) {
-        return charges.computeIfAbsent(limit, name -> take.getAsBoolean());
+        return shared(limit, Boolean.class, take::getAsBoolean);
+    }
+
+    /** {@return what the first of this request's copies has found} Null is not kept. */
+    public <T> T shared(String name, Class<T> type, Supplier<T> finding) {
+        return type.cast(findings.computeIfAbsent(name, same -> finding.get()));
     }
 
     /**

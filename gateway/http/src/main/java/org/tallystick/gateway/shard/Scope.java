@@ -32,7 +32,7 @@ public enum Scope {
     NEW_CURRENCY,
     /** The named one, unless another has the symbol. */
     NEW_ASSET,
-    /** Any that knows the caller. */
+    /** Any that knows the caller; a log-out goes to all. */
     ANY,
     /** That of each entry. */
     BATCH,

@@ -147,6 +147,10 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
         return reply.isGood() && reply.call().caller() != null;
     }
 
+    static ShardReply firstGood(List<ShardReply> replies) {
+        return replies.stream().filter(ShardReply::isGood).findFirst().orElseGet(() -> mostTelling(replies));
+    }
+
     /** Of errors, an unknown outcome says most, and a shard that is away least. */
     static ShardReply mostTelling(List<ShardReply> refusals) {
         return refusals.stream()

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.shard;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -132,13 +133,11 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
         return switch (scope) {
             case GATEWAY -> OpenApi.describe(routes(), ShardApi::describe);
             case ANY ->
-                replies.admitAnywhere(call).thenCompose(replies::answer).thenApply(reply -> {
-                    reply.passHeaders(call);
-                    if (!reply.isGood()) {
-                        throw reply.refusal();
-                    }
-                    return reply.answer();
-                });
+                "DELETE".equals(call.route().method())
+                        ? logOut(call)
+                        : replies.admitAnywhere(call)
+                                .thenCompose(replies::answer)
+                                .thenApply(reply -> unmarked(reply, call));
             case BATCH ->
                 replies.admitAnywhere(call).thenCompose(reply -> messages(reply).batch(call));
             case SOCKET -> replies.admitAnywhere(call).thenApply(reply -> upgrade(call, messages(reply)));
@@ -147,6 +146,26 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
             default ->
                 directory.narrow(call).thenCompose(slot -> slot == null ? unnamed(scope, call) : alone(slot, call));
         };
+    }
+
+    /** Each shard's log gets it. The browser must drop its cookie even if one is away, so that is told and no error. */
+    private CompletableFuture<Object> logOut(Call call) {
+        return replies.ask(directory.all, call, ShardReplies.Change.NONE).thenApply(all -> {
+            ObjectNode answer = (ObjectNode) unmarked(ShardReplies.firstGood(all), call);
+            all.stream()
+                    .filter(reply -> !reply.isGood())
+                    .forEach(reply ->
+                            answer.withArrayProperty(ShardReplies.MISSING).add(reply.shard()));
+            return answer;
+        });
+    }
+
+    private static Object unmarked(ShardReply reply, Call call) {
+        reply.passHeaders(call);
+        if (!reply.isGood()) {
+            throw reply.refusal();
+        }
+        return reply.answer();
     }
 
     private CompletableFuture<Object> unnamed(Scope scope, Call call) {
@@ -162,12 +181,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
                         .thenCompose(slot -> alone(slot, call));
             case FIRST ->
                 replies.ask(directory.all, call, ShardReplies.Change.NONE)
-                        .thenApply(all -> ShardReplies.alone(
-                                all.stream()
-                                        .filter(ShardReply::isGood)
-                                        .findFirst()
-                                        .orElseGet(() -> ShardReplies.mostTelling(all)),
-                                call));
+                        .thenApply(all -> ShardReplies.alone(ShardReplies.firstGood(all), call));
             case ALL -> commands.toAll(call);
             case NEW_CURRENCY -> commands.defineCurrency(call);
             default -> lists.unite(scope, call);
