@@ -52,6 +52,9 @@ public abstract class DeskCommand extends TallyCommand {
 
     private SharedIds ids;
 
+    /** Null unless all shards are empty. */
+    private CommandFailure emptiness;
+
     /** Does the job. An {@link IllegalArgumentException} is wrong usage. */
     protected abstract int run() throws IOException;
 
@@ -72,6 +75,7 @@ public abstract class DeskCommand extends TallyCommand {
         desk = null;
         shards = null;
         ids = null;
+        emptiness = null;
         if (desks != null) {
             return answer();
         }
@@ -111,11 +115,21 @@ public abstract class DeskCommand extends TallyCommand {
         }
         shards = desks.shards(connection, givesGenesis());
         return switch (scope.mode) {
-            case LIST, SHARED_LIST -> runOnEach(scope, shards.askBriefly(any -> true));
+            case LIST, SHARED_LIST -> list(scope, shards.askBriefly(any -> true));
             case DEFINITION -> define(scope);
-            case ONE, CHANGE -> runOn(scope, scope.shards.apply(shards));
+            case ONE, CHANGE, CLEAN_UP -> runOn(scope, scope.shards.apply(shards));
             default -> run();
         };
+    }
+
+    private int list(ShardScope scope, ShardAnswers<?> answers) throws IOException {
+        if (answers.values().isEmpty()
+                && answers.failures().values().stream().allMatch(each -> each.is(RejectReason.NO_GENESIS))) {
+            // The command knows best what to say of an empty exchange.
+            emptiness = answers.failures().get(answers.failures().firstKey());
+            return run();
+        }
+        return runOnEach(scope, answers);
     }
 
     private int define(ShardScope scope) throws IOException {
@@ -253,6 +267,9 @@ public abstract class DeskCommand extends TallyCommand {
 
     /** Connects when it is first asked for, so that wrong usage is told at once. */
     protected final TerminalSession desk() {
+        if (emptiness != null) {
+            throw emptiness;
+        }
         if (desk == null) {
             desk = desks.of(connection, givesGenesis());
         }

@@ -17,6 +17,8 @@ public final class ShardScope {
         LIST,
         SHARED_LIST,
         CHANGE,
+        /** A change that an empty shard does not need. */
+        CLEAN_UP,
         DEFINITION
     }
 
@@ -85,6 +87,11 @@ public final class ShardScope {
     /** Defines things with {@link SharedIds} on all shards. With {@code --shard}, it only asks the others. */
     public static ShardScope defining(SharedIds.Kind... kinds) {
         return new ShardScope(Mode.DEFINITION, null, List.of(kinds), true);
+    }
+
+    /** The same change, which an empty shard has not missed: it has no orders and no instruments. */
+    public ShardScope exceptEmptyShards() {
+        return mode == Mode.CHANGE ? new ShardScope(Mode.CLEAN_UP, shards) : this;
     }
 
     /** The same scope, whose choice is asked even where the user has named a shard. */

@@ -28,6 +28,7 @@ final class UnitedAnswer {
 
     private final boolean isList;
     private final boolean isShared;
+    private final boolean skipsEmpty;
     private final SortedMap<Integer, JsonFields> objects = new TreeMap<>();
     private final SortedMap<Integer, List<String>> texts = new TreeMap<>();
     private final Map<String, Table> tables = new LinkedHashMap<>();
@@ -40,6 +41,7 @@ final class UnitedAnswer {
     UnitedAnswer(ShardScope.Mode mode) {
         isShared = mode == ShardScope.Mode.SHARED_LIST;
         isList = isShared || mode == ShardScope.Mode.LIST;
+        skipsEmpty = isList || mode == ShardScope.Mode.CLEAN_UP;
     }
 
     void add(int shard, JsonFields json) {
@@ -114,7 +116,9 @@ final class UnitedAnswer {
     private JsonFields answerOf(int shard) {
         JsonFields own = objects.getOrDefault(shard, new JsonFields()).copy().put("shard", shard);
         CommandFailure failure = failures.get(shard);
-        return failure == null ? own : own.error(failure.code(), failure.getMessage());
+        return failure == null || hasDoneAny() && isNotHere(failure)
+                ? own
+                : own.error(failure.code(), failure.getMessage());
     }
 
     private Object united(String name) {
@@ -199,6 +203,6 @@ final class UnitedAnswer {
     }
 
     private boolean isNotHere(CommandFailure failure) {
-        return NOT_HERE.stream().anyMatch(failure::is) || isList && failure.is(RejectReason.NO_GENESIS);
+        return NOT_HERE.stream().anyMatch(failure::is) || skipsEmpty && failure.is(RejectReason.NO_GENESIS);
     }
 }

@@ -217,14 +217,15 @@ final class KeyRegistryCommands {
         protected ShardScope scope() {
             return ShardScope.change(shards -> {
                 String name = key.matches(FINGERPRINT) ? key : keyOf(key).hex();
-                elsewhere = shards
-                        .askUntil(desk -> Optional.ofNullable(keys(desk).find(name)), Optional::isPresent)
-                        .values()
-                        .values()
-                        .stream()
-                        .flatMap(Optional::stream)
-                        .findFirst()
-                        .orElse(null);
+                elsewhere =
+                        shards
+                                .askUntil(desk -> Optional.ofNullable(keys(desk).find(name)), any -> true)
+                                .values()
+                                .values()
+                                .stream()
+                                .flatMap(Optional::stream)
+                                .findFirst()
+                                .orElse(null);
                 return shards.file().numbers();
             });
         }

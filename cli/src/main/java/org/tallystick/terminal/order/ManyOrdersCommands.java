@@ -133,7 +133,7 @@ final class ManyOrdersCommands {
         protected ShardScope scope() {
             return ofSymbolOr(
                     orderIds.isEmpty()
-                            ? ShardScope.changeOfSession(sessionName)
+                            ? ShardScope.changeOfSession(sessionName).exceptEmptyShards()
                             : ShardScope.change(shards -> orderIds.stream()
                                     .map(id -> shardOf(shards, id))
                                     .distinct()

@@ -34,7 +34,7 @@ final class OverrideCommands {
 
         @Override
         protected ShardScope scope() {
-            return ShardScope.ofSymbolOr(symbol, ShardScope.CHANGE);
+            return ShardScope.ofSymbolOr(symbol, ShardScope.CHANGE.exceptEmptyShards());
         }
 
         /** Sends the request, and prints the instruments whose phase it changed. */

@@ -50,6 +50,7 @@ final class TwoShardsTest {
         cluster("start --shards 2 --nodes 1 --threading quiet --durability memory --no-feed")
                 .says("shard 0:", "shard 1:");
         seat = new Seat(LocalCluster.open(dir.resolve("shard-0")), dir);
+        seat.type("instrument list").says("no instruments");
         seat.type("participant add ALICE", "participant add BOB", "money asset USD 2")
                 .says("shard 1: added BOB");
         seat.type("instrument add ABC").says("on shard 0, which has the fewest");
