@@ -78,7 +78,7 @@ final class ShardedMarket implements AutoCloseable {
     /** Sends a multiple of four orders, and waits until all are filled. */
     Cost trade(int orders, int inFlight) throws IOException {
         Load load = new Load(orders, inFlight);
-        TraderConfig config = TraderConfig.of(SessionConfig.of(FIRM, "bench").maxUnacknowledged(inFlight));
+        TraderConfig config = TraderConfig.of(SessionConfig.of(FIRM, "bench"));
         try (RemoteShards shards = open();
                 Router router = Router.connect(shards.all(), config.timeout(LocalCluster.TIMEOUT), load)) {
             router.await(router::isReady);

@@ -1,0 +1,40 @@
+package org.tallystick.terminal.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.perf.rig.BenchRun;
+import org.tallystick.terminal.Tally;
+import org.tallystick.terminal.console.ExitCodes;
+
+/** {@code tally bench shards}, at a size that proves no figure. */
+@Tag("process")
+@Tag("campaign")
+final class BenchShardsCommandTest {
+    @Test
+    void shouldJudgeTheRatioOfTwoShardsToOne(@TempDir Path dir) throws IOException {
+        StringWriter said = new StringWriter();
+        Path out = dir.resolve("run");
+        String line = "bench shards --orders 20000 --rounds 2 --warm-up 0 --idle-seconds 1 --out " + out;
+
+        int exitCode = Tally.commandLine()
+                .setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(said))
+                .execute(line.split(" "));
+
+        assertEquals(ExitCodes.DONE, exitCode, said::toString);
+        BenchRun.Value ratio = BenchRun.read(out).figures().stream()
+                .filter(each -> each.target() != null)
+                .findFirst()
+                .orElseThrow();
+        assertEquals("processor time of two shards to one", ratio.name());
+        assertTrue(ratio.min() > 0 && ratio.interval() != null, ratio::toString);
+    }
+}
