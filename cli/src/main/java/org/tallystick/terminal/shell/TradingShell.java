@@ -208,6 +208,11 @@ final class TradingShell implements AutoCloseable {
                 out.flush();
             }
             default -> {
+                if ("shards".equals(first)
+                        && words.size() > 1
+                        && !List.of("check", "list").contains(words.get(1))) {
+                    return wrongUsage("This shell has 'shards check' and 'shards list'. Run the others outside it.");
+                }
                 if (COMMANDS.contains(first)) {
                     return execute(words);
                 }
