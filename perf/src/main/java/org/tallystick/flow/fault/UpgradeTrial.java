@@ -24,6 +24,7 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
+import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.Waiting;
 import org.tallystick.node.storage.RecordsComparison;
@@ -140,8 +141,10 @@ public final class UpgradeTrial {
                 client.openAfterGenesis("upgrade", 1, trader);
                 upgrade(oldRules);
                 check(reader);
-            } catch (IOException | CompletionException e) {
-                doubts.add((e instanceof CompletionException ? e.getCause() : e).getMessage());
+            } catch (CompletionException e) {
+                doubts.add(e.getCause().getMessage());
+            } catch (IOException | LocalClusterException e) {
+                doubts.add(e.getMessage());
             } finally {
                 // A step must not start a node after the cluster is stopped.
                 running.handle((what, failure) -> what).join();

@@ -51,6 +51,8 @@ import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.OrderHistory;
+import org.tallystick.client.market.PublicFeedConfig;
+import org.tallystick.client.market.PublicFeedPublisher;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
@@ -568,6 +570,25 @@ class OwnViewTest {
             assertTrue(whole.feed().pollUntil(venue.eventSeq(), Venue.TIMEOUT));
             assertTrue(feed.pollUntil(whole.packetSeq(), Venue.TIMEOUT));
             assertEquals(Displayed.of(whole.feed()), Displayed.of(feed));
+        }
+    }
+
+    @Test
+    void shouldReadPublicPacketsThatTakeSeveralFrames() {
+        PublicFeedConfig usual = embedded.publicFeedConfig();
+        String channel = "aeron:ipc?term-length=1m|mtu=128|session-id=7";
+        try (PublicFeedPublisher publisher =
+                        new PublicFeedPublisher(whole, usual.aeronFolder(), channel, usual.idle());
+                MarketFeed feed = new MarketFeed()
+                        .connect(new PublicFeedConfig(usual.aeronFolder(), List.of(channel), usual.idle()))) {
+            for (int round = 0; round < 2; round++) {
+                venue.trade(100);
+                long seq = venue.eventSeq();
+                Polling.await(
+                        () -> whole.feed().seq() >= seq && feed.isCaughtUp() && feed.seq() >= whole.packetSeq(),
+                        () -> usual.idle().idle(whole.feed().poll() + publisher.poll() + feed.poll()));
+                assertEquals(Displayed.of(whole.feed()), Displayed.of(feed));
+            }
         }
     }
 }
