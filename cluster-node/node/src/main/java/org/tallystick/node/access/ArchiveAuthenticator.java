@@ -53,6 +53,8 @@ public final class ArchiveAuthenticator extends KeyAuthenticator implements Auth
     public ArchiveAuthenticator(Gate gate) {
         super(gate, true);
         new SecureRandom().nextBytes(secret);
+        // By their first byte, credentials are a hello or name a shard.
+        secret[0] = 0;
     }
 
     /** What the node's own parts show. */
