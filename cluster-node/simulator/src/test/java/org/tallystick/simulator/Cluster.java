@@ -35,6 +35,7 @@ final class Cluster {
     final Coverage coverage;
     final String endpoints;
     final boolean hasBusyReaders;
+    final Scenario.Disks disks;
 
     private final SplittableRandom random;
     private final Queue<Fault> faults;
@@ -74,8 +75,10 @@ final class Cluster {
                 .mapToObj(Member::endpoints)
                 .collect(Collectors.joining("|"));
         hasBusyReaders = scenario.hasBusyReaders();
-        hasAllRules = IntStream.range(0, scenario.members())
-                .allMatch(id -> rulesOfMember.apply(id).size() == GuardRule.values().length);
+        disks = scenario.disks();
+        hasAllRules = disks == Scenario.Disks.KEPT
+                && IntStream.range(0, scenario.members())
+                        .allMatch(id -> rulesOfMember.apply(id).size() == GuardRule.values().length);
         load = scenario.load();
         faults = new ArrayDeque<>(scenario.faults());
         for (int id = 0; id < scenario.members(); id++) {
@@ -157,6 +160,14 @@ final class Cluster {
             if (next.delay() == 0) {
                 inflict();
             }
+        }
+    }
+
+    void mayLoseDisk(Member member) {
+        if (disks != Scenario.Disks.KEPT && members.stream().allMatch(other -> other == member || !other.hasLostDisk)) {
+            trace(member, () -> "loses its disk");
+            member.loseDisk();
+            properties.onDiskLost(member);
         }
     }
 

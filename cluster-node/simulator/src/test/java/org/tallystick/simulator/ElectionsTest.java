@@ -107,6 +107,29 @@ class ElectionsTest {
     }
 
     @Test
+    @Tag("slow")
+    void shouldLoseNothingWithOneDiskAtATime() {
+        try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
+            Optional<Finding> finding = simulator.search(
+                    FIRST_SEED, SEEDS, seed -> Scenario.of(seed).with(Scenario.Disks.LOST), kind -> true);
+
+            System.out.print(simulator.coverage);
+            assertTrue(finding.isEmpty(), () -> finding.get().withTrace());
+        }
+    }
+
+    @Test
+    void shouldFindTheLossThatAnUnguardedEmptyMemberCauses() {
+        try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
+            assertTrue(LongStream.range(1, LONGEST_SEARCH)
+                    .mapToObj(seed -> Scenario.of(seed).with(Scenario.Disks.LOST_WITHOUT_GUARD))
+                    .map(scenario -> simulator.run(scenario, simulator.coverage, null))
+                    .anyMatch(
+                            violation -> violation != null && violation.kind == Violation.Kind.LEADER_LACKS_COMMITTED));
+        }
+    }
+
+    @Test
     void shouldRunASeedAlikeAfterAnyOther() {
         List<String> first = new ArrayList<>();
         List<String> second = new ArrayList<>();

@@ -48,7 +48,10 @@ record Fault(ElectionState state, int delay, boolean hitsLeader, Kind kind, int 
         switch (kind) {
             case HOLD_DISK -> member.diskHeldUntil = until;
             case PAUSE -> member.pausedUntil = until;
-            case RESTART -> member.kill(ticks);
+            case RESTART -> {
+                member.kill(ticks);
+                cluster.mayLoseDisk(member);
+            }
             case BREAK_STREAM -> breakStream(cluster, member);
             case CUT_LINK -> disturb(cluster, member, second);
             default -> {

@@ -1,5 +1,6 @@
 package org.tallystick.simulator;
 
+import io.aeron.Aeron;
 import io.aeron.cluster.AppVersionValidator;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
@@ -18,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.CountedErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.node.consensus.EmptyMember;
 import org.tallystick.node.consensus.GuardRule;
 import org.tallystick.node.consensus.PartialGuard;
 import org.tallystick.node.consensus.SteadyClock;
@@ -25,7 +27,7 @@ import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.storage.TermBases;
 
 /** A member of the simulated cluster: its disk, which lasts, and its process, which can be paused and killed. */
-final class Member {
+final class Member implements EmptyMember.Listener {
     static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     static final int HEARTBEAT_TICKS = 20;
     static final int FIRST_PORT = 1;
@@ -57,6 +59,14 @@ final class Member {
 
     /** The furthest that any of its processes has applied. */
     long everApplied;
+
+    /** Until it has caught up. */
+    boolean hasLostDisk;
+
+    boolean hasEverLostDisk;
+
+    /** As the note in a node's folder. */
+    private boolean hasStartedEmpty;
 
     private final Cluster cluster;
     private final Set<GuardRule> rules;
@@ -122,6 +132,33 @@ final class Member {
         recordings.forEach(recording -> recording.isEnded = true);
     }
 
+    void loseDisk() {
+        recordings.clear();
+        log = new Log(0);
+        files.empty();
+        everApplied = 0;
+        hasStartedEmpty = false;
+        hasLostDisk = true;
+        hasEverLostDisk = true;
+    }
+
+    @Override
+    public boolean onClusterHasLog() {
+        hasStartedEmpty = true;
+        return true;
+    }
+
+    @Override
+    public void onWaiting(String reason) {
+        cluster.trace(this, () -> String.valueOf(reason));
+    }
+
+    @Override
+    public void onComplete() {
+        hasStartedEmpty = false;
+        hasLostDisk = false;
+    }
+
     void tick() {
         if (!isUp() && downUntil <= cluster.network.now) {
             start();
@@ -171,6 +208,9 @@ final class Member {
         archive = new PlayedArchive(this, cluster, driver, files.archiveSettings);
         configure();
         TermGuard guard = PartialGuard.of(context, files.archiveSettings, this::correctTerms, rules);
+        if (cluster.disks == Scenario.Disks.LOST && (hasStartedEmpty || files.listedTerm() == Aeron.NULL_VALUE)) {
+            guard.add(new EmptyMember(context, cluster.members.size(), true, hasStartedEmpty, this));
+        }
         module = new RealConsensusModule(context, files.votes);
         module.agent().onStart();
         guard.install(module.agent());

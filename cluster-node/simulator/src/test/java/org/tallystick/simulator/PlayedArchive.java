@@ -138,6 +138,10 @@ final class PlayedArchive extends AeronArchive {
             long from = recorder.recordingId == Aeron.NULL_VALUE
                     ? 0
                     : recording(recorder.recordingId).end();
+            if (recorder.sourceRecordingId >= recorder.source.recordings.size()) {
+                fail("the source has lost its disk");
+                return;
+            }
             if (from > source.recording(recorder.sourceRecordingId).end()) {
                 fail("the source's recording is shorter than " + from);
                 return;

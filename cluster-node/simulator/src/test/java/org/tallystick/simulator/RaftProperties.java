@@ -47,6 +47,19 @@ final class RaftProperties {
         }
     }
 
+    /** A term that no other member has listed leaves no trace when its leader loses its disk. Its number may be used again. */
+    void onDiskLost(Member member) {
+        long listed = members.stream()
+                .mapToLong(other -> other.files.listedTerm())
+                .max()
+                .orElseThrow();
+        for (long term : List.copyOf(leaderOfTerm.keySet())) {
+            if (term > listed && leaderOfTerm.get(term) == member.id) {
+                leaderOfTerm.remove(term);
+            }
+        }
+    }
+
     /** The service follows the commit position of its consensus module. */
     private void apply(Member member) {
         for (; member.applied < member.commitPosition(); member.applied += Log.ENTRY_LENGTH) {
@@ -88,9 +101,10 @@ final class RaftProperties {
             throw new Violation(
                     Kind.APPLIED_IS_CUT, "member " + member.id + " has applied, and cuts off, " + describe(position));
         }
-        for (long cut = position; cut < committed.end(); cut += Log.ENTRY_LENGTH) {
+        // A member that refills its disk may begin its copy again. It has acknowledged none of it.
+        for (long cut = position; !member.hasLostDisk && cut < committed.end(); cut += Log.ENTRY_LENGTH) {
             long at = cut;
-            if (has(member, at) && !isMajority(other -> other != member && has(other, at))) {
+            if (has(member, at) && !isMajority(other -> other != member && (other.hasEverLostDisk || has(other, at)))) {
                 throw new Violation(
                         Kind.ACKNOWLEDGED_IS_CUT,
                         "member " + member.id + " cuts off, and leaves on a minority, " + describe(at));

@@ -13,8 +13,16 @@ import java.util.SplittableRandom;
  *
  * @param load entries that a leader is offered in a hundred ticks
  * @param hasBusyReaders whether a reader replays each member's log all the time
+ * @param disks what becomes of the disk of a member that is killed
  */
-record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<Fault> faults) {
+record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<Fault> faults, Disks disks) {
+    /** A disk is lost only while all other members have caught up since they lost theirs. */
+    enum Disks {
+        KEPT,
+        LOST,
+        LOST_WITHOUT_GUARD
+    }
+
     private static final int[] LOADS = {3, 10, 30, 60, 100};
 
     /** States in which a member's log, term or commit position changes. Every seed has one of them. */
@@ -67,7 +75,27 @@ record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<F
                 random.nextInt(3) == 0 ? 5 : 3,
                 LOADS[random.nextInt(LOADS.length)],
                 random.nextInt(4) == 0,
-                faults);
+                faults,
+                Disks.KEPT);
+    }
+
+    /** The same, with every third fault turned into a kill. */
+    Scenario with(Disks fate) {
+        List<Fault> more = new ArrayList<>(faults);
+        for (int i = 1; i < more.size(); i += 3) {
+            Fault was = more.get(i);
+            more.set(
+                    i,
+                    new Fault(
+                            was.state(),
+                            was.delay(),
+                            was.hitsLeader(),
+                            Fault.Kind.RESTART,
+                            was.other(),
+                            was.ticks(),
+                            was.healsFirst()));
+        }
+        return new Scenario(seed, members, load, hasBusyReaders, more, fate);
     }
 
     private static <T> List<T> some(List<T> all, int count, Random random) {
@@ -84,7 +112,7 @@ record Scenario(long seed, int members, int load, boolean hasBusyReaders, List<F
     Scenario without(int from, int to) {
         List<Fault> rest = new ArrayList<>(faults);
         rest.subList(from, to).clear();
-        return new Scenario(seed, members, load, hasBusyReaders, rest);
+        return new Scenario(seed, members, load, hasBusyReaders, rest, disks);
     }
 
     @Override

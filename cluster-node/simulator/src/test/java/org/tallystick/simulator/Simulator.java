@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.agrona.IoUtil;
 import org.tallystick.node.consensus.GuardRule;
@@ -54,11 +55,16 @@ final class Simulator implements AutoCloseable {
 
     /** Runs so many seeds, up to the first with a violation that is wanted. */
     Optional<Finding> search(long firstSeed, long seeds, Predicate<Violation.Kind> isWanted) {
+        return search(firstSeed, seeds, Scenario::of, isWanted);
+    }
+
+    Optional<Finding> search(
+            long firstSeed, long seeds, LongFunction<Scenario> scenarios, Predicate<Violation.Kind> isWanted) {
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             if (seed % PROGRESS_SEEDS == 0) {
                 System.out.println("at seed " + seed);
             }
-            Scenario scenario = Scenario.of(seed);
+            Scenario scenario = scenarios.apply(seed);
             Violation violation = run(scenario, coverage, null);
             if (violation != null && isWanted.test(violation.kind)) {
                 Scenario shortest = shrink(scenario, violation.kind);

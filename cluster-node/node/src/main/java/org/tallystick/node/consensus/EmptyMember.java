@@ -4,11 +4,11 @@ import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,11 +22,13 @@ import java.util.stream.IntStream;
  *   <li>Every other member has stated its log. The best of them is needed.
  * </ul>
  *
- * Until then the member neither votes, stands nor follows. Afterwards it follows, and votes only for a candidate that has the
+ * A sender may first deliver a backlog from before the loss, so a heartbeat timeout passes before either counts. Until then the member neither votes, stands nor follows. Afterwards it follows, and votes only for a candidate that has the
  * needed log. Once it has that log itself, it is a member like any other. At a cluster's first start, the needed log is empty.
  */
 public final class EmptyMember {
-    private static final long SLOWEST_CANVASS_NS = TimeUnit.SECONDS.toNanos(30);
+    /** In heartbeat timeouts. */
+    private static final int SLOWEST_CANVASS = 20;
+
     private static final int SLOWING = 4;
 
     private final ConsensusModule.Context context;
@@ -38,8 +40,15 @@ public final class EmptyMember {
     private boolean knowsOfLog;
     private boolean isStopped;
 
-    /** The first commit position that was heard in the latest term. */
-    private Log firstCommit;
+    private long nowNs;
+
+    /** When a member was last heard for the first time. */
+    private long newcomerNs;
+
+    /** The greatest commit position of the latest term, and when the first of that term was heard. */
+    private Log commit;
+
+    private long firstCommitNs;
 
     /** Null while it is not known. */
     private Log needed;
@@ -59,10 +68,11 @@ public final class EmptyMember {
     }
 
     /** A member's log, ordered as votes order it. */
-    record Log(int memberId, long term, long position) implements Comparable<Log> {
-        @Override
-        public int compareTo(Log other) {
-            return term == other.term ? Long.compare(position, other.position) : Long.compare(term, other.term);
+    record Log(int memberId, long term, long position) {
+        static final Comparator<Log> ORDER = Comparator.comparingLong(Log::term).thenComparingLong(Log::position);
+
+        boolean covers(Log other) {
+            return ORDER.compare(this, other) >= 0;
         }
     }
 
@@ -83,10 +93,10 @@ public final class EmptyMember {
 
     void onCanvass(int memberId, long logTerm, long position) {
         Log log = new Log(memberId, logTerm, position);
-        if (needed != null && needed.memberId == memberId && log.compareTo(needed) < 0) {
+        if (needed != null && needed.memberId == memberId && !log.covers(needed)) {
             // That member has lost its log too. No candidate might ever have it, so the question is asked anew.
             needed = null;
-            firstCommit = null;
+            commit = null;
             stated.clear();
         }
         onStated(log);
@@ -96,7 +106,7 @@ public final class EmptyMember {
     boolean onCandidate(int memberId, long logTerm, long position) {
         Log log = new Log(memberId, logTerm, position);
         onStated(log);
-        return orSlowDown(mayFollow() && (isFree() || log.compareTo(needed) >= 0));
+        return orSlowDown(mayFollow() && (isFree() || log.covers(needed)));
     }
 
     /** Answers whether the member may follow. */
@@ -111,8 +121,9 @@ public final class EmptyMember {
      */
     private boolean orSlowDown(boolean isSupported) {
         if (!isSupported) {
-            context.electionStatusIntervalNs(
-                    Math.min(SLOWEST_CANVASS_NS, SLOWING * context.electionStatusIntervalNs()));
+            context.electionStatusIntervalNs(Math.min(
+                    SLOWEST_CANVASS * context.leaderHeartbeatTimeoutNs(),
+                    SLOWING * context.electionStatusIntervalNs()));
         }
         return isSupported;
     }
@@ -121,11 +132,13 @@ public final class EmptyMember {
     boolean onCommit(int leaderId, long term, long position) {
         Log log = new Log(leaderId, term, position);
         notice(log);
-        if (firstCommit == null || term > firstCommit.term) {
-            firstCommit = log;
-        } else if (term == firstCommit.term && position > firstCommit.position) {
+        if (commit == null || term > commit.term) {
+            commit = log;
+            firstCommitNs = nowNs;
+        } else if (term == commit.term && position > commit.position) {
+            commit = log;
             context.electionStatusIntervalNs(canvassIntervalNs);
-            if (needed == null) {
+            if (needed == null && isBeyondBacklog(firstCommitNs)) {
                 need(log);
             }
         }
@@ -133,7 +146,11 @@ public final class EmptyMember {
     }
 
     /** Runs before each round and after each message. Answers whether the guard is still needed. */
-    boolean update(ElectionState state, AeronInternals aeron, TermAdoption adoption) {
+    boolean update(ElectionState state, AeronInternals aeron, TermAdoption adoption, long timeNs) {
+        nowNs = timeNs;
+        if (needed == null && stated.size() == members - 1 && (!knowsOfLog || isBeyondBacklog(newcomerNs))) {
+            need(Collections.max(stated.values(), Log.ORDER));
+        }
         ElectionPhase phase = ElectionPhase.of(state);
         if (needed != null && needed.term > adoption.knownTerm()) {
             adoption.noteTerm(needed.term);
@@ -142,9 +159,7 @@ public final class EmptyMember {
             case BEGINNING -> false;
             case SEEKING ->
                 needed != null
-                        && new Log(context.clusterMemberId(), adoption.listedTerm(), aeron.logEnd.get())
-                                        .compareTo(needed)
-                                >= 0;
+                        && new Log(context.clusterMemberId(), adoption.listedTerm(), aeron.logEnd.get()).covers(needed);
             case CLOSED -> true;
             default -> isFree();
         };
@@ -160,6 +175,10 @@ public final class EmptyMember {
         return true;
     }
 
+    private boolean isBeyondBacklog(long firstNs) {
+        return nowNs - firstNs >= context.leaderHeartbeatTimeoutNs();
+    }
+
     private boolean isFree() {
         return !needsAll && !knowsOfLog;
     }
@@ -173,10 +192,8 @@ public final class EmptyMember {
             return;
         }
         notice(log);
-        boolean isNew = stated.put(log.memberId, log) == null;
-        if (needed == null && stated.size() == members - 1) {
-            need(Collections.max(stated.values()));
-        } else if (isNew) {
+        if (stated.put(log.memberId, log) == null) {
+            newcomerNs = nowNs;
             onChange();
         }
     }
@@ -219,6 +236,9 @@ public final class EmptyMember {
                 .filter(id -> id != context.clusterMemberId() && !stated.containsKey(id))
                 .boxed()
                 .toList();
+        if (silent.isEmpty()) {
+            return said;
+        }
         return "started empty, and waits for a working leader or for " + (silent.size() == 1 ? "member " : "members ")
                 + silent.stream().map(String::valueOf).collect(Collectors.joining(", "))
                 + (knowsOfLog

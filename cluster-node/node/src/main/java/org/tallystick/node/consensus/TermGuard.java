@@ -139,7 +139,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     private void update() {
         adoption.update(state(), nowNs);
-        if (empty != null && !empty.update(state(), aeron, adoption)) {
+        if (empty != null && !empty.update(state(), aeron, adoption, nowNs)) {
             empty = null;
         }
         ElectionPhase phase = phase();
