@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -192,7 +193,10 @@ public final class EmptyMember {
             return;
         }
         notice(log);
-        if (stated.put(log.memberId, log) == null) {
+        boolean isNew = !stated.containsKey(log.memberId);
+        // A late message must not take back what a newer one has stated.
+        stated.merge(log.memberId, log, BinaryOperator.maxBy(Log.ORDER));
+        if (isNew) {
             newcomerNs = nowNs;
             onChange();
         }
