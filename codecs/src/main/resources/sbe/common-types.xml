@@ -27,6 +27,7 @@
     <type name="LogPosition" primitiveType="int64" description="Position in the Raft log after the command"/>
     <type name="Hash64" primitiveType="int64" description="64 bits of XXH64"/>
     <type name="Member" primitiveType="int32" description="Member id of a node in its cluster, 0 to 31"/>
+    <type name="ShardNumber" primitiveType="int32" description="Number of a shard, 0 to 4,095"/>
     <type name="Count" primitiveType="int64" description="A number of things, 0 or more"/>
     <type name="Bound" primitiveType="int64" description="A declared bound, 1 or more"/>
 
@@ -295,6 +296,9 @@
 
         <validValue name="TOKEN_REVOKED" description="The API token was revoked, for ever" sinceVersion="2">150</validValue>
         <validValue name="TOO_MANY_TOKENS" description="The participant has the most live API tokens: revoke one first" sinceVersion="2">151</validValue>
+        <validValue name="UNKNOWN_SHARD" description="No shard with this number is linked: there is none, or no relay has reached both yet" sinceVersion="2">155</validValue>
+        <validValue name="OTHER_CLUSTER" description="The shard with this number is another cluster than the command says" sinceVersion="2">156</validValue>
+        <validValue name="TRANSFER_OUT_OF_ORDER" description="It is not the next transfer between these two shards" sinceVersion="2">157</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -382,6 +386,8 @@
         <validValue name="CLEARING" description="Terms, mark and pool of the instruments that are cleared" sinceVersion="2">14</validValue>
         <validValue name="BALANCES" description="Of its participant's accounts, or of all that it may see" sinceVersion="2">15</validValue>
         <validValue name="POSITIONS" description="Of its participant's accounts, or of all that it may see" sinceVersion="2">16</validValue>
+        <validValue name="SHARDS" description="The linked shards, and the oldest transfer to each; only for who sees all accounts" sinceVersion="2">20</validValue>
+        <validValue name="SHARD_ASSETS" description="The sums of the transfers to and from them; likewise" sinceVersion="2">21</validValue>
     </enum>
     <composite name="alertState" description="A price alert">
         <ref name="alertId" type="Sequence" description="Given by the exchange"/>
@@ -520,6 +526,18 @@
         <validValue name="SURPLUS" description="What a run has left">15</validValue>
         <validValue name="CLOSE_OUT" description="The backing of a position that was closed out">16</validValue>
         <validValue name="POOL_MERGE" description="The pool of an expired derivative joins the common pool">17</validValue>
+        <validValue name="TO_SHARD" description="Sent to another shard">18</validValue>
+        <validValue name="FROM_SHARD" description="Received from another shard">19</validValue>
+        <validValue name="SHARD_RETURN" description="The other shard could not book it">20</validValue>
+    </enum>
+    <enum name="ShardTransferStatus" encodingType="uint8" description="What became of a transfer to another shard. With all but the first two, the money goes back">
+        <validValue name="UNDER_WAY">1</validValue>
+        <validValue name="ARRIVED">2</validValue>
+        <validValue name="UNKNOWN_ASSET" description="The receiver has no asset with this id">3</validValue>
+        <validValue name="OTHER_ASSET" description="The receiver's asset with this id has another symbol or other decimals">4</validValue>
+        <validValue name="UNKNOWN_ACCOUNT" description="The receiver has no account with this id">5</validValue>
+        <validValue name="OTHER_ACCOUNT" description="The receiver's account with this id has another name or another owner">6</validValue>
+        <validValue name="NO_ROOM" description="The receiver has reached a bound of its ledger">7</validValue>
     </enum>
     <enum name="MarkKind" encodingType="uint8" description="What starts a run">
         <validValue name="GIVEN">1</validValue>

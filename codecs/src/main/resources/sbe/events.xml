@@ -581,4 +581,47 @@
         <field name="available" id="5826" type="WideAmount"/>
         <field name="orders" id="5861" type="Count"/>
     </sbe:message>
+
+    <sbe:message name="ShardTransferSent" id="97" sinceVersion="2" description="Money left for another shard. It follows its TransferBooked">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="toAccountId" id="5809" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="transferNumber" id="5955" type="Sequence"/>
+        <field name="reference" id="5808" type="OptionalClOrdId"/>
+    </sbe:message>
+
+    <sbe:message name="ShardTransferTaken" id="98" sinceVersion="2" description="A transfer of another shard was booked, or will go back. It follows its TransferBooked, if any">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="toAccountId" id="5809" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="fromShard" id="5951" type="ShardNumber"/>
+        <field name="transferNumber" id="5955" type="Sequence"/>
+        <field name="reference" id="5808" type="OptionalClOrdId"/>
+        <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
+    </sbe:message>
+
+    <sbe:message name="ShardTransferEnded" id="99" sinceVersion="2" description="A transfer to another shard has arrived, or came back. It follows its TransferBooked, if any">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="toAccountId" id="5809" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="transferNumber" id="5955" type="Sequence"/>
+        <field name="reference" id="5808" type="OptionalClOrdId"/>
+        <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
+    </sbe:message>
+
+    <sbe:message name="ShardLinked" id="190" sinceVersion="2" description="Money may move to and from another shard">
+        <field name="otherShard" id="5952" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64"/>
+    </sbe:message>
+
+    <sbe:message name="ShardTransfersReset" id="191" sinceVersion="2" description="The sums of the transfers from one shard to another begin anew">
+        <field name="fromShard" id="5951" type="ShardNumber"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64"/>
+        <field name="endedNumber" id="5961" type="Count" description="The transfers go on behind this one"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -624,6 +624,58 @@
         <field name="takerFeePpm" id="5813" type="OptionalPpm" description="Parts per million; the instrument's if left out"/>
     </sbe:message>
 
+    <sbe:message name="ShardTransferRequest" id="130" sinceVersion="2" description="Operator, or the participant itself: send available money to an account of the same participant on another shard. A ShardTransferReport comes before the AdminReport">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id" description="The account that pays"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="toShard" id="5950" type="ShardNumber" description="The shard that receives"/>
+        <field name="toAccountId" id="5809" type="OptionalId" description="The account that receives there; the same one if left out"/>
+        <field name="reference" id="5808" type="OptionalClOrdId" description="A number of the sender that makes the command safe to repeat for 24 hours"/>
+    </sbe:message>
+
+    <sbe:message name="ShardLinkRequest" id="131" sinceVersion="2" description="Relay: name the cluster that is another shard. Money moves only between linked shards">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="otherShard" id="5952" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64"/>
+    </sbe:message>
+
+    <sbe:message name="ShardDelivery" id="132" sinceVersion="2" description="Relay: hand the oldest transfer under way to the shard that receives it">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="toAccountId" id="5809" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="fromShard" id="5951" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64" description="Of the shard that sent it"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="toClusterId" id="5954" type="Hash64"/>
+        <field name="transferNumber" id="5955" type="Sequence"/>
+        <field name="transferHash" id="5956" type="Hash64"/>
+        <field name="reference" id="5808" type="OptionalClOrdId"/>
+        <field name="symbol" id="55" type="Symbol" description="Of the asset, where it was sent"/>
+        <field name="decimals" id="5804" type="uint8"/>
+        <field name="ownerName" id="5958" type="Name" description="Of the participant, where it was sent"/>
+        <field name="accountName" id="5959" type="OptionalName" description="Of the account that receives, where it was sent"/>
+    </sbe:message>
+
+    <sbe:message name="ShardConfirmation" id="133" sinceVersion="2" description="Relay: tell the shard that sent a transfer what the receiver did with it">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64" description="Of the shard that took it"/>
+        <field name="transferNumber" id="5955" type="Sequence"/>
+        <field name="transferHash" id="5956" type="Hash64"/>
+        <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
+    </sbe:message>
+
+    <sbe:message name="ShardResetRequest" id="134" sinceVersion="2" description="Operator: let the transfers from one shard to another go on after a restore. The sender gets it first, then the receiver">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="fromShard" id="5951" type="ShardNumber"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64" description="The cluster that the other of the two shards is from now on"/>
+        <field name="endedNumber" id="5961" type="Count" description="The last transfer that has ended at the sender"/>
+        <field name="takenNumber" id="5962" type="Count" description="The last transfer that the receiver has taken so far"/>
+    </sbe:message>
+
     <!-- Reports: sequenced, kept in the session's ring. -->
     <sbe:message name="ExecutionReport" id="60" description="What happened to an order (FIX 8)" semanticType="8">
         <field name="header" id="5000" type="reportHeader"/>
@@ -942,6 +994,46 @@
         <field name="initial" id="5834" type="WideAmount"/>
         <field name="maintenance" id="5835" type="WideAmount"/>
         <field name="orderLoss" id="5836" type="WideAmount"/>
+    </sbe:message>
+
+    <sbe:message name="ListedShard" id="92" sinceVersion="2" description="An entry of the list SHARDS: a linked shard. The ShardTransferReport of its oldest transfer under way follows it">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="otherShard" id="5952" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64"/>
+        <field name="sentNumber" id="5960" type="Count" description="The last transfer that was sent to it"/>
+        <field name="endedNumber" id="5961" type="Count" description="The last of those that has arrived or come back"/>
+        <field name="takenNumber" id="5962" type="Count" description="The last transfer that was taken from it"/>
+        <field name="transferHash" id="5956" type="Hash64" description="Of that transfer; 0 where none is known"/>
+        <field name="transferStatus" id="5957" type="ShardTransferStatus" description="Of that transfer; null where none is known"/>
+    </sbe:message>
+
+    <sbe:message name="ListedShardAsset" id="93" sinceVersion="2" description="An entry of the list SHARD_ASSETS: what of an asset has moved to and from a linked shard">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="otherShard" id="5952" type="ShardNumber"/>
+        <field name="sent" id="5963" type="WideAmount"/>
+        <field name="returned" id="5964" type="WideAmount" description="What came back of that"/>
+        <field name="underWay" id="5966" type="Amount" description="What has not ended of that"/>
+        <field name="oldestAmount" id="5967" type="Amount" description="Of the oldest transfer under way if it is in this asset, else 0. Only that one may be booked there already"/>
+        <field name="received" id="5965" type="WideAmount"/>
+    </sbe:message>
+
+    <sbe:message name="ShardTransferReport" id="94" sinceVersion="2" description="A transfer to another shard was sent, has ended, or is listed">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="toAccountId" id="5809" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="toShard" id="5950" type="ShardNumber"/>
+        <field name="transferNumber" id="5955" type="Sequence"/>
+        <field name="transferHash" id="5956" type="Hash64"/>
+        <field name="sentTime" id="5968" type="TimeNs"/>
+        <field name="reference" id="5808" type="OptionalClOrdId"/>
+        <field name="symbol" id="55" type="Symbol"/>
+        <field name="decimals" id="5804" type="uint8"/>
+        <field name="ownerName" id="5958" type="Name"/>
+        <field name="accountName" id="5959" type="OptionalName"/>
+        <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
     </sbe:message>
     <sbe:message name="NoteReport" id="87" sinceVersion="2" description="Answer to SessionNote, with all that the session keeps for its gateway">
         <field name="header" id="5000" type="reportHeader"/>

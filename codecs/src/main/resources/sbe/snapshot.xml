@@ -387,6 +387,32 @@
         <field name="label" id="5422" type="Description"/>
         <field name="revoked" id="5404" type="uint8"/>
     </sbe:message>
+
+    <sbe:message name="ShardLinkRecord" id="67" sinceVersion="2" description="Of each linked shard, by number. Its sums and its transfers follow it">
+        <field name="otherShard" id="5952" type="ShardNumber"/>
+        <field name="otherClusterId" id="5953" type="Hash64"/>
+        <field name="endedNumber" id="5961" type="Count"/>
+        <field name="takenNumber" id="5962" type="Count"/>
+        <field name="transferHash" id="5956" type="Hash64"/>
+        <field name="transferStatus" id="5957" type="ShardTransferStatus"/>
+    </sbe:message>
+
+    <sbe:message name="ShardSumsRecord" id="68" sinceVersion="2" description="Of each asset that has moved to or from that shard, by id">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="sent" id="5963" type="WideAmount"/>
+        <field name="returned" id="5964" type="WideAmount"/>
+        <field name="received" id="5965" type="WideAmount"/>
+    </sbe:message>
+
+    <sbe:message name="ShardTransferRecord" id="69" sinceVersion="2" description="Of each transfer under way to that shard, the oldest first">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="toAccountId" id="5809" type="Id"/>
+        <field name="amount" id="5807" type="Amount"/>
+        <field name="reference" id="5808" type="OptionalClOrdId"/>
+        <field name="sentTime" id="5968" type="TimeNs"/>
+        <field name="sessionId" id="5005" type="Id"/>
+    </sbe:message>
     <sbe:message name="SnapshotFooter" id="10" description="Last message: what must have been read">
         <field name="participants" id="1" type="Count"/>
         <field name="accounts" id="2" type="Count"/>

@@ -178,6 +178,15 @@ public final class MessageLimits {
     /** Most balances: one for each account and each asset that it ever had or ordered. */
     public static final int MAX_BALANCES = 524_288;
 
+    /** Most shards that one shard is linked to. */
+    public static final int MAX_SHARD_LINKS = 128;
+
+    /** Most transfers under way from a shard to one other. */
+    public static final int MAX_SHARD_TRANSFERS = 1_024;
+
+    /** Most pairs of a linked shard and an asset that has moved to or from it. */
+    public static final int MAX_SHARD_SUMS = 65_536;
+
     /** Most positions of all derivatives together. */
     public static final int MAX_POSITIONS = 262_144;
 

@@ -163,7 +163,17 @@ final class SampleMessages {
                 command("IndexRequest", "instrumentId=3 price=100"),
                 command("FundingRequest", "instrumentId=3 rate=-0.0001"),
                 command("FinalPriceRequest", "instrumentId=3 price=100"),
-                command("FeeRatesRequest", "participantId=2 makerFeePpm=-100 takerFeePpm=300"));
+                command("FeeRatesRequest", "participantId=2 makerFeePpm=-100 takerFeePpm=300"),
+                command("ShardTransferRequest", "assetId=9 accountId=1 amount=100 toShard=1 reference=6"),
+                command("ShardLinkRequest", "otherShard=1 otherClusterId=77"),
+                command(
+                        "ShardDelivery",
+                        "assetId=9 toAccountId=1 amount=100 fromShard=1 otherClusterId=77 toShard=0 toClusterId=7"
+                                + " transferNumber=1 transferHash=5 symbol=USD decimals=2 ownerName=OPERATOR"),
+                command(
+                        "ShardConfirmation",
+                        "toShard=1 otherClusterId=77 transferNumber=1 transferHash=5 transferStatus=ARRIVED"),
+                command("ShardResetRequest", "fromShard=0 toShard=1 otherClusterId=77 endedNumber=0 takenNumber=0"));
     }
 
     private static void cleared(ClearedInstrumentDefinitionEncoder message, UnsafeBuffer buffer) {

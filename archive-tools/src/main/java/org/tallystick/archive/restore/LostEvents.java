@@ -107,6 +107,7 @@ public final class LostEvents {
         return switch (kind) {
             case DEPOSIT, INSURANCE -> "deposits";
             case WITHDRAWAL, PAYOUT -> "withdrawals and payouts";
+            case TO_SHARD, FROM_SHARD, SHARD_RETURN -> "transfers between shards";
             default -> null;
         };
     }

@@ -28,6 +28,7 @@ import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
+import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.entry.TokenReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 
@@ -190,6 +191,9 @@ final class IncomingReports {
                 listener.onListedPosition(new ListedPositionDecoder().wrapAndApplyHeader(buffer, offset, header));
             case TokenReportDecoder.TEMPLATE_ID ->
                 listener.onTokenReport(new TokenReportDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ShardTransferReportDecoder.TEMPLATE_ID ->
+                listener.onShardTransferReport(
+                        new ShardTransferReportDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ListedStepDecoder.TEMPLATE_ID ->
                 listener.onListedStep(new ListedStepDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {

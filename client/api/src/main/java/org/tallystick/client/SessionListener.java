@@ -32,6 +32,7 @@ import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
+import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.entry.TokenReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
@@ -288,6 +289,14 @@ public interface SessionListener {
      * @param report valid during the call
      */
     default void onListedPosition(ListedPositionDecoder report) {}
+
+    /**
+     * A transfer to another shard that this session has sent is under way, or has ended. The list {@code SHARDS} has such
+     * entries too.
+     *
+     * @param report valid during the call
+     */
+    default void onShardTransferReport(ShardTransferReportDecoder report) {}
 
     /**
      * A message was refused before it reached the session's sequence. After {@code UNSUPPORTED_RULES}, for a message that

@@ -18,12 +18,18 @@ import org.tallystick.codecs.entry.IndexRequestDecoder;
 import org.tallystick.codecs.entry.InsuranceRequestDecoder;
 import org.tallystick.codecs.entry.MarkRequestDecoder;
 import org.tallystick.codecs.entry.PayoutRequestDecoder;
+import org.tallystick.codecs.entry.ShardConfirmationDecoder;
+import org.tallystick.codecs.entry.ShardDeliveryDecoder;
+import org.tallystick.codecs.entry.ShardLinkRequestDecoder;
+import org.tallystick.codecs.entry.ShardResetRequestDecoder;
+import org.tallystick.codecs.entry.ShardTransferRequestDecoder;
 import org.tallystick.codecs.entry.TransferRequestDecoder;
 import org.tallystick.codecs.entry.WithdrawalRequestDecoder;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.event.EventSink;
+import org.tallystick.engine.event.ReportEncoder;
 import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.market.Clearing;
@@ -51,6 +57,7 @@ final class ClearingCommands {
     private final ListedInstruments instruments;
     private final Clearing clearing;
     private final EventSink events;
+    private final ShardCommands shards;
     private final KeyedRequest keyed = new KeyedRequest();
 
     // The command that is being applied.
@@ -59,7 +66,8 @@ final class ClearingCommands {
     private int body;
     private int entityId;
 
-    ClearingCommands(TradingVenue venue, EventSink events) {
+    ClearingCommands(TradingVenue venue, EventSink events, ReportEncoder reports) {
+        shards = new ShardCommands(venue, reports);
         this.venue = venue;
         this.events = events;
         instruments = venue.exchange().instruments();
@@ -67,7 +75,9 @@ final class ClearingCommands {
     }
 
     static boolean include(int templateId) {
-        return templateId >= AssetDefinitionDecoder.TEMPLATE_ID && templateId <= FeeRatesRequestDecoder.TEMPLATE_ID;
+        return templateId >= AssetDefinitionDecoder.TEMPLATE_ID && templateId <= FeeRatesRequestDecoder.TEMPLATE_ID
+                || templateId >= ShardTransferRequestDecoder.TEMPLATE_ID
+                        && templateId <= ShardResetRequestDecoder.TEMPLATE_ID;
     }
 
     void dispatch(Session session, int templateId, DirectBuffer from, int offset) {
@@ -75,8 +85,9 @@ final class ClearingCommands {
         buffer = from;
         body = offset;
         entityId = buffer.getInt(body + CommandHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
-        Problem problem =
-                isOperator() || templateId == TransferRequestDecoder.TEMPLATE_ID ? apply(templateId) : NOT_AUTHORIZED;
+        boolean isForOwners = templateId == TransferRequestDecoder.TEMPLATE_ID
+                || templateId == ShardTransferRequestDecoder.TEMPLATE_ID;
+        Problem problem = isOperator() || isForOwners ? apply(templateId) : NOT_AUTHORIZED;
         if (problem == null) {
             events.adminApplied(session.id(), templateId, entityId);
         } else {
@@ -104,6 +115,11 @@ final class ClearingCommands {
             case InsuranceRequestDecoder.TEMPLATE_ID -> once(templateId, InsuranceRequestDecoder.BLOCK_LENGTH);
             case PayoutRequestDecoder.TEMPLATE_ID -> once(templateId, PayoutRequestDecoder.BLOCK_LENGTH);
             case FeeRatesRequestDecoder.TEMPLATE_ID -> setFeeRates(wrap(new FeeRatesRequestDecoder()));
+            case ShardTransferRequestDecoder.TEMPLATE_ID -> once(templateId, ShardTransferRequestDecoder.BLOCK_LENGTH);
+            case ShardLinkRequestDecoder.TEMPLATE_ID -> shards.link(wrap(new ShardLinkRequestDecoder()));
+            case ShardDeliveryDecoder.TEMPLATE_ID -> shards.deliver(wrap(new ShardDeliveryDecoder()));
+            case ShardConfirmationDecoder.TEMPLATE_ID -> shards.confirm(wrap(new ShardConfirmationDecoder()));
+            case ShardResetRequestDecoder.TEMPLATE_ID -> shards.reset(wrap(new ShardResetRequestDecoder()));
             default -> applyToDerivative(templateId);
         };
     }
@@ -196,6 +212,8 @@ final class ClearingCommands {
                 clearing.payments().deposit(asset, message.accountId(), message.amount(), reference);
             case WithdrawalRequestDecoder.TEMPLATE_ID ->
                 clearing.payments().withdraw(asset, message.accountId(), message.amount(), reference);
+            case ShardTransferRequestDecoder.TEMPLATE_ID ->
+                shards.send(sender, asset, wrap(new ShardTransferRequestDecoder()));
             default -> transfer(asset, ownerId, wrap(new TransferRequestDecoder()));
         };
     }

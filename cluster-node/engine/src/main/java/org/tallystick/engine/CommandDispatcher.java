@@ -35,6 +35,7 @@ import org.tallystick.engine.alert.Alerts;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.event.EventSink;
+import org.tallystick.engine.event.FrameEncoder;
 import org.tallystick.engine.event.TermsCodec;
 import org.tallystick.engine.market.Exchange;
 import org.tallystick.engine.request.MassCancel;
@@ -81,13 +82,13 @@ final class CommandDispatcher {
     private final OrderChange change = new OrderChange();
     private final MassCancel massCancel = new MassCancel();
 
-    CommandDispatcher(TradingVenue venue, AdminCommands admin, ListPages lists, EventSink events) {
+    CommandDispatcher(TradingVenue venue, AdminCommands admin, ListPages lists, FrameEncoder events) {
         this.exchange = venue.exchange();
         this.participants = venue.participants();
         this.accounts = venue.accounts();
         this.admin = admin;
         this.controls = new ControlCommands(venue, events);
-        this.clearing = new ClearingCommands(venue, events);
+        this.clearing = new ClearingCommands(venue, events, events.reports());
         this.lists = lists;
         this.alerts = venue.alerts();
         this.events = events;

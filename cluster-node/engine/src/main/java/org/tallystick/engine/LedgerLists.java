@@ -36,6 +36,9 @@ final class LedgerLists {
 
         /** Counts one step of a search; false where the page has taken too many. */
         boolean visit();
+
+        /** Whether entries of so many bytes still fit. */
+        boolean hasRoom(int bytes);
     }
 
     // Places within an asset: fees, common pool, the pools by instrument id, then the accounts by id.

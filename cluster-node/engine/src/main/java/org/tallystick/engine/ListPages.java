@@ -61,6 +61,7 @@ final class ListPages implements LedgerLists.Page {
     private final ListedSessionEncoder listedSession = new ListedSessionEncoder();
     private final ControlLists controls;
     private final LedgerLists ledgerLists;
+    private final ShardLists shardLists;
     private final ListedSessionStateEncoder listedState = new ListedSessionStateEncoder();
     private final ListEndEncoder end = new ListEndEncoder();
 
@@ -83,6 +84,7 @@ final class ListPages implements LedgerLists.Page {
         this.reports = events.reports();
         controls = new ControlLists(reports, this);
         ledgerLists = new LedgerLists(reports, this);
+        shardLists = new ShardLists(reports, this);
     }
 
     /** Answers why there is no page, or {@code NONE}. */
@@ -100,7 +102,12 @@ final class ListPages implements LedgerLists.Page {
         if (message.instrumentId() != ALL && venue.exchange().instruments().get(message.instrumentId()) == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        fromId = Math.max(1, message.cursor().fromId());
+        boolean isOfShards = message.list() == ListKind.SHARDS || message.list() == ListKind.SHARD_ASSETS;
+        if (isOfShards && !showsAll()) {
+            return RejectReason.NOT_AUTHORIZED;
+        }
+        // Shards are numbered from 0, and all else from 1.
+        fromId = Math.max(isOfShards ? 0 : 1, message.cursor().fromId());
         fromOrderId = message.cursor().fromOrderId();
         seekOrderId = message.cursor().seekOrderId();
         endId = message.cursor().endId();
@@ -136,6 +143,8 @@ final class ListPages implements LedgerLists.Page {
                                 cleared(clearing),
                                 each -> ledgerLists.listTerms(each, clearing.feeRates(), session.participantId()));
                     case POSITIONS -> listAll(cleared(clearing), ledgerLists::listPositions);
+                    case SHARDS -> listAll(clearing.shardLinks().byShard(), link -> shardLists.listLink(venue, link));
+                    case SHARD_ASSETS -> listAll(clearing.shardLinks().byShard(), shardLists::listSums);
                     default -> true;
                 });
         pauseNumbers(false);
@@ -181,6 +190,11 @@ final class ListPages implements LedgerLists.Page {
     public boolean visit() {
         visitsLeft--;
         return visitsLeft >= 0;
+    }
+
+    @Override
+    public boolean hasRoom(int bytes) {
+        return bytes <= bytesLeft;
     }
 
     @Override

@@ -84,6 +84,12 @@ public final class MemoryNeed {
     /** A page of balances or positions, for 64 account ids. */
     private static final long PAGE_BYTES = 560;
 
+    /** A transfer under way to another shard, with its place in the queue. */
+    private static final long SHARD_TRANSFER_BYTES = 96;
+
+    /** The sums of one asset with one other shard. */
+    private static final long SHARD_SUMS_BYTES = 256;
+
     private MemoryNeed() {}
 
     /** Bytes of live objects. A collector needs room beside them. */
@@ -123,11 +129,20 @@ public final class MemoryNeed {
         return ofBalances(Math.min(pairs, MessageLimits.MAX_BALANCES))
                 + ofPositions(Math.min(pairs, MessageLimits.MAX_POSITIONS))
                 + ofCleared(genesis.maxInstruments(), genesis.maxAccounts())
+                + ofShardTransfers((long) MessageLimits.MAX_SHARD_LINKS * MessageLimits.MAX_SHARD_TRANSFERS)
+                + Math.min(
+                                MessageLimits.MAX_SHARD_SUMS,
+                                (long) MessageLimits.MAX_SHARD_LINKS * genesis.maxInstruments())
+                        * SHARD_SUMS_BYTES
                 + powerOfTwo(genesis.maxOpenOrders()) * COUNTED_BYTES;
     }
 
     static long ofBalances(long count) {
         return count * BALANCE_BYTES;
+    }
+
+    static long ofShardTransfers(long count) {
+        return count * SHARD_TRANSFER_BYTES;
     }
 
     static long ofPositions(long count) {

@@ -21,6 +21,7 @@ public record ValueRange(long min, long max) {
             case "Sequence" -> new ValueRange(1, MessageLimits.MAX_SEQUENCE);
             case "Count" -> new ValueRange(0, Long.MAX_VALUE);
             case "Member" -> new ValueRange(0, MessageLimits.MAX_MEMBER_ID);
+            case "ShardNumber" -> new ValueRange(0, MessageLimits.MAX_SHARD);
             case "Decimal" -> new ValueRange(0, MessageLimits.MAX_DECIMAL);
             case "Percent" -> new ValueRange(1, MessageLimits.HUNDRED_PERCENT);
             case "Seconds" -> new ValueRange(1, MessageLimits.MAX_SECONDS);

@@ -24,7 +24,7 @@ SELECT e.account_id, n.participant, n.name AS account, e.seq, e.engine_time, e.e
     scaled(e.hold_units, a.amount_unit) AS hold,
     i.symbol, e.other_ledger, e.other_account_id,
     CASE WHEN e.kind IN ('TRADE', 'FEE', 'REBATE', 'BUST') THEN e.cause_id END AS trade_id,
-    CASE WHEN e.kind IN ('DEPOSIT', 'WITHDRAWAL', 'TRANSFER') THEN e.cause_id END AS reference
+    CASE WHEN e.kind IN ('DEPOSIT', 'WITHDRAWAL', 'TRANSFER', 'TO_SHARD', 'FROM_SHARD', 'SHARD_RETURN') THEN e.cause_id END AS reference
 FROM (
     SELECT *, (max(CASE WHEN ledger = 'HOLD' THEN ARRAY[seq, balance_units] ELSE ARRAY[0, 0] END)
         OVER (PARTITION BY account_id, asset_id ORDER BY seq))[2] AS hold_units

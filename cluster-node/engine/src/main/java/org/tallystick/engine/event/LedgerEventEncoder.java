@@ -18,11 +18,17 @@ import org.tallystick.codecs.events.MarginCalledEncoder;
 import org.tallystick.codecs.events.MarkSetEncoder;
 import org.tallystick.codecs.events.PositionChangedEncoder;
 import org.tallystick.codecs.events.RunSettledEncoder;
+import org.tallystick.codecs.events.ShardLinkedEncoder;
+import org.tallystick.codecs.events.ShardTransferEndedEncoder;
+import org.tallystick.codecs.events.ShardTransferSentEncoder;
+import org.tallystick.codecs.events.ShardTransferTakenEncoder;
+import org.tallystick.codecs.events.ShardTransfersResetEncoder;
 import org.tallystick.codecs.events.TransferBookedEncoder;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.ShardTransferStatus;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.FrameSink;
@@ -31,6 +37,8 @@ import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.Position;
+import org.tallystick.engine.ledger.ShardLink;
+import org.tallystick.engine.ledger.ShardTransfer;
 
 /** The part of {@link FrameEncoder} for the rules of {@code docs/clearing.md}. None of these events has a report. */
 abstract class LedgerEventEncoder extends ControlEventEncoder {
@@ -236,5 +244,56 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
                 .orders(orders)
                 .offset();
         available.write(buffer, body + MarginCalledEncoder.availableEncodingOffset());
+    }
+
+    @Override
+    public void shardLinked(ShardLink link) {
+        begin(Topic.MONEY, new ShardLinkedEncoder()).otherShard(link.shard()).otherClusterId(link.clusterId());
+    }
+
+    @Override
+    public void shardTransferSent(ShardTransfer transfer) {
+        begin(Topic.MONEY, new ShardTransferSentEncoder())
+                .assetId(transfer.asset().id())
+                .accountId(transfer.accountId())
+                .toAccountId(transfer.toAccountId())
+                .amount(transfer.amount())
+                .toShard(transfer.toShard())
+                .transferNumber(transfer.number())
+                .reference(transfer.reference());
+    }
+
+    @Override
+    public void shardTransferTaken(ShardLink link, int assetId, int accountId, long amount, long reference) {
+        begin(Topic.MONEY, new ShardTransferTakenEncoder())
+                .assetId(assetId)
+                .toAccountId(accountId)
+                .amount(amount)
+                .fromShard(link.shard())
+                .transferNumber(link.taken().number())
+                .reference(reference)
+                .transferStatus(link.taken().status());
+    }
+
+    @Override
+    public void shardTransferEnded(ShardTransfer transfer, ShardTransferStatus status) {
+        begin(Topic.MONEY, new ShardTransferEndedEncoder())
+                .assetId(transfer.asset().id())
+                .accountId(transfer.accountId())
+                .toAccountId(transfer.toAccountId())
+                .amount(transfer.amount())
+                .toShard(transfer.toShard())
+                .transferNumber(transfer.number())
+                .reference(transfer.reference())
+                .transferStatus(status);
+    }
+
+    @Override
+    public void shardTransfersReset(int fromShard, int toShard, long otherClusterId, long endedNumber) {
+        begin(Topic.MONEY, new ShardTransfersResetEncoder())
+                .fromShard(fromShard)
+                .toShard(toShard)
+                .otherClusterId(otherClusterId)
+                .endedNumber(endedNumber);
     }
 }

@@ -12,6 +12,9 @@ public final class Asset {
     /** The same as {@link #pools}, for a walk that allocates nothing. */
     Balance[] poolList = {};
 
+    /** What is under way to other shards. It keeps its room in the total, since it may come back. */
+    long underWay;
+
     private final int id;
     private final String symbol;
     private final int decimals;

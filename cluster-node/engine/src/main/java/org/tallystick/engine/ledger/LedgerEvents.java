@@ -3,6 +3,7 @@ package org.tallystick.engine.ledger;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.ShardTransferStatus;
 import org.tallystick.codecs.types.TransferKind;
 
 /** What happens to money and positions, in order. Balances and positions are as after the event, and valid during the call. */
@@ -69,4 +70,15 @@ public interface LedgerEvents {
     default void closedOut(ClearedInstrument instrument, Position position, long cash, ExactNumber backing) {}
 
     default void marginCalled(ClearedInstrument instrument, int accountId, ExactNumber available, int orders) {}
+
+    default void shardLinked(ShardLink link) {}
+
+    default void shardTransferSent(ShardTransfer transfer) {}
+
+    /** The link has its number and its status. The reference may be absent. */
+    default void shardTransferTaken(ShardLink link, int assetId, int accountId, long amount, long reference) {}
+
+    default void shardTransferEnded(ShardTransfer transfer, ShardTransferStatus status) {}
+
+    default void shardTransfersReset(int fromShard, int toShard, long otherClusterId, long endedNumber) {}
 }

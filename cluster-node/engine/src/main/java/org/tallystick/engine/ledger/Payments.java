@@ -73,8 +73,8 @@ public final class Payments {
         return problem;
     }
 
-    private static Problem checkIncoming(Asset asset, long amount) {
-        long room = Long.MAX_VALUE - asset.total();
+    static Problem checkIncoming(Asset asset, long amount) {
+        long room = Long.MAX_VALUE - asset.total() - asset.underWay;
         if (amount <= 0) {
             return NOT_POSITIVE;
         }
@@ -82,7 +82,7 @@ public final class Payments {
     }
 
     /** The balance is null where there is none. */
-    private static Problem checkOutgoing(Balance from, long amount) {
+    static Problem checkOutgoing(Balance from, long amount) {
         long spare = from == null ? 0 : from.spare();
         if (amount <= 0) {
             return NOT_POSITIVE;

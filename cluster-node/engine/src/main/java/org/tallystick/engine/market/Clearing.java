@@ -13,6 +13,7 @@ import org.tallystick.engine.ledger.ContractRules;
 import org.tallystick.engine.ledger.FeeRates;
 import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.ledger.Payments;
+import org.tallystick.engine.ledger.ShardLinks;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.Problem;
 
@@ -25,6 +26,7 @@ public final class Clearing {
     private final ListedInstruments instruments;
     private final Ledger ledger;
     private final Payments payments;
+    private final ShardLinks shardLinks;
     private final FeeRates feeRates;
     private final Runs runs;
     private final MarketEvents events;
@@ -40,6 +42,7 @@ public final class Clearing {
         instruments = live.instruments();
         ledger = live.ledger();
         payments = new Payments(ledger);
+        shardLinks = new ShardLinks(ledger, events, live.clock());
     }
 
     public Ledger ledger() {
@@ -48,6 +51,10 @@ public final class Clearing {
 
     public Payments payments() {
         return payments;
+    }
+
+    public ShardLinks shardLinks() {
+        return shardLinks;
     }
 
     public FeeRates feeRates() {

@@ -31,7 +31,8 @@ final class SnapshotParts {
                 new TradeRecords(venue),
                 new LedgerRecords(venue),
                 new GatewayNumbersRecords(venue),
-                new TokenRecords(venue.participants(), connections.tokens()));
+                new TokenRecords(venue.participants(), connections.tokens()),
+                new ShardLinkRecords(venue));
     }
 
     /** Hands over a record whose header was written in front of it. */

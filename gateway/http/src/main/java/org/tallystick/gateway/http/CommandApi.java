@@ -54,7 +54,9 @@ public final class CommandApi {
     public static ArrayNode formsFor(Caller caller, int rulesVersion) {
         ArrayNode forms = ApiJson.MAPPER.createArrayNode();
         for (CommandDefinition command : commands()) {
-            if (command.rules() <= rulesVersion && roles(command).stream().anyMatch(caller::may)) {
+            if (command.rules() <= rulesVersion
+                    && !isOfShards(command)
+                    && roles(command).stream().anyMatch(caller::may)) {
                 ArrayNode parameters = forms.addObject()
                         .put("name", WireSchema.snake(nameOf(command)).toUpperCase(Locale.ROOT))
                         .put("path", command.http())
@@ -76,6 +78,11 @@ public final class CommandApi {
             }
         }
         return forms;
+    }
+
+    /** An exchange of one cluster has no use for it. */
+    private static boolean isOfShards(CommandDefinition command) {
+        return command.message().field("toShard") != null;
     }
 
     private static String nameOf(CommandDefinition command) {

@@ -1,0 +1,116 @@
+package org.tallystick.client.relay;
+
+import java.util.Collections;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.clearing.Asset;
+import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ListedAssetDecoder;
+import org.tallystick.codecs.entry.ListedShardAssetDecoder;
+import org.tallystick.codecs.entry.ListedShardDecoder;
+import org.tallystick.codecs.entry.ShardTransferReportDecoder;
+
+/** What one shard has listed about its transfers with the others. */
+final class ShardView {
+    private static final String RESTORED = " Was it restored from an older backup?";
+
+    private final NavigableMap<Integer, ListedShardDecoder> links = new TreeMap<>();
+    private final NavigableMap<Integer, ShardTransferReportDecoder> oldest = new TreeMap<>();
+    private final NavigableMap<Integer, NavigableMap<Integer, ListedShardAssetDecoder>> sums = new TreeMap<>();
+    private final NavigableMap<Integer, Asset> assets = new TreeMap<>();
+    private ListEndDecoder end;
+
+    void add(RequestOutcome page) {
+        page.all(ListedShardDecoder::new).forEach(link -> links.put(link.otherShard(), link));
+        page.all(ShardTransferReportDecoder::new).forEach(transfer -> oldest.put(transfer.toShard(), transfer));
+        page.all(ListedShardAssetDecoder::new)
+                .forEach(entry -> sums.computeIfAbsent(entry.otherShard(), any -> new TreeMap<>())
+                        .put(entry.assetId(), entry));
+        page.all(ListedAssetDecoder::new)
+                .forEach(each -> assets.put(each.assetId(), new Asset(each.assetId(), each.symbol(), each.decimals())));
+        end = page.first(ListEndDecoder::new);
+    }
+
+    int shard() {
+        return end.shard();
+    }
+
+    long clusterId() {
+        return end.clusterId();
+    }
+
+    /** Engine time. */
+    long timeNs() {
+        return end.header().transactTime();
+    }
+
+    /** By the number of the other shard. */
+    NavigableMap<Integer, ListedShardDecoder> links() {
+        return links;
+    }
+
+    /** The oldest transfer under way to a shard, or null. */
+    ShardTransferReportDecoder oldestTo(int shard) {
+        return oldest.get(shard);
+    }
+
+    /** By the id of the asset. */
+    NavigableMap<Integer, ListedShardAssetDecoder> sumsWith(int shard) {
+        return sums.getOrDefault(shard, Collections.emptyNavigableMap());
+    }
+
+    /** Null where it has none with this id. */
+    Asset asset(int id) {
+        return assets.get(id);
+    }
+
+    long sentTo(int shard) {
+        return links.containsKey(shard) ? links.get(shard).sentNumber() : 0;
+    }
+
+    long endedTo(int shard) {
+        return links.containsKey(shard) ? links.get(shard).endedNumber() : 0;
+    }
+
+    long takenFrom(int shard) {
+        return links.containsKey(shard) ? links.get(shard).takenNumber() : 0;
+    }
+
+    /**
+     * Why no transfer can go from one shard to another, or null. The answer is certain only if the sender was read before
+     * and after the receiver, because a relay may move money meanwhile.
+     */
+    static String conflict(ShardView before, ShardView receiver, ShardView after) {
+        int from = after.shard();
+        int to = receiver.shard();
+        String stranger = after.strangerIn(receiver) == null ? receiver.strangerIn(after) : after.strangerIn(receiver);
+        if (stranger != null) {
+            return stranger;
+        }
+        long taken = receiver.takenFrom(from);
+        if (taken < before.endedTo(to)) {
+            return "Shard " + to + " has lost transfers: it knows " + taken + " from shard " + from + ", but had taken "
+                    + before.endedTo(to) + "." + RESTORED;
+        }
+        ShardTransferReportDecoder next = after.oldestTo(to);
+        boolean isKnown = taken <= after.endedTo(to)
+                || next != null
+                        && next.transferNumber() == taken
+                        && next.transferHash() == receiver.links.get(from).transferHash();
+        return isKnown
+                ? null
+                : "Shard " + from + " has lost transfers: shard " + to + " has taken " + taken
+                        + " from it, and its own record agrees only up to " + after.endedTo(to) + "." + RESTORED;
+    }
+
+    private String strangerIn(ShardView other) {
+        ListedShardDecoder link = links.get(other.shard());
+        return link == null || link.otherClusterId() == other.clusterId()
+                ? null
+                : String.format(
+                        "Shard %s is the cluster %016x, but shard %s is linked to %016x under this number."
+                                + " Does the shard file name the right clusters?",
+                        other.shard(), other.clusterId(), shard(), link.otherClusterId());
+    }
+}

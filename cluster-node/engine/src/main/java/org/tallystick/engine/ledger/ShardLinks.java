@@ -1,0 +1,190 @@
+package org.tallystick.engine.ledger;
+
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.entry.ShardDeliveryDecoder;
+import org.tallystick.codecs.entry.ShardTransferRequestDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.ShardTransferStatus;
+import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.request.EngineClock;
+import org.tallystick.engine.request.Owner;
+import org.tallystick.engine.request.Problem;
+
+/**
+ * Money that moves to and from other shards, as {@code docs/clearing.md} specifies. A method that refuses answers the
+ * problem, otherwise null. The caller has checked who asks, and that the shards are the linked ones.
+ */
+public final class ShardLinks {
+    private final Ledger ledger;
+    private final LedgerEvents events;
+    private final EngineClock clock;
+    private final NavigableMap<Integer, ShardLink> links = new TreeMap<>();
+    private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
+    private int sumsCount;
+
+    public ShardLinks(Ledger ledger, LedgerEvents events, EngineClock clock) {
+        this.ledger = ledger;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    /** For reading only. */
+    public NavigableMap<Integer, ShardLink> byShard() {
+        return links;
+    }
+
+    /** Links a shard that is not linked yet. */
+    public Problem link(int shard, long clusterId) {
+        if (links.size() >= MessageLimits.MAX_SHARD_LINKS) {
+            return Problem.of(RejectReason.BOUND_REACHED);
+        }
+        links.put(shard, new ShardLink(shard, clusterId));
+        events.shardLinked(links.get(shard));
+        return null;
+    }
+
+    /** Takes the money from its account, and makes it the newest transfer under way. The link has room for one. */
+    public Problem send(
+            ShardLink link, Asset asset, ShardTransferRequestDecoder request, int toAccountId, int sessionId) {
+        Balance from = asset.balances().get(request.accountId());
+        Problem problem = Payments.checkOutgoing(from, request.amount());
+        if (problem != null || !hasRoomForSums(link, asset)) {
+            return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
+        }
+        ShardTransfer transfer = new ShardTransfer(
+                link.shard(),
+                link.sentNumber() + 1,
+                asset,
+                request.accountId(),
+                toAccountId,
+                request.amount(),
+                request.reference(),
+                clock.nowNs,
+                sessionId);
+        book(from, asset.outside, transfer.amount(), TransferKind.TO_SHARD, transfer.reference());
+        sumsOf(link, asset).sent().add(transfer.amount());
+        enqueue(link, transfer);
+        events.shardTransferSent(transfer);
+        return null;
+    }
+
+    /**
+     * Takes the next transfer of a shard, whose amount is positive.
+     *
+     * @param status {@code ARRIVED} where this shard has its asset and its account; else why it goes back
+     */
+    public void take(ShardLink link, ShardDeliveryDecoder delivery, ShardTransferStatus status) {
+        Asset asset = ledger.assets().get(delivery.assetId());
+        int accountId = delivery.toAccountId();
+        long amount = delivery.amount();
+        boolean isKnown = status == ShardTransferStatus.ARRIVED;
+        boolean isBooked = isKnown
+                && Payments.checkIncoming(asset, amount) == null
+                && ledger.hasRoom(accountId, asset, null)
+                && hasRoomForSums(link, asset);
+        if (isBooked) {
+            book(asset.outside, ledger.open(asset, accountId), amount, TransferKind.FROM_SHARD, delivery.reference());
+            sumsOf(link, asset).received().add(amount);
+        }
+        link.taken = new ShardLink.Taken(
+                delivery.transferNumber(),
+                delivery.transferHash(),
+                isKnown && !isBooked ? ShardTransferStatus.NO_ROOM : status);
+        events.shardTransferTaken(link, delivery.assetId(), accountId, amount, delivery.reference());
+    }
+
+    /** Ends the oldest transfer under way. A return cannot fail: the balance is there, and the total has kept the room. */
+    public void end(ShardLink link, ShardTransferStatus status) {
+        ShardTransfer transfer = link.underWay().remove();
+        Asset asset = transfer.asset();
+        link.endedNumber++;
+        asset.underWay -= transfer.amount();
+        if (status != ShardTransferStatus.ARRIVED) {
+            Balance to = ledger.open(asset, transfer.accountId());
+            book(asset.outside, to, transfer.amount(), TransferKind.SHARD_RETURN, transfer.reference());
+            sumsOf(link, asset).returned().add(transfer.amount());
+        }
+        events.shardTransferEnded(transfer, status);
+    }
+
+    /** Forgets the sums of the transfers to a shard that have ended. Those under way stay. */
+    public void resetSent(ShardLink link, int ownShard, long clusterId) {
+        link.clusterId = clusterId;
+        for (ShardLink.Sums sums : link.sums().values()) {
+            sums.sent().set(0);
+            sums.returned().set(0);
+        }
+        for (ShardTransfer transfer : link.underWay()) {
+            sumsOf(link, transfer.asset()).sent().add(transfer.amount());
+        }
+        events.shardTransfersReset(ownShard, link.shard(), clusterId, link.endedNumber);
+    }
+
+    /** Forgets what was taken from a shard, and expects the transfer behind a number. */
+    public void resetTaken(ShardLink link, int ownShard, long clusterId, long endedNumber) {
+        link.clusterId = clusterId;
+        link.taken = ShardLink.Taken.upTo(endedNumber);
+        for (ShardLink.Sums sums : link.sums().values()) {
+            sums.received().set(0);
+        }
+        events.shardTransfersReset(link.shard(), ownShard, clusterId, endedNumber);
+    }
+
+    private void book(Balance from, Balance to, long amount, TransferKind kind, long reference) {
+        ledger.transfer(from, to, amount, kind, cause.set(Owner.NO_ID, reference));
+    }
+
+    private boolean hasRoomForSums(ShardLink link, Asset asset) {
+        return sumsCount < MessageLimits.MAX_SHARD_SUMS || link.sums().containsKey(asset.id());
+    }
+
+    private ShardLink.Sums sumsOf(ShardLink link, Asset asset) {
+        ShardLink.Sums sums = link.sums().get(asset.id());
+        if (sums == null) {
+            sums = new ShardLink.Sums(new ExactNumber(), new ExactNumber(), new ExactNumber());
+            link.sums().put(asset.id(), sums);
+            sumsCount++;
+        }
+        return sums;
+    }
+
+    private static void enqueue(ShardLink link, ShardTransfer transfer) {
+        link.underWay().add(transfer);
+        transfer.asset().underWay += transfer.amount();
+    }
+
+    /** As a snapshot says: a link, without its sums and transfers. */
+    public ShardLink restore(int shard, long clusterId, long endedNumber, ShardLink.Taken taken) {
+        if (links.size() >= MessageLimits.MAX_SHARD_LINKS || links.ceilingKey(shard) != null) {
+            throw new IllegalStateException("bad link to shard " + shard);
+        }
+        ShardLink link = new ShardLink(shard, clusterId);
+        link.endedNumber = endedNumber;
+        link.taken = taken;
+        links.put(shard, link);
+        return link;
+    }
+
+    /** As a snapshot says: the sums of an asset, which the caller fills. */
+    public ShardLink.Sums restoreSums(ShardLink link, Asset asset) {
+        if (asset == null || link.sums().ceilingKey(asset.id()) != null || !hasRoomForSums(link, asset)) {
+            throw new IllegalStateException("bad sums of shard " + link.shard());
+        }
+        return sumsOf(link, asset);
+    }
+
+    /** As a snapshot says, after the balances and the sums: the next transfer under way. */
+    public static void restore(ShardLink link, ShardTransfer transfer) {
+        Asset asset = transfer.asset();
+        if (asset == null
+                || !link.sums().containsKey(asset.id())
+                || link.underWay().size() >= MessageLimits.MAX_SHARD_TRANSFERS
+                || Payments.checkIncoming(asset, transfer.amount()) != null) {
+            throw new IllegalStateException("bad transfer to shard " + link.shard());
+        }
+        enqueue(link, transfer);
+    }
+}

@@ -1,0 +1,36 @@
+package org.tallystick.engine.ledger;
+
+import java.nio.ByteBuffer;
+import org.tallystick.codecs.Xxh64;
+
+/**
+ * Money that has left for another shard, and of which the relay has not yet said what became of it.
+ *
+ * @param number counts the transfers to that shard, from 1
+ * @param reference of its command; may be absent
+ * @param sessionId that sent it, and hears of its end
+ */
+public record ShardTransfer(
+        int toShard,
+        long number,
+        Asset asset,
+        int accountId,
+        int toAccountId,
+        long amount,
+        long reference,
+        long sentTimeNs,
+        int sessionId) {
+
+    /** Tells it from a transfer with the same number that a restored or replaced shard sends. It is positive. */
+    public long hash(long clusterId) {
+        byte[] bytes = ByteBuffer.allocate(3 * Long.BYTES + 3 * Integer.BYTES)
+                .putLong(number)
+                .putLong(amount)
+                .putLong(reference)
+                .putInt(asset.id())
+                .putInt(accountId)
+                .putInt(toAccountId)
+                .array();
+        return Xxh64.hash(bytes, 0, bytes.length, clusterId) >>> 1 | 1;
+    }
+}

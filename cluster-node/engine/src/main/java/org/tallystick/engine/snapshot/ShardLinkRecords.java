@@ -1,0 +1,138 @@
+package org.tallystick.engine.snapshot;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
+import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
+import org.tallystick.codecs.snapshot.ShardLinkRecordDecoder;
+import org.tallystick.codecs.snapshot.ShardLinkRecordEncoder;
+import org.tallystick.codecs.snapshot.ShardSumsRecordDecoder;
+import org.tallystick.codecs.snapshot.ShardSumsRecordEncoder;
+import org.tallystick.codecs.snapshot.ShardTransferRecordDecoder;
+import org.tallystick.codecs.snapshot.ShardTransferRecordEncoder;
+import org.tallystick.engine.SnapshotSink;
+import org.tallystick.engine.TradingVenue;
+import org.tallystick.engine.ledger.Asset;
+import org.tallystick.engine.ledger.ShardLink;
+import org.tallystick.engine.ledger.ShardLinks;
+import org.tallystick.engine.ledger.ShardTransfer;
+
+/** The linked shards, each with its sums and its transfers under way. */
+final class ShardLinkRecords implements SnapshotPart {
+    private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
+
+    private final TradingVenue venue;
+    private final ShardLinks links;
+
+    ShardLinkRecords(TradingVenue venue) {
+        this.venue = venue;
+        links = venue.exchange().clearing().shardLinks();
+    }
+
+    @Override
+    public void write(SnapshotSink sink) {
+        UnsafeBuffer buffer = new UnsafeBuffer(new byte[BODY + ShardSumsRecordEncoder.BLOCK_LENGTH]);
+        MessageHeaderEncoder header = new MessageHeaderEncoder();
+        for (ShardLink link : links.byShard().values()) {
+            SnapshotParts.emit(
+                    new ShardLinkRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .otherShard(link.shard())
+                            .otherClusterId(link.clusterId())
+                            .endedNumber(link.endedNumber())
+                            .takenNumber(link.taken().number())
+                            .transferHash(link.taken().hash())
+                            .transferStatus(link.taken().status()),
+                    sink);
+            ShardSumsRecordEncoder sumsRecord = new ShardSumsRecordEncoder().wrapAndApplyHeader(buffer, 0, header);
+            link.sums().forEach((assetId, sums) -> {
+                sums.sent().write(buffer, BODY + ShardSumsRecordEncoder.sentEncodingOffset());
+                sums.returned().write(buffer, BODY + ShardSumsRecordEncoder.returnedEncodingOffset());
+                sums.received().write(buffer, BODY + ShardSumsRecordEncoder.receivedEncodingOffset());
+                SnapshotParts.emit(sumsRecord.assetId(assetId), sink);
+            });
+            ShardTransferRecordEncoder record = new ShardTransferRecordEncoder().wrapAndApplyHeader(buffer, 0, header);
+            for (ShardTransfer transfer : link.underWay()) {
+                record.assetId(transfer.asset().id())
+                        .accountId(transfer.accountId())
+                        .toAccountId(transfer.toAccountId())
+                        .amount(transfer.amount())
+                        .reference(transfer.reference())
+                        .sentTime(transfer.sentTimeNs())
+                        .sessionId(transfer.sessionId());
+                SnapshotParts.emit(record, sink);
+            }
+        }
+    }
+
+    @Override
+    public boolean read(int templateId, DirectBuffer from, int offset, int length) {
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        switch (templateId) {
+            case ShardLinkRecordDecoder.TEMPLATE_ID ->
+                readLink(new ShardLinkRecordDecoder().wrapAndApplyHeader(from, offset, header));
+            case ShardSumsRecordDecoder.TEMPLATE_ID ->
+                readSums(new ShardSumsRecordDecoder().wrapAndApplyHeader(from, offset, header));
+            case ShardTransferRecordDecoder.TEMPLATE_ID ->
+                readTransfer(new ShardTransferRecordDecoder().wrapAndApplyHeader(from, offset, header));
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void readLink(ShardLinkRecordDecoder record) {
+        int shard = record.otherShard();
+        if (shard < 0
+                || shard > MessageLimits.MAX_SHARD
+                || shard == venue.genesis().shard()
+                || (record.endedNumber() | record.takenNumber()) < 0) {
+            throw new SnapshotException("bad link to shard " + shard);
+        }
+        links.restore(
+                shard,
+                record.otherClusterId(),
+                record.endedNumber(),
+                new ShardLink.Taken(record.takenNumber(), record.transferHash(), record.transferStatus()));
+    }
+
+    private void readSums(ShardSumsRecordDecoder record) {
+        ShardLink.Sums sums = links.restoreSums(lastLink(), asset(record.assetId()));
+        sums.sent().read(record.buffer(), record.offset() + ShardSumsRecordDecoder.sentEncodingOffset());
+        sums.returned().read(record.buffer(), record.offset() + ShardSumsRecordDecoder.returnedEncodingOffset());
+        sums.received().read(record.buffer(), record.offset() + ShardSumsRecordDecoder.receivedEncodingOffset());
+    }
+
+    private void readTransfer(ShardTransferRecordDecoder record) {
+        ShardLink link = lastLink();
+        int ownerId = venue.accounts().ownerOf(record.accountId());
+        if (ownerId == 0 || ownerId != venue.accounts().ownerOf(record.toAccountId()) || record.sessionId() < 1) {
+            throw new SnapshotException("bad transfer to shard " + link.shard());
+        }
+        ShardLinks.restore(
+                link,
+                new ShardTransfer(
+                        link.shard(),
+                        link.sentNumber() + 1,
+                        asset(record.assetId()),
+                        record.accountId(),
+                        record.toAccountId(),
+                        record.amount(),
+                        record.reference(),
+                        record.sentTime(),
+                        record.sessionId()));
+    }
+
+    private ShardLink lastLink() {
+        if (links.byShard().isEmpty()) {
+            throw new SnapshotException("money of a shard that is not linked");
+        }
+        return links.byShard().lastEntry().getValue();
+    }
+
+    private Asset asset(int id) {
+        return venue.exchange().clearing().ledger().assets().get(id);
+    }
+}
