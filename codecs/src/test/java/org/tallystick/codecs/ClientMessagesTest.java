@@ -26,6 +26,7 @@ final class ClientMessagesTest {
 
     /** Texts that may be empty, although the schema knows no optional texts. */
     private static final Set<String> MAY_BE_EMPTY = Set.of(
+            "ShardDelivery.accountName",
             "AccountDefinition.name",
             "InstrumentDefinition.description",
             "ClearedInstrumentDefinition.description",

@@ -26,7 +26,7 @@ public final class CommandFailure extends RuntimeException {
         this(reason.name(), ExitCodes.FAILED, message);
     }
 
-    CommandFailure(String code, int exitCode, String message) {
+    public CommandFailure(String code, int exitCode, String message) {
         super(message);
         this.code = code;
         this.exitCode = exitCode;

@@ -14,10 +14,12 @@ import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.ShardTransferStatus;
 import org.tallystick.codecs.types.TerminationReason;
 
 /** Keeps what a session hears without having asked: what others did to its orders and alerts, and why it has ended. */
@@ -55,6 +57,9 @@ public final class Inbox implements SessionListener, ConnectionListener {
 
     RejectReason refusal;
     String end;
+
+    /** The last transfer that the session has sent to another shard, as it was last reported. */
+    ShardTransferReportDecoder transfer;
 
     /** The request whose answer has come. What carries its number before that, the exchange did by itself. */
     private long answeredSeq;
@@ -108,6 +113,18 @@ public final class Inbox implements SessionListener, ConnectionListener {
         } else if (clientSeq != answeredSeq) {
             add(new AlertReportDecoder()
                     .wrap(bytes(report, report.encodedLength()), 0, report.encodedLength(), report.actingVersion()));
+        }
+    }
+
+    @Override
+    public void onShardTransferReport(ShardTransferReportDecoder report) {
+        // An earlier command may have used the session's name, and its transfers end here too.
+        if (report.transferStatus() == ShardTransferStatus.UNDER_WAY
+                || transfer != null
+                        && transfer.toShard() == report.toShard()
+                        && transfer.transferNumber() == report.transferNumber()) {
+            transfer = new ShardTransferReportDecoder()
+                    .wrap(bytes(report, report.encodedLength()), 0, report.encodedLength(), report.actingVersion());
         }
     }
 

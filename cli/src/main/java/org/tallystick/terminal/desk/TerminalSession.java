@@ -33,6 +33,7 @@ import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.ListKind;
@@ -484,6 +485,11 @@ public final class TerminalSession implements AutoCloseable {
     /** An event before all that the last request caused. */
     public long seqBeforeRequest() {
         return seqBeforeRequest;
+    }
+
+    /** The newest report of the last transfer that this desk has sent to another shard; null before the first. */
+    public ShardTransferReportDecoder newestTransfer() {
+        return inbox.transfer;
     }
 
     public PastEvents pastEvents() {

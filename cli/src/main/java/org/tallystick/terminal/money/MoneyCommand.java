@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
             MoneyCommand.ListAssets.class,
             BooksCommand.class,
             FeedCommand.class,
-            MoneyCommand.Mark.class
+            MoneyCommand.Mark.class,
+            SendCommand.class
         },
         footer = {
             "  tally money asset USD 2",

@@ -115,7 +115,7 @@ public final class OperatorRequest {
     }
 
     /** Whether the exchange had booked it before, under the same reference. */
-    boolean isRepeated() {
+    public boolean isRepeated() {
         return isRepeated;
     }
 

@@ -6,6 +6,6 @@ import picocli.CommandLine.Command;
 /** {@code tally shards}: an exchange of several clusters. */
 @Command(
         name = "shards",
-        subcommands = {ShardsListCommand.class, ShardsCheckCommand.class},
+        subcommands = {ShardsListCommand.class, ShardsCheckCommand.class, RelayCommand.class, TransfersCommand.class},
         description = "Works on an exchange of several clusters.")
 public final class ShardsCommand extends CommandGroup {}

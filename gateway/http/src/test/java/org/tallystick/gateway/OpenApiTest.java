@@ -20,9 +20,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.Routes;
+import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
 /** The description that a gateway serves, against its routes, its answers and the fields that it takes. */
@@ -57,6 +64,7 @@ class OpenApiTest {
             deposit {'currency':'USD','account':'OPERATOR/main','amount':5,'reference':1}
             withdrawal {'currency':'USD','account':'OPERATOR/main','amount':1}
             transfer {'currency':'USD','account':'TWO/a','toAccount':'b','amount':1}
+            shardTransfer {'currency':'USD','account':'TWO/a','amount':1,'toShard':1}
             insurance {'assetID':'PERP','amount':1}
             payout {'currency':'USD','source':'pool','amount':1}
             feeRates {'participant':'BOB','makerFeePpm':0}
@@ -183,6 +191,7 @@ class OpenApiTest {
     /** The operator is long in PERP, and has been closed out there before. */
     private void addMoney() {
         fixture.setUp(market -> market.participant("TWO", "a", "b"));
+        linkShard();
         for (String symbol : List.of("USD", "GOLD")) {
             user.post("/admin/currency", "{'decimals':2,'symbol':'" + symbol + "'}")
                     .ok();
@@ -212,6 +221,19 @@ class OpenApiTest {
                         user.post("/assets/PERP/admin/funding", BODIES.get("funding")),
                         user.post("/admin/insure", "{'currency':'USD','amount':5}"))
                 .forEach(WebClient.Answer::ok);
+    }
+
+    /** As a relay does. */
+    private void linkShard() {
+        try (BlockingClient<IllegalStateException> relay = new BlockingClient<>(
+                fixture.admin().connect("", new ConnectionListener() {}),
+                fixture.admin().idleStrategy()::idle,
+                Polling.TIMEOUT,
+                IllegalStateException::new)) {
+            ExchangeSession session = relay.attach(SessionConfig.of("OPERATOR", "relay"), new SessionListener() {});
+            relay.request(() -> session.command(
+                    OperatorCommand.of("ShardLinkRequest").set("otherShard", 1).set("otherClusterId", 7)));
+        }
     }
 
     private void check(Route route) {

@@ -167,6 +167,18 @@ public final class ShardRelay implements AutoCloseable {
         return sessions.get(shard).isRefused();
     }
 
+    /**
+     * {@return whether a shard takes this key, but not as that of a relay}
+     *
+     * @param shard its number
+     */
+    public boolean isForbiddenBy(int shard) {
+        return sessions.get(shard).isForbidden()
+                || routes.entrySet().stream()
+                        .anyMatch(route -> route.getKey().contains(shard)
+                                && route.getValue().isForbidden());
+    }
+
     /** {@return whether no shard lets this key relay} */
     public boolean isRefused() {
         return sessions.all().stream().allMatch(ShardSession::isRefused)

@@ -40,6 +40,7 @@ final class ShardSession implements AutoCloseable {
     private long openAtNs;
     private String failure;
     private boolean isRefused;
+    private boolean isForbidden;
     private ShardView view;
     private long viewNs;
 
@@ -86,6 +87,11 @@ final class ShardSession implements AutoCloseable {
     /** Whether waiting will not help: the shard answers, and does not take this key or this number. */
     boolean isRefused() {
         return isRefused;
+    }
+
+    /** Whether the shard takes the key, but lists no transfers for it. */
+    boolean isForbidden() {
+        return isRefused && isForbidden;
     }
 
     int poll() {
@@ -138,6 +144,7 @@ final class ShardSession implements AutoCloseable {
     private void end(String why, Object reason) {
         close();
         failure = why;
+        isForbidden = false;
         isRefused = reason instanceof RejectReason refusal
                 && switch (refusal) {
                     case NO_GENESIS, BAD_SEQUENCE, TOO_MANY_ATTEMPTS, BOUND_REACHED, STALE_ATTACH_ID, SUPERSEDED ->
@@ -177,7 +184,8 @@ final class ShardSession implements AutoCloseable {
     private CompletableFuture<ShardView> page(Listing listing, ShardView into) {
         return ask(listing::requestPage).thenCompose(page -> {
             if (page.status() == RequestOutcome.Status.REFUSED) {
-                failure = page.reason() == RejectReason.NOT_AUTHORIZED
+                isForbidden = page.reason() == RejectReason.NOT_AUTHORIZED;
+                failure = isForbidden
                         ? "it lists its transfers only for an operator, an auditor or a consumer"
                         : "its rules are too old for transfers; run 'tally cluster upgrade'";
                 isRefused = true;

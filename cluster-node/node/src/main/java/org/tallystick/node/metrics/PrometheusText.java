@@ -39,6 +39,11 @@ public final class PrometheusText {
         return sample("", BigDecimal.valueOf(value, decimals));
     }
 
+    /** The same with labels, which are names and values. */
+    public PrometheusText labelled(long value, int decimals, String... labels) {
+        return sample("", BigDecimal.valueOf(value, decimals), labels);
+    }
+
     /** A sample. The suffix tells the parts of a histogram; labels, after the member's, are names and values. */
     PrometheusText sample(String suffix, BigDecimal value, String... labels) {
         StringJoiner all = new StringJoiner(",", "{", "}").setEmptyValue("");
