@@ -64,7 +64,7 @@ class ExplainGoldenTest {
         TEXTS.put(
                 "clearing",
                 differing(
-                        new ClearedDay(ClockMode.LOG).node,
+                        new ClearedDay(ClockMode.LOG).withReset(),
                         "(CLOSED_OUT|TRADE #\\d+ GOLD|REJECTED GOLD|WITHDRAW_REJECTED|MARK .* TIMED).*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())

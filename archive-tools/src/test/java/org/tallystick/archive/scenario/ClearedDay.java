@@ -16,6 +16,7 @@ import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.Genesis;
 
 /** A day with the two examples of docs/clearing.md, a perpetual, and a position beyond 128 bits. It has a snapshot in its middle. */
 public final class ClearedDay {
@@ -58,6 +59,7 @@ public final class ClearedDay {
         perpetual();
         refusals();
         wide();
+        shards();
     }
 
     /** Lets an exchange follow rules that have clearing. */
@@ -181,6 +183,39 @@ public final class ClearedDay {
         limit(ANN, WIDE, BUY, many, 1);
         limit(BOB, WIDE, SELL, many, 1);
         ops.command("MarkRequest instrumentId=14 price=" + many);
+    }
+
+    /** The operator plays the relay to a shard 1, which sends 5 USD, and has no room for 3 USD. */
+    private void shards() {
+        Genesis own = node.engine().venue().genesis();
+        String send = "ShardTransferRequest assetId=99 accountId=14 amount=300 toShard=1 reference=2";
+        ops.command(send);
+        ops.command("ShardLinkRequest otherShard=1 otherClusterId=7");
+        ops.command("ShardLinkRequest otherShard=1 otherClusterId=8");
+        ops.command(send);
+        long hash = node.engine()
+                .venue()
+                .exchange()
+                .clearing()
+                .shardLinks()
+                .byShard()
+                .get(1)
+                .underWay()
+                .getFirst()
+                .hash(own.clusterId());
+        String confirm = "ShardConfirmation toShard=1 otherClusterId=7 transferStatus=no_room transferHash=" + hash;
+        ops.command(confirm + " transferNumber=2");
+        ops.command(confirm + " transferNumber=1");
+        ops.command(
+                "ShardDelivery assetId=99 toAccountId=14 amount=500 fromShard=1 otherClusterId=7 transferNumber=1 transferHash=5"
+                        + " symbol=USD decimals=2 ownerName=FIRM accountName=di toShard=" + own.shard()
+                        + " toClusterId=" + own.clusterId());
+    }
+
+    /** Its event names the shard's own number, so it is no part of the day that tests compare between shards. */
+    public Scenario withReset() {
+        ops.command("ShardResetRequest fromShard=1 toShard=0 otherClusterId=7 endedNumber=0 takenNumber=1");
+        return node;
     }
 
     private void define(int instrumentId, String symbol, int priceDecimals, ClearingTerms terms) {

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -254,8 +254,10 @@ class ShardTransfersTest {
         long[][] expected = {{1_000, 0, 1_000, 0}, {1_000, 0, 1_000, 0}, {1_000, 0, 1_000, 0}};
         try (ShardRelay first = shards.relay();
                 ShardRelay second = shards.relay()) {
-            Runnable relaying = () ->
-                    IntStream.range(0, random.nextInt(4)).forEach(i -> (random.nextBoolean() ? first : second).poll());
+            Runnable relaying = () -> {
+                shards.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(2));
+                (random.nextBoolean() ? first : second).poll();
+            };
             shards.shards.forEach(shard -> shard.whileIdle = relaying);
             for (int round = 0; round < 30; round++) {
                 for (int i = random.nextInt(8); i > 0; i--) {
