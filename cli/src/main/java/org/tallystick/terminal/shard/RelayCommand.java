@@ -56,7 +56,7 @@ final class RelayCommand extends TallyCommand {
     public Integer call() throws Exception {
         check(connection.shard() == null, "The relay works on all shards: leave out --shard and TALLY_SHARD");
         check(connection.named() == null, "The relay acts for the owner of its key: leave out --as and TALLY_AS");
-        return untilCtrlC(() -> isStopped = true, Duration.ofSeconds(5), () -> {
+        return untilCtrlC(this::stop, Duration.ofSeconds(5), () -> {
             try (MetricsPages open = pages.open();
                     RemoteShards shards = isOnce
                             ? connection.openShards()
@@ -65,13 +65,21 @@ final class RelayCommand extends TallyCommand {
                     ShardRelay relay = new ShardRelay(shards.all())) {
                 List<Integer> numbers = shards.file().numbers();
                 status = RelayStatus.of(relay, numbers);
-                open.metrics(() -> status.metrics());
-                open.readiness(() -> status.obstacle());
+                open.metrics(() -> newest().metrics());
+                open.readiness(() -> newest().obstacle());
                 open.liveness(
                         () -> System.nanoTime() - status.timeNs() > STALL_NS ? "the relay's thread is stuck" : null);
                 return isOnce ? once(relay) : follow(relay);
             }
         });
+    }
+
+    private void stop() {
+        isStopped = true;
+    }
+
+    private RelayStatus newest() {
+        return status;
     }
 
     /** Works until it is time for a new status. */

@@ -61,14 +61,14 @@ class RelayKillsTest {
             try (ShardRelay relay = shards.relay()) {
                 int last = shards.steps() + steps;
                 // One poll takes a step with each shard, so a stop between those two needs a bound.
-                shards.shards.forEach(shard -> shard.mayStep = () -> shards.steps() < last);
+                shards.shards.forEach(shard -> shard.stepWhile(() -> shards.steps() < last));
                 shards.run(relay, () -> {
                     if (trouble == Trouble.SECOND_RELAY) {
                         second.poll();
                     }
                     return shards.steps() >= last || shards.isDone(relay);
                 });
-                shards.shards.forEach(shard -> shard.mayStep = () -> true);
+                shards.shards.forEach(shard -> shard.stepWhile(() -> true));
                 isDone = shards.isDone(relay);
                 seen.add(assertAddsUp(shards, when));
                 if (trouble == Trouble.SHARD_0_RESTARTS || trouble == Trouble.SHARD_1_RESTARTS) {

@@ -258,7 +258,7 @@ class ShardTransfersTest {
                 shards.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(2));
                 (random.nextBoolean() ? first : second).poll();
             };
-            shards.shards.forEach(shard -> shard.whileIdle = relaying);
+            shards.shards.forEach(shard -> shard.whileIdle(relaying));
             for (int round = 0; round < 30; round++) {
                 for (int i = random.nextInt(8); i > 0; i--) {
                     int from = random.nextInt(3);

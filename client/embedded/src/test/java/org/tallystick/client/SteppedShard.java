@@ -28,12 +28,6 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
     /** Messages that connections have sent to it or got from it. */
     int steps;
 
-    /** While it is false, no message moves. */
-    BooleanSupplier mayStep = () -> true;
-
-    /** What else goes on while a client waits. */
-    Runnable whileIdle = () -> {};
-
     private final int number;
     private final AtomicLong clock;
     private FrameSink frames;
@@ -44,12 +38,24 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
     private long lastConnectionId;
     private long position;
     private boolean isDown;
+    private BooleanSupplier mayStep = () -> true;
+    private Runnable meanwhile = () -> {};
 
     SteppedShard(int number, AtomicLong clock, FrameSink frames) {
         this.number = number;
         this.clock = clock;
         this.frames = frames;
         engine = new ExchangeEngine(frames, this, 0);
+    }
+
+    /** While the condition is false, no message moves. */
+    void stepWhile(BooleanSupplier condition) {
+        mayStep = condition;
+    }
+
+    /** Sets what else goes on while a client waits. */
+    void whileIdle(Runnable work) {
+        meanwhile = work;
     }
 
     List<byte[]> backUp() {
@@ -123,7 +129,7 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
 
     @Override
     public void idle(int work) {
-        whileIdle.run();
+        meanwhile.run();
         clock.addAndGet(work > 0 ? 1_000 : 20_000_000);
     }
 

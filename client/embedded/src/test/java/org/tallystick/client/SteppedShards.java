@@ -137,14 +137,13 @@ final class SteppedShards {
 
     /** The USD of accounts 1 to 4. */
     List<Long> balances(int shard) {
-        Long[] units = {0L, 0L, 0L, 0L};
+        List<Long> units = new ArrayList<>(List.of(0L, 0L, 0L, 0L));
         new Treasury<>(desk(shard, OPERATOR))
                 .ledger().balances().stream()
-                        .filter(balance ->
-                                balance.accountId() > 0 && balance.asset().id() == USD)
-                        .forEach(balance -> units[balance.accountId() - 1] =
-                                balance.balance().unscaledValue().longValueExact());
-        return List.of(units);
+                        .filter(each -> each.accountId() > 0 && each.asset().id() == USD)
+                        .forEach(each ->
+                                units.set(each.accountId() - 1, each.asset().units(each.balance())));
+        return units;
     }
 
     List<Shard> all() {

@@ -65,7 +65,9 @@ final class TransferRoute {
         if (ShardView.conflict(sender, receiver, sender) != null) {
             step = examine();
         } else if (!isLinked || !sender.links().containsKey(to.number())) {
-            step = send(from, link(receiver), () -> isLinked = true);
+            step = send(from, link(receiver), () -> {
+                isLinked = true;
+            });
         } else if (oldest == null) {
             problem = null;
         } else if (taken == null) {
