@@ -56,6 +56,7 @@ public final class FileExport {
     private final JobProgress progress;
     private final Set<ExportTable> tables = EnumSet.noneOf(ExportTable.class);
     private final Set<FileView> views = EnumSet.noneOf(FileView.class);
+    private Integer shard;
 
     /** An {@link IllegalArgumentException} names tables that do not exist. */
     public FileExport(Path folder, Request request, JobProgress progress) {
@@ -79,6 +80,12 @@ public final class FileExport {
         }
     }
 
+    /** Makes it refuse a cluster whose genesis has another shard. */
+    public FileExport expect(int number) {
+        shard = number;
+        return this;
+    }
+
     /** Writes the files and lists them in the order of the tables; none if it was stopped. */
     public List<Written> run(NodeSource node, BooleanSupplier isStopped) {
         try {
@@ -89,7 +96,7 @@ public final class FileExport {
                 removeLeftovers();
                 try (RowStore store = RowStore.at("duckdb:" + folder.resolve(DATABASE))) {
                     checkReplaceable(node);
-                    FileOrigin origin = fill(store, node, isStopped);
+                    FileOrigin origin = fill(shard == null ? store : store.expect(shard), node, isStopped);
                     List<Written> files = origin == null ? List.of() : writeFiles(store);
                     files.forEach(file -> origin.writeTo(file.path()));
                     return files;

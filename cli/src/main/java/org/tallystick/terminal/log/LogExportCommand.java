@@ -4,19 +4,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.tallystick.archive.export.FileExport;
 import org.tallystick.archive.export.StoreExport;
 import org.tallystick.archive.export.StoreExport.ExportResult;
 import org.tallystick.archive.reconcile.CheckReport;
 import org.tallystick.archive.reconcile.StoreCheck;
 import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.FileFormat;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.store.ShardedStore;
+import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
@@ -34,6 +40,7 @@ import picocli.CommandLine.Option;
             "Writes a node's events as tables: orders, trades, refusals, sessions and more, one row an event.",
             "A DuckDB file or PostgreSQL schema gets every event exactly once: a later export continues where the last",
             "one ended, also after kill -9. A folder gets CSV, JSON lines or Parquet files.",
+            "Shards get a schema or a folder each, and views unite the schemas.",
             "docs/sql-store.md describes tables, views and example queries."
         },
         exitCodeList = {"0:done", "1:the export failed, or the recording is damaged"},
@@ -42,6 +49,7 @@ import picocli.CommandLine.Option;
             "  tally log export --dir target/c3/node-0 --to 'postgres://tally@localhost/market?schema=day'",
             "  tally log export --connect localhost:20004 --connect localhost:20014 --follow --to postgres://...",
             "  tally log export --dir target/c3/node-0 --to target/day --format parquet --books 1s --depth 5",
+            "  tally log export --dir target/s2 --to duckdb:target/shards.duckdb",
             "  tally log export check --dir target/c3/node-0 --to duckdb:target/day.duckdb",
             "Without a password in the address, PostgreSQL's comes from PGPASSWORD or ~/.pgpass."
         })
@@ -103,7 +111,9 @@ public final class LogExportCommand extends TallyCommand {
             description = "Engine time before which the export ends, ISO-8601 with a zone.")
     private Long until;
 
-    @Option(names = "--follow", description = "Follow running nodes until Ctrl-C; needs --connect and a store.")
+    @Option(
+            names = "--follow",
+            description = "Follow running nodes until Ctrl-C; needs --connect or shards, and a store.")
     private boolean isFollowing;
 
     private volatile boolean isStopped;
@@ -115,17 +125,64 @@ public final class LogExportCommand extends TallyCommand {
         check(candles.toNanos() % TimeUnit.SECONDS.toNanos(1) == 0, "--candles must be whole seconds");
         try (Progress progress = Progress.on(err(), "opening", "events", 0)) {
             // What was read so far is kept.
-            return untilCtrlC(
-                    () -> isStopped = true,
-                    Duration.ofSeconds(10),
-                    () -> RowStore.isStore(to) ? intoStore(progress) : intoFiles(progress));
+            return untilCtrlC(() -> isStopped = true, Duration.ofSeconds(10), () -> export(progress));
+        }
+    }
+
+    private int export(Progress progress) {
+        boolean isStore = RowStore.isStore(to);
+        if (isStore) {
+            check(format == null, "--format is for files; a store is a store");
+            check(from == null, "--from is for files: a store holds everything from the first event on");
+            check(
+                    sources.shardFile() != null
+                            || isFollowing == !sources.archives().isEmpty(),
+                    "--follow and --connect HOST:PORT go together");
+        } else {
+            check(format != null, "--to names a folder: say what the files are, --format csv, jsonl or parquet");
+            check(!isFollowing, "--follow is for a store: files are written when all is there");
+        }
+        ShardJobs shards = new ShardJobs(sources, this::warn);
+        if (shards.numbers().isEmpty()) {
+            return isStore ? intoStore(progress) : intoFiles(files(Path.of(to), progress), sources::one, progress);
+        }
+        return isStore
+                ? intoShardedStore(shards, progress)
+                : shards.inTurn(shard -> intoFiles(
+                        files(Path.of(to, "shard-" + shard), progress).expect(shard),
+                        () -> shards.node(shard),
+                        progress));
+    }
+
+    private int intoShardedStore(ShardJobs shards, Progress progress) {
+        ExportOptions options = options();
+        try (ShardedStore whole = new ShardedStore(to)) {
+            Map<Integer, RowStore> stores = whole.open(shards.numbers(), options, progress::onNotice);
+            progress.close();
+            if (isFollowing) {
+                return shards.atOnce(shard -> {
+                    JobProgress notices = shards.notices(shard);
+                    List<ArchiveAddress> archives = shards.archives(shard);
+                    new ClusterWait(() -> isStopped, why -> {}, notices::onNotice)
+                            .untilRouted(() -> ArchiveAddress.replyChannel(archives));
+                    return report(
+                            "shard " + shard + ": ",
+                            new StoreExport(stores.get(shard), options, notices)
+                                    .live(archives, end(), () -> isStopped));
+                });
+            }
+            return shards.inTurn(shard -> {
+                try (NodeSource node = shards.node(shard)) {
+                    ExportResult result = new StoreExport(stores.get(shard), options, progress)
+                            .recorded(node, end(), () -> isStopped);
+                    progress.close();
+                    return report("shard " + shard + ": ", result);
+                }
+            });
         }
     }
 
     private int intoStore(Progress progress) {
-        check(format == null, "--format is for files; a store is a store");
-        check(from == null, "--from is for files: a store holds everything from the first event on");
-        check(isFollowing == !sources.archives().isEmpty(), "--follow and --connect HOST:PORT go together");
         StoreExport export = new StoreExport(RowStore.at(to), options(), progress);
         ExportResult result;
         if (isFollowing) {
@@ -137,7 +194,7 @@ public final class LogExportCommand extends TallyCommand {
             }
         }
         progress.close();
-        return report(result);
+        return report("", result);
     }
 
     private long end() {
@@ -153,32 +210,32 @@ public final class LogExportCommand extends TallyCommand {
                         books == null ? 0 : depth));
     }
 
-    private int report(ExportResult result) {
+    private int report(String lead, ExportResult result) {
         say(
-                "%,d events added, up to event %,d, log position %,d, engine time %s",
+                lead + "%,d events added, up to event %,d, log position %,d, engine time %s",
                 result.events(),
                 result.to().lastSeq(),
                 result.to().logPosition(),
                 EngineTime.text(result.to().engineTimeNs()));
         if (result.events() > 0) {
             say(
-                    "%.1f s, %,.0f events a second; indexes %.1f s",
-                    result.loadNs() / 1e9, result.events() * 1e9 / result.loadNs(), result.indexNs() / 1e9);
+                    lead + "%.1f s, %,.0f events a second; indexes %.1f s",
+                    result.loadNs() / 1e9,
+                    result.events() * 1e9 / result.loadNs(),
+                    result.indexNs() / 1e9);
         }
         if (result.damage() != null) {
-            warn("the recording ends before its time: " + result.damage());
+            warn(lead + "the recording ends before its time: " + result.damage());
             return ExitCodes.FAILED;
         }
         return ExitCodes.DONE;
     }
 
-    private int intoFiles(Progress progress) {
-        check(format != null, "--to names a folder: say what the files are, --format csv, jsonl or parquet");
-        check(!isFollowing, "--follow is for a store: files are written when all is there");
-        FileExport export = checked(
+    private FileExport files(Path folder, Progress progress) {
+        return checked(
                 "--tables: ",
                 () -> new FileExport(
-                        Path.of(to),
+                        folder,
                         new FileExport.Request(
                                 format,
                                 tables,
@@ -188,8 +245,11 @@ public final class LogExportCommand extends TallyCommand {
                                 from == null ? Long.MIN_VALUE : from,
                                 end()),
                         progress));
+    }
+
+    private int intoFiles(FileExport export, Supplier<NodeSource> source, Progress progress) {
         List<FileExport.Written> files;
-        try (NodeSource node = sources.one()) {
+        try (NodeSource node = source.get()) {
             files = export.run(node, () -> isStopped);
         }
         progress.close();
@@ -224,10 +284,33 @@ public final class LogExportCommand extends TallyCommand {
         @Override
         public Integer call() {
             check(RowStore.isStore(to), "--to must name a store, duckdb:FILE or postgres://..., but was " + to);
+            ShardJobs shards = new ShardJobs(sources, this::warn);
+            if (shards.numbers().isEmpty()) {
+                return compare(sources::one, RowStore.at(to));
+            }
+            try (ShardedStore whole = new ShardedStore(to)) {
+                Map<Integer, RowStore> stores = whole.openForReading();
+                if (sources.shardNumber() == null) {
+                    stores.keySet().stream()
+                            .filter(shard -> !shards.numbers().contains(shard))
+                            .forEach(shard -> warn(
+                                    "the store also has shard " + shard + ", which the shard file lacks: not checked"));
+                }
+                return shards.inTurn(shard -> {
+                    if (!stores.containsKey(shard)) {
+                        throw new ExportException("the store does not have this shard");
+                    }
+                    say("shard %s:", shard);
+                    return compare(() -> shards.node(shard), stores.get(shard));
+                });
+            }
+        }
+
+        private int compare(Supplier<NodeSource> source, RowStore store) {
             CheckReport report;
             try (Progress progress = Progress.on(err(), "opening", "events", 0);
-                    NodeSource node = sources.one()) {
-                report = new StoreCheck(node, RowStore.at(to), !isNotReplaying, progress).run();
+                    NodeSource node = source.get()) {
+                report = new StoreCheck(node, store, !isNotReplaying, progress).run();
             }
             print(report);
             return report.isClean() ? ExitCodes.DONE : ExitCodes.FAILED;

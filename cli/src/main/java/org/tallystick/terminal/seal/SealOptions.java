@@ -12,10 +12,13 @@ import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.ConnectionOptions;
+import org.tallystick.terminal.console.ShardChoice;
 import org.tallystick.terminal.console.SharedOptions;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The folder of a seal, and where its events are read. */
@@ -58,6 +61,24 @@ final class SealOptions extends SharedOptions {
             description = "Folder of the seal; default: 'seal' in the cluster's folder.")
     private Path seal;
 
+    @Mixin
+    private ShardChoice choice;
+
+    /** The shard that was chosen; null where no shards are named. */
+    private ShardFile.Entry shard() {
+        ShardFile file = choice.file(
+                cluster == null ? List.of() : List.of(cluster),
+                cluster != null || members != null || !archives.isEmpty() || !dirs.isEmpty() && !choice.hasFile());
+        check(
+                file != null || choice.number(null) == null,
+                "--shard needs --shard-file, or --cluster with a folder of shards");
+        return file == null ? null : choice.one(file);
+    }
+
+    private String members() {
+        return shard() == null ? members : ShardChoice.members(shard());
+    }
+
     /** The local cluster's folder, or null. The environment names it only where the command line names no events. */
     private Path clusterFolder() {
         check(
@@ -66,6 +87,9 @@ final class SealOptions extends SharedOptions {
                                 .count()
                         <= 1,
                 "--cluster, --members and --connect: name the cluster in one way");
+        if (shard() != null) {
+            return shard().cluster();
+        }
         String named = System.getenv("TALLY_CLUSTER");
         boolean isOpen = cluster == null && members == null && archives.isEmpty() && dirs.isEmpty();
         return isOpen && named != null && !named.isEmpty() ? Path.of(named) : cluster;
@@ -85,7 +109,7 @@ final class SealOptions extends SharedOptions {
     }
 
     boolean hasEvents() {
-        return clusterFolder() != null || members != null || !archives.isEmpty() || !dirs.isEmpty();
+        return clusterFolder() != null || members() != null || !archives.isEmpty() || !dirs.isEmpty();
     }
 
     void requireEvents() {
@@ -107,7 +131,7 @@ final class SealOptions extends SharedOptions {
         LocalCluster local = local();
         List<Member> named = local != null
                 ? local.members()
-                : members == null ? List.of() : checked("--members: ", () -> Member.parse(members));
+                : members() == null ? List.of() : checked("--members: ", () -> Member.parse(members()));
         Path development = local == null ? null : local.folder().resolve(LocalCluster.DEVELOPMENT_KEY);
         ClientKey given = ConnectionOptions.keyOf(keyFile);
         ClientKey key = given == null && development != null && Files.isReadable(development)

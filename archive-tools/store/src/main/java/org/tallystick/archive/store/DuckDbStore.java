@@ -6,14 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.IoUtil;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -39,16 +38,29 @@ final class DuckDbStore extends RowStore {
     /** The name of the file within the connection. */
     private static final String CATALOG = "store";
 
+    private static final String MAIN = "main";
+
     /** A table of one row: how many rows the other tables had at which checkpoint. */
     private static final String ROW_COUNT = "export_row_count";
 
     private final Path file;
     private final boolean isCache;
     private final int memoryMb;
+    private final String schema;
+
+    /** The store that has the file open: this one, or that of all shards. */
+    private final DuckDbStore whole;
+
+    /** DuckDB refuses a checkpoint while another connection writes. */
+    private final Lock turn = new ReentrantLock(true);
+
+    /** Those of the views; empty until all have their tables. */
+    private List<Integer> united = List.of();
+
     private DuckDBConnection connection;
     private Object fileKey;
     private long rowCount;
-    private Scales scales;
+    private ViewScales scales;
     private boolean areViewsDue;
     private boolean hasNewInstruments;
 
@@ -61,10 +73,74 @@ final class DuckDbStore extends RowStore {
         this.file = file;
         this.isCache = isCache;
         this.memoryMb = memoryMb;
+        schema = MAIN;
+        whole = this;
+    }
+
+    private DuckDbStore(DuckDbStore whole, String schema) {
+        super(whole.name() + ", schema " + schema, Dialect.DUCKDB);
+        this.whole = whole;
+        this.schema = schema;
+        file = whole.file;
+        isCache = false;
+        memoryMb = whole.memoryMb;
+    }
+
+    @Override
+    RowStore shard(int number) {
+        return new DuckDbStore(this, schemaOf(number)).expect(number);
+    }
+
+    @Override
+    String schemaOf(int shard) {
+        return "shard_" + shard;
+    }
+
+    private boolean isShard() {
+        return !MAIN.equals(schema);
+    }
+
+    @Override
+    void inTurn(Work work) throws SQLException {
+        whole.turn.lock();
+        try {
+            work.run();
+        } finally {
+            whole.turn.unlock();
+        }
+    }
+
+    @Override
+    void unite(List<Integer> shards) throws SQLException {
+        united = shards;
+        areViewsDue = true;
+        makeViews();
+    }
+
+    /** A shard has a connection of its own to the open file. */
+    private void join() throws SQLException {
+        connection = whole.connection.duplicate();
+        fileKey = whole.fileKey;
+        use(connection);
+        run("SET TimeZone = 'UTC'");
+    }
+
+    private void prepareShard(ExportOptions wanted) throws SQLException {
+        join();
+        run("SET checkpoint_threshold = '0KB'");
+        run("CREATE SCHEMA IF NOT EXISTS " + CATALOG + "." + schema);
+        run("USE " + CATALOG + "." + schema);
+        begin();
+        createTables(wanted);
+        run("COMMIT");
     }
 
     @Override
     void prepare(ExportOptions wanted) throws SQLException {
+        if (isShard()) {
+            prepareShard(wanted);
+            return;
+        }
         if (file.toAbsolutePath().getParent().toString().contains("?")) {
             throw new ExportException(
                     file + ": DuckDB cannot write in a folder whose path has a '?'; name another one");
@@ -96,7 +172,9 @@ final class DuckDbStore extends RowStore {
         connect(unfinished, false);
         begin();
         createTables(wanted);
-        createRowCount();
+        if (!hasShards) {
+            createRowCount();
+        }
         run("COMMIT");
         run("CHECKPOINT");
         connection.close();
@@ -111,7 +189,7 @@ final class DuckDbStore extends RowStore {
     private boolean isWhole() throws SQLException {
         try {
             connect(file, true);
-            return missingRows(readCheckpoint()) == null;
+            return hasShards ? areShardsWhole() : missingRows(readCheckpoint()) == null;
         } catch (SQLException e) {
             if (String.valueOf(e.getMessage()).contains("WAL")) {
                 return false;
@@ -120,6 +198,17 @@ final class DuckDbStore extends RowStore {
         } finally {
             super.close();
         }
+    }
+
+    private boolean areShardsWhole() throws SQLException {
+        for (int number : shards()) {
+            try (RowStore shard = shard(number)) {
+                if (shard.missingRows(shard.openForReading()) != null) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** DuckDB replays any log that has the file's name, also one that was written before the file was replaced. */
@@ -197,11 +286,23 @@ final class DuckDbStore extends RowStore {
             return;
         }
         areViewsDue = false;
-        Scales needed = Scales.read(connection);
-        if (!needed.equals(scales)) {
-            begin();
-            for (String definition : dialect().views()) {
-                run(needed.fill(definition));
+        whole.fitViews();
+    }
+
+    private void fitViews() throws SQLException {
+        List<String> schemas = hasShards ? united.stream().map(this::schemaOf).toList() : List.of(MAIN);
+        ViewScales needed = ViewScales.read(connection, schemas);
+        if (!schemas.isEmpty() && !needed.equals(scales)) {
+            run("BEGIN TRANSACTION");
+            for (String each : schemas) {
+                run("USE " + CATALOG + "." + each);
+                for (String definition : dialect().views()) {
+                    run(needed.fill(hasShards ? UnitedViews.inSchema(definition, each) : definition));
+                }
+            }
+            run("USE " + CATALOG + "." + MAIN);
+            for (String definition : hasShards ? UnitedViews.of(this, united) : List.<String>of()) {
+                run(definition);
             }
             run("COMMIT");
             run("CHECKPOINT");
@@ -211,6 +312,11 @@ final class DuckDbStore extends RowStore {
 
     @Override
     void connectForReading() throws SQLException {
+        if (isShard()) {
+            join();
+            run("USE " + CATALOG + "." + schema);
+            return;
+        }
         if (!Files.exists(file)) {
             throw new ExportException(file + ": no such file; expected a DuckDB file that an export made");
         }
@@ -304,7 +410,7 @@ final class DuckDbStore extends RowStore {
         hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS || rows.table() == ExportTable.ASSETS;
         List<Column> columns = rows.table().columns();
         try (DuckDBAppender appender =
-                connection.createAppender(CATALOG, "main", rows.table().tableName())) {
+                connection.createAppender(CATALOG, schema, rows.table().tableName())) {
             for (int row = 0; row < rows.count(); row++) {
                 appender.beginRow();
                 for (int i = 0; i < columns.size(); i++) {
@@ -349,58 +455,6 @@ final class DuckDbStore extends RowStore {
             }
         } finally {
             super.close();
-        }
-    }
-
-    /** Decimals of the views' columns of 38 digits; the notional is less than 0 where its sum has no room. */
-    private record Scales(int price, int qty, int notional, int volume, int amount) {
-        private static final int DIGITS = 38;
-
-        /** Floating point may find an amount a little below a power of ten that it reaches. */
-        private static final double MARGIN = 1 + 1e-9;
-
-        /** What all trades are worth, and the greatest volume of one instrument; an account may be on both sides of a trade. */
-        private static final String GREATEST =
-                "SELECT coalesce(max(price_decimals), 0), coalesce(max(qty_decimals), 0),"
-                        + " coalesce(sum(notional), 0), coalesce(max(volume), 0),"
-                        + " (SELECT coalesce(max(decimals), 0) FROM assets) FROM ("
-                        + " SELECT price_decimals, qty_decimals, 0 AS notional, 0 AS volume FROM instruments"
-                        + " UNION ALL"
-                        + " SELECT 0, 0, sum(abs(CAST(price_units AS DOUBLE)) * qty_units) / pow(10, price_decimals + qty_decimals),"
-                        + " 2 * sum(CAST(qty_units AS DOUBLE)) / pow(10, qty_decimals)"
-                        + " FROM trades JOIN instruments USING (instrument_id) GROUP BY instrument_id, price_decimals, qty_decimals"
-                        + " UNION ALL"
-                        + " SELECT 0, 0, 0, sum(CAST(qty_units AS DOUBLE)) / pow(10, qty_decimals)"
-                        + " FROM orders JOIN instruments USING (instrument_id) GROUP BY instrument_id, qty_decimals) amounts";
-
-        static Scales read(Connection connection) throws SQLException {
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(GREATEST)) {
-                row.next();
-                int price = row.getInt(1);
-                int qty = row.getInt(2);
-                return new Scales(
-                        price,
-                        qty,
-                        fitting(price + qty, row.getDouble(3)),
-                        fitting(qty, row.getDouble(4)),
-                        row.getInt(5));
-            }
-        }
-
-        private static int fitting(int wanted, double greatest) {
-            int wholeDigits = greatest < 1 ? 0 : (int) Math.log10(greatest * MARGIN) + 1;
-            return Math.min(wanted, DIGITS - wholeDigits);
-        }
-
-        /** Fills them into the definitions of the views. */
-        String fill(String views) {
-            return views.replace("${price_scale}", Integer.toString(price))
-                    .replace("${qty_scale}", Integer.toString(qty))
-                    .replace("${notional_scale}", Integer.toString(Math.max(0, notional)))
-                    .replace("${amount_scale}", Integer.toString(amount))
-                    .replace("${volume_scale}", Integer.toString(volume))
-                    .replace("${turnover}", notional < 0 ? "DOUBLE" : "DECIMAL(" + DIGITS + ", " + notional + ")");
         }
     }
 }

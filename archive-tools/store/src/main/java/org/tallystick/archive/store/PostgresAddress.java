@@ -63,6 +63,12 @@ record PostgresAddress(String jdbcUrl, Properties properties, String schema, Str
                 "postgres://" + (user == null ? "" : user + "@") + place + "?schema=" + schema);
     }
 
+    /** Another schema of the same database. */
+    PostgresAddress withSchema(String other) {
+        return new PostgresAddress(
+                jdbcUrl, properties, other, shown.substring(0, shown.length() - schema.length()) + other);
+    }
+
     private static void user(Properties properties, String info) {
         if (info != null) {
             int colon = info.indexOf(':');

@@ -38,6 +38,8 @@ final class PostgresStore extends RowStore {
     /** The first version with exact numbers from timestamps, and with checks of the client's connection. */
     private static final int OLDEST_SERVER = 14;
 
+    private static final int LONGEST_NAME = 63;
+
     /** A server takes a moment to notice that a process was killed. */
     private static final long LOCK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -82,7 +84,32 @@ final class PostgresStore extends RowStore {
     /** Replacing a view waits for all who read it, so an equal one stays. Replacing a function waits for no reader. */
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
-        for (String definition : dialect().views()) {
+        define(dialect().views());
+    }
+
+    @Override
+    RowStore shard(int number) {
+        String schema = address.schema() + "_shard_" + number;
+        if (schema.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME) {
+            throw new ExportException(name() + ": PostgreSQL would cut the name " + schema + "; name a shorter schema");
+        }
+        return new PostgresStore(address.withSchema(schema)).expect(number);
+    }
+
+    @Override
+    String schemaOf(int shard) {
+        return quoted(address.schema() + "_shard_" + shard);
+    }
+
+    /** Others may feed other shards, so the lock of the whole ends here. */
+    @Override
+    void unite(List<Integer> shards) throws SQLException {
+        define(UnitedViews.of(this, shards));
+        connection.close();
+    }
+
+    private void define(List<String> views) throws SQLException {
+        for (String definition : views) {
             Matcher view = VIEW.matcher(definition);
             if (!view.find() || !isAsDefined(view.group(1), view.replaceFirst("CREATE VIEW export_candidate"))) {
                 run(definition);
@@ -156,7 +183,11 @@ final class PostgresStore extends RowStore {
     }
 
     private String schema() {
-        return '"' + address.schema().replace("\"", "\"\"") + '"';
+        return quoted(address.schema());
+    }
+
+    private static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     /** Without auto-commit, the first statement begins a transaction. */

@@ -30,12 +30,18 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     public static final int CACHE_MB = 256;
 
     private static final String DUCKDB = "duckdb:";
+    private static final int ANY_SHARD = -1;
+
+    /** Whether it is the own schema of a {@link ShardedStore}. */
+    boolean hasShards;
 
     private final String name;
     private final Dialect dialect;
     private Connection connection;
     private ExportOptions options;
     private int version;
+    private int expectedShard = ANY_SHARD;
+    private ExportCheckpoint openedAt;
     private Consumer<String> notices = text -> {};
 
     RowStore(String name, Dialect dialect) {
@@ -91,14 +97,28 @@ public abstract class RowStore implements RowSink, AutoCloseable {
 
     abstract void complete() throws SQLException;
 
+    /** The store of one shard within this one, not yet open. */
+    abstract RowStore shard(int number);
+
+    /** The schema of that shard, as SQL names it. */
+    abstract String schemaOf(int shard);
+
+    /** Makes the views that unite these shards, which have their tables. */
+    abstract void unite(List<Integer> shards) throws SQLException;
+
+    /** Does work that the stores of other shards must not disturb. */
+    void inTurn(Work work) throws SQLException {
+        work.run();
+    }
+
     @FunctionalInterface
-    private interface Work {
+    interface Work {
         void run() throws SQLException;
     }
 
-    private void working(Work work) {
+    final void working(Work work) {
         try {
-            work.run();
+            inTurn(work);
         } catch (SQLException e) {
             throw new ExportException(name + ": " + e.getMessage(), e);
         }
@@ -110,12 +130,56 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         return this;
     }
 
+    /** Makes it refuse the events of a cluster whose genesis has another shard. */
+    public final RowStore expect(int shard) {
+        expectedShard = shard;
+        return this;
+    }
+
+    /** The shards of a {@link ShardedStore}. */
+    final List<Integer> shards() throws SQLException {
+        checkKind();
+        if (existing(List.of(StoreTables.SHARDS)) == null) {
+            throw new ExportException(name + " is not what an export made: it has no table " + StoreTables.SHARDS);
+        }
+        List<Integer> shards = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT shard FROM " + StoreTables.SHARDS + " ORDER BY shard")) {
+            while (row.next()) {
+                shards.add(row.getInt(1));
+            }
+        }
+        return shards;
+    }
+
+    private void checkKind() throws SQLException {
+        boolean isOfShards = existing(List.of(StoreTables.SHARDS)) != null;
+        if (isOfShards && !hasShards) {
+            throw new ExportException(
+                    name + " holds several shards: name the shards' folder or --shard-file, or say with --shard"
+                            + " which shard this node belongs to");
+        }
+        if (hasShards && !isOfShards && hasTables()) {
+            throw new ExportException(
+                    name + " holds one cluster, and cannot take shards: name another store, or a node of that"
+                            + " cluster without --shard");
+        }
+    }
+
+    /** Opens it now, so that a later {@link #open} only says where it is. */
+    final void openEarly(ExportOptions wanted) {
+        openedAt = open(wanted);
+    }
+
     final void notice(String text) {
         notices.accept(name + ": " + text);
     }
 
     /** Opens it for an export, creating what is missing, and returns up to where it was fed. One process at a time. */
     public final ExportCheckpoint open(ExportOptions wanted) {
+        if (openedAt != null) {
+            return openedAt;
+        }
         ExportCheckpoint[] found = new ExportCheckpoint[1];
         working(() -> {
             prepare(wanted);
@@ -237,7 +301,8 @@ public abstract class RowStore implements RowSink, AutoCloseable {
 
     /** Creates the tables, unless an export has done so. */
     final void createTables(ExportOptions wanted) throws SQLException {
-        if (hasTables()) {
+        checkKind();
+        if (hasTables() || hasShards && existing(List.of(StoreTables.SHARDS)) != null) {
             return;
         }
         String other = existing(
@@ -246,7 +311,11 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             throw new ExportException(
                     name + " has a table " + other + " that no export made: name another schema or another file");
         }
-        StoreTables.create(connection, dialect, wanted);
+        if (hasShards) {
+            run("CREATE TABLE " + StoreTables.SHARDS + " (shard INTEGER NOT NULL)");
+        } else {
+            StoreTables.create(connection, dialect, wanted);
+        }
     }
 
     private boolean hasTables() throws SQLException {
@@ -263,6 +332,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     }
 
     final ExportCheckpoint readCheckpoint() throws SQLException {
+        checkKind();
         if (!hasTables()) {
             throw new ExportException(name + " is not what an export made: it has no table " + StoreTables.CHECKPOINT);
         }
@@ -297,6 +367,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
 
     @Override
     public void write(RowBatch batch) {
+        checkShard(batch.rows(ExportTable.CONTROLS));
         working(() -> {
             begin();
             for (ExportTable table : options.tables()) {
@@ -310,6 +381,20 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             update(batch.checkpoint());
             commit();
         });
+    }
+
+    private void checkShard(TableRows controls) {
+        int column = ExportTable.CONTROLS.columns().stream()
+                .map(Column::name)
+                .toList()
+                .indexOf("shard");
+        for (int row = 0; expectedShard != ANY_SHARD && row < controls.count(); row++) {
+            long shard = controls.number(row, column);
+            if (shard != TableRows.ABSENT && shard != expectedShard) {
+                throw new ExportException("this cluster was named as shard " + expectedShard
+                        + ", but its genesis says shard " + shard + ". Nothing of it was exported");
+            }
+        }
     }
 
     /** The books that an export has saved, at the checkpoint or before it; null if there are none. */

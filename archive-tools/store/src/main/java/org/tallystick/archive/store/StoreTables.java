@@ -15,6 +15,9 @@ import org.tallystick.archive.table.ExportTable;
 final class StoreTables {
     static final String CHECKPOINT = "export_checkpoint";
 
+    /** The only table in the own schema of a store of shards. */
+    static final String SHARDS = "export_shards";
+
     private StoreTables() {}
 
     static void create(Connection connection, Dialect dialect, ExportOptions options) throws SQLException {

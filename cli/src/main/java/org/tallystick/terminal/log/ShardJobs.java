@@ -1,0 +1,88 @@
+package org.tallystick.terminal.log;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import org.tallystick.archive.source.ArchiveAddress;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.embedded.ShardFile;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.Failures;
+import picocli.CommandLine.ParameterException;
+
+/** Does a job for each shard that a command line names. A shard that fails is told, and stops no other. */
+final class ShardJobs {
+    private final LogSources sources;
+    private final Consumer<String> warn;
+
+    /** Null where the command line names nodes. */
+    private final ShardFile file;
+
+    ShardJobs(LogSources sources, Consumer<String> warn) {
+        this.sources = sources;
+        this.warn = warn;
+        file = sources.shardFile();
+    }
+
+    /** None for an exchange of one cluster. */
+    List<Integer> numbers() {
+        if (sources.shardNumber() != null) {
+            return List.of(sources.shardNumber());
+        }
+        return file == null ? List.of() : file.numbers();
+    }
+
+    /** To be closed by the caller. */
+    NodeSource node(int shard) {
+        return file == null ? sources.one() : sources.newest(file.entry(shard));
+    }
+
+    List<ArchiveAddress> archives(int shard) {
+        return file == null ? sources.archives() : sources.archives(file.entry(shard));
+    }
+
+    /** One line of progress cannot show several jobs, so only their notices are told. */
+    JobProgress notices(int shard) {
+        return new JobProgress() {
+            @Override
+            public void onProgress(String stage, String unit, long done, long total) {
+                // Not shown.
+            }
+
+            @Override
+            public void onNotice(String text) {
+                warn.accept("shard " + shard + ": " + text);
+            }
+        };
+    }
+
+    /** Runs the jobs one after the other, and returns the greatest exit code. */
+    int inTurn(IntUnaryOperator job) {
+        return numbers().stream().mapToInt(shard -> run(job, shard)).max().orElseThrow();
+    }
+
+    /** The same with a thread for each. */
+    int atOnce(IntUnaryOperator job) {
+        Executor threads = task -> new Thread(task, "export-shard").start();
+        List<CompletableFuture<Integer>> jobs = numbers().stream()
+                .map(shard -> CompletableFuture.supplyAsync(() -> run(job, shard), threads))
+                .toList();
+        CompletableFuture.allOf(jobs.toArray(CompletableFuture<?>[]::new)).join();
+        return jobs.stream().mapToInt(CompletableFuture::join).max().orElseThrow();
+    }
+
+    @SuppressWarnings("PMD.AvoidCatchingGenericException") // Whatever is wrong with one shard, the others go on.
+    private int run(IntUnaryOperator job, int shard) {
+        try {
+            return job.applyAsInt(shard);
+        } catch (ParameterException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            warn.accept("shard " + shard + ": " + Failures.messageOf(e));
+            return ExitCodes.FAILED;
+        }
+    }
+}
