@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.tallystick.client.relay.TransferAudit;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
@@ -28,7 +29,8 @@ import picocli.CommandLine.Command;
         description = {
             "Shows where the shards differ, and the commands that mend it.",
             "It compares participants, accounts, assets, keys, tokens, blocks and the rules. It also finds a symbol"
-                    + " on two shards, a shard that is away, and a shard file that contradicts a genesis or names a cluster"
+                    + " on two shards, a shard that is away, transfers that do not add up,"
+                    + " and a shard file that contradicts a genesis or names a cluster"
                     + " twice. It changes nothing. The exit code is 1 if there is a difference."
         },
         footer = {
@@ -53,6 +55,11 @@ final class ShardsCheckCommand extends DeskCommand {
         all.addAll(ShardDifferences.among(states, shard -> nodesOf(file.entry(shard))));
         if (!states.values().stream().allMatch(ShardState::seesAll)) {
             warn("only your own accounts and keys were compared: an operator or an auditor sees all");
+        } else if (answers.failures().isEmpty()) {
+            TransfersCommand.withAudit(connection(), TransferAudit::read)
+                    .problems()
+                    .forEach(problem -> all.add(new Difference(
+                            "transfers", null, file.numbers(), problem, null, "See 'tally shards transfers'.")));
         }
         if (isJson()) {
             print(new JsonFields()

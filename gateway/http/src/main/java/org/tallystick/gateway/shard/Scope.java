@@ -47,7 +47,7 @@ public enum Scope {
         // Besides these, ONE is the scope of every path with an asset or an order's id.
         ONE.is("/alerts/cancelAlert/{alertID}", "/fills/{seq}/proof");
         ONE.is("/seal/key", "/seal/checkpoint", "/seal/consistency");
-        ONE.is("/admin/deposit", "/admin/withdraw", "/admin/transfer", "/admin/insure", "/admin/payout");
+        ONE.is("/admin/deposit", "/admin/withdraw", "/admin/transfer", "/admin/send", "/admin/insure", "/admin/payout");
         CLIENT_ID.is("/orders/by-client-id/{clientOrderID}", "/orders/cancelOrder/by-client-id/{clientOrderID}");
         CLIENT_ID.is("/orders/replaceOrder/by-client-id/{clientOrderID}");
         CLIENT_ID.is("/orders/reduceOrder/by-client-id/{clientOrderID}");
