@@ -110,6 +110,11 @@ public final class NodeArchive implements NodeSource {
             if (refusal != null) {
                 throw refusal;
             }
+            if (e instanceof ArchiveException rejected
+                    && rejected.errorCode() == ArchiveException.AUTHENTICATION_REJECTED) {
+                throw new NodeLostException(
+                        "the node at " + address + " has not joined its cluster yet, and does not know this key", e);
+            }
             throw new NodeLostException(
                     "no archive answers at " + address + " within " + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS)
                             + " s. Name the port of a running node's archive, which is its base port and four",

@@ -305,6 +305,7 @@ public final class ExchangeNode implements Agent {
         }
         if (startTime == null) {
             startTime = Duration.ofNanos(System.nanoTime() - beganNs);
+            gate.onJoined();
             log.info("ready after " + startTime.toMillis() + " ms, durability " + config.durability());
         }
         return true;

@@ -49,6 +49,7 @@ public final class Gate {
     private volatile Map<Long, byte[]> nodePrincipals = Map.of();
     private volatile long quietUntilMs;
     private volatile long foreignQuietUntilNs = System.nanoTime();
+    private volatile boolean hasJoined;
     private boolean isSweepDue;
 
     public Gate(AccessConfig config, Member self, Consumer<String> warnings) {
@@ -94,6 +95,15 @@ public final class Gate {
         genesis = inForce;
         throttle.onRules(inForce);
         sweepSoon();
+    }
+
+    /** The node has caught up with its cluster. Before that, a key that it does not know may well be registered. */
+    public void onJoined() {
+        hasJoined = true;
+    }
+
+    boolean hasJoined() {
+        return hasJoined;
     }
 
     public Genesis genesis() {

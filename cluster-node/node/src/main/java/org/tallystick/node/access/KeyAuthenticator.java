@@ -125,6 +125,12 @@ abstract class KeyAuthenticator implements Authenticator {
         attempt.publicKey = hello.publicKey();
         String name = hello.name().isEmpty() ? gate.ownerOf(hello.publicKey()) : hello.name();
         RejectReason reason = isName(name) ? admit(name, hello.publicKey()) : RejectReason.BAD_TEXT;
+        if (isArchive && reason == RejectReason.UNKNOWN_KEY && !gate.hasJoined()) {
+            // A reader gives up when it is told a reason. Without one, it tries again.
+            attempts.remove(session.sessionId());
+            session.reject();
+            return;
+        }
         if (reason != RejectReason.NONE) {
             refuse(session, attempt, reason, nowMs);
             return;

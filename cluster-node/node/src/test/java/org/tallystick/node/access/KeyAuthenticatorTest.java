@@ -151,6 +151,16 @@ class KeyAuthenticatorTest {
         assertFalse(maySnapshot(new Client("A", BOOTSTRAP).sign(BOOTSTRAP)));
     }
 
+    @Test
+    void shouldCallNoReadersKeyUnknownBeforeTheNodeHasJoined() {
+        authenticator = new ArchiveAuthenticator(gate);
+        Client early = new Client("", FIRM);
+        assertTrue(early.isRejected && early.challenge == null);
+        assertNotNull(new Client("", BOOTSTRAP).sign(BOOTSTRAP).principal);
+        gate.onJoined();
+        new Client("", FIRM).assertRefused(RejectReason.UNKNOWN_KEY);
+    }
+
     private boolean maySnapshot(Client client) {
         return new IngressAuthenticator(gate)
                 .isAuthorised(AdminRequestDecoder.SCHEMA_ID, AdminRequestDecoder.TEMPLATE_ID, null, client.principal);
