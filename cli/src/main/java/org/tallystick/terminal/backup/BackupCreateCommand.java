@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.backup.BackupJob;
@@ -26,6 +25,7 @@ import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.ShardOptions;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,17 +73,8 @@ final class BackupCreateCommand extends TallyCommand {
             description = "Or the nodes of any cluster, as in their setting 'members'.")
     private String members;
 
-    @Option(
-            names = "--shard-file",
-            paramLabel = "FILE",
-            description = "Or the file that names several clusters as shards; default: TALLY_SHARD_FILE.")
-    private Path shardFile;
-
-    @Option(
-            names = "--shard",
-            paramLabel = "N",
-            description = "One of those shards, since each has a backup of its own; default: TALLY_SHARD.")
-    private Integer shard;
+    @Mixin
+    private ShardOptions choice;
 
     @Option(
             names = "--connect",
@@ -188,26 +179,19 @@ final class BackupCreateCommand extends TallyCommand {
 
     /** The cluster as a whole; null where single nodes are named. */
     private ShardFile.Entry named() {
-        long ways = Stream.of(cluster != null, !dirs.isEmpty(), members != null, shardFile != null, !archives.isEmpty())
+        long ways = Stream.of(cluster != null, !dirs.isEmpty(), members != null, choice.hasFile(), !archives.isEmpty())
                 .filter(way -> way)
                 .count();
-        Path file = ways == 0 ? ConnectionOptions.shardFileOf(null) : shardFile;
-        Path local = ways == 0 && file == null ? ConnectionOptions.folderOfVariable() : cluster;
-        check(
-                ways == 1 || ways == 0 && (local != null || file != null),
-                "Name the source in one way: --cluster DIR, --dir NODE_DIR, --members, --shard-file or --connect");
-        Integer number = checked("TALLY_SHARD: ", () -> ConnectionOptions.shardOf(shard));
-        ShardFile shards = checked(
-                "",
-                () -> file == null
-                        ? Optional.ofNullable(local).flatMap(ShardFile::in).orElse(null)
-                        : ShardFile.read(file));
+        ShardFile shards =
+                ways > 1 ? null : choice.file(Stream.ofNullable(cluster).toList(), ways > 0 && !choice.hasFile());
         if (shards != null) {
-            check(
-                    number != null || shards.entries().size() == 1,
-                    "Which shard? Each has a backup of its own: give --shard, one of " + shards.numbers());
-            return number == null ? shards.entries().get(0) : checked("--shard: ", () -> shards.entry(number));
+            return choice.one(shards);
         }
+        Path local = ways == 0 ? ConnectionOptions.folderOfVariable() : cluster;
+        check(
+                ways == 1 || ways == 0 && local != null,
+                "Name the source in one way: --cluster DIR, --dir NODE_DIR, --members, --shard-file or --connect");
+        Integer number = choice.number(null);
         if (members != null) {
             return new ShardFile.Entry(
                     number == null ? ExchangeEndpoint.ANY_SHARD : number,
@@ -215,7 +199,7 @@ final class BackupCreateCommand extends TallyCommand {
                     null,
                     null);
         }
-        check(shard == null, "--shard " + shard + ": the source has no shards");
+        check(number == null, "--shard " + number + ": the source has no shards");
         return local == null ? null : new ShardFile.Entry(ExchangeEndpoint.ANY_SHARD, null, local, null);
     }
 

@@ -20,7 +20,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.Progress;
-import org.tallystick.terminal.console.ShardChoice;
+import org.tallystick.terminal.console.ShardOptions;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,7 +53,7 @@ public final class LogSources extends SharedOptions {
     private boolean takesLastComplete;
 
     @Mixin
-    private ShardChoice choice;
+    private ShardOptions choice;
 
     /** The one node that was named; to be closed by the caller. */
     public NodeSource one() {
@@ -69,7 +69,7 @@ public final class LogSources extends SharedOptions {
     /** All nodes that were named, one at least; to be closed by the caller. */
     public List<NodeSource> all() {
         if (shardFile() != null) {
-            return open(ShardChoice.folders(shard()), shard().cluster() == null ? archives(shard()) : List.of());
+            return open(ShardOptions.folders(shard()), shard().cluster() == null ? archives(shard()) : List.of());
         }
         check(
                 !dirs.isEmpty() || !archives.isEmpty(),
@@ -122,7 +122,7 @@ public final class LogSources extends SharedOptions {
         if (shard.cluster() == null) {
             archives(shard).forEach(archive -> ways.add(() -> NodeArchive.connect(archive)));
         }
-        ShardChoice.folders(shard).forEach(folder -> ways.add(() -> NodeFolder.open(folder)));
+        ShardOptions.folders(shard).forEach(folder -> ways.add(() -> NodeFolder.open(folder)));
         NodeSource best = null;
         long most = -1;
         RuntimeException failure = null;
@@ -191,7 +191,7 @@ public final class LogSources extends SharedOptions {
     public void checkOutside(Path file) {
         Path place = file.toAbsolutePath().normalize();
         check(
-                (shardFile() == null ? dirs : ShardChoice.folders(shard()))
+                (shardFile() == null ? dirs : ShardOptions.folders(shard()))
                         .stream()
                                 .noneMatch(dir ->
                                         place.startsWith(dir.toAbsolutePath().normalize())),

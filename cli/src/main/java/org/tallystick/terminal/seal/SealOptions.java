@@ -16,7 +16,7 @@ import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.ConnectionOptions;
-import org.tallystick.terminal.console.ShardChoice;
+import org.tallystick.terminal.console.ShardOptions;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,7 +62,7 @@ final class SealOptions extends SharedOptions {
     private Path seal;
 
     @Mixin
-    private ShardChoice choice;
+    private ShardOptions choice;
 
     /** The shard that was chosen; null where no shards are named. */
     private ShardFile.Entry shard() {
@@ -76,7 +76,7 @@ final class SealOptions extends SharedOptions {
     }
 
     private String members() {
-        return shard() == null ? members : ShardChoice.members(shard());
+        return shard() == null ? members : ShardOptions.members(shard());
     }
 
     /** The local cluster's folder, or null. The environment names it only where the command line names no events. */

@@ -13,7 +13,12 @@ import org.tallystick.client.market.PublicFeedConfig;
  */
 @SuppressWarnings("PMD.DanglingJavadoc") // PMD does not see that a compact constructor has Javadoc.
 public record Shard(int number, ExchangeEndpoint exchange) {
-    /** Makes the connections of any endpoint insist on the number. */
+    /**
+     * Makes the connections of any endpoint insist on the number.
+     *
+     * @param number   as above
+     * @param exchange with or without a number
+     */
     public Shard {
         exchange = exchange.shard() == number ? exchange : new Numbered(exchange, number);
     }

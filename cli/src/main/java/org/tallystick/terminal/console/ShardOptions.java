@@ -13,7 +13,7 @@ import org.tallystick.node.local.LocalNode;
 import picocli.CommandLine.Option;
 
 /** Which shard a command means that reads the record of one cluster; a mixin. */
-public final class ShardChoice extends SharedOptions {
+public final class ShardOptions extends SharedOptions {
     @Option(
             names = "--shard-file",
             paramLabel = "FILE",
@@ -34,8 +34,7 @@ public final class ShardChoice extends SharedOptions {
      */
     public ShardFile file(List<Path> folders, boolean isSourceNamed) {
         check(shardFile == null || !isSourceNamed, "--shard-file names the clusters: leave out the other sources");
-        String variable = isSourceNamed ? null : System.getenv("TALLY_SHARD_FILE");
-        Path named = shardFile != null || variable == null || variable.isEmpty() ? shardFile : Path.of(variable);
+        Path named = isSourceNamed ? null : ConnectionOptions.shardFileOf(shardFile);
         Stream<Path> places =
                 isSourceNamed ? folders.stream() : Stream.ofNullable(ConnectionOptions.folderOfVariable());
         return checked(
@@ -50,10 +49,7 @@ public final class ShardChoice extends SharedOptions {
 
     /** The shard that the user chose, or null. The environment counts only with a file. */
     public Integer number(ShardFile file) {
-        String variable = file == null ? null : System.getenv("TALLY_SHARD");
-        Integer number = shard != null || variable == null || variable.isEmpty()
-                ? shard
-                : checked("TALLY_SHARD: ", () -> Integer.valueOf(variable));
+        Integer number = file == null ? shard : checked("TALLY_SHARD: ", () -> ConnectionOptions.shardOf(shard));
         check(
                 number == null || number >= 0 && number <= MessageLimits.MAX_SHARD,
                 "--shard " + number + ": expected 0 to " + MessageLimits.MAX_SHARD);
