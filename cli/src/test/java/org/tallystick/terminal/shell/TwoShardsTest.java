@@ -163,6 +163,15 @@ final class TwoShardsTest {
         Path prices = Files.writeString(dir.resolve("prices.csv"), "GOLD,101\nCORN,6\nOIL,51\n");
         seat.type("money feed --set mark " + prices).says("3 prices sent");
         assertEquals("6", seat.type("instrument show CORN --json").text("/clearing/mark"));
+
+        seat.type("money send USD ALICE 30 --shard 1 --to-shard 0 --reference 5")
+                .says("arrived on shard 0");
+        seat.type("money send USD ALICE 30 --shard 1 --to-shard 0 --reference 5")
+                .says("sent before");
+        seat.type("money send USD ALICE 71 --shard 1 --to-shard 0").fails(FAILED, "Nothing was sent");
+        String export = " --dir " + dir + " --to duckdb:" + dir.resolve("all.duckdb");
+        Typed.alone("log export" + export).says("shard 0: ", "shard 1: ");
+        Typed.alone("log export check" + export).says("shard 0:", "shard 1:");
     }
 
     @Test
@@ -213,6 +222,9 @@ final class TwoShardsTest {
         }
         assertEquals(List.of("participant", "account", "key", "block"), mend());
         seat.type("buy 1 XYZ at 1 --as DI").says("order 1-");
+        Typed.alone("shards relay --once --cluster " + dir).says("under way: 0");
+        assertEquals(
+                "4.00", Typed.alone("shards transfers --json --cluster " + dir).text("/transfers/0/received"));
     }
 
     private static void useTerminalWithoutShardOne(String remote) {
@@ -223,6 +235,8 @@ final class TwoShardsTest {
         assertEquals("[1]", list.says("ABC").json().get("shardsAway").toString());
         assertTrue(list.err().contains("shard 1 is away"), list::err);
         seat.type("instrument add NEW").fails(FAILED, "cannot be asked");
+        seat.type("money send USD ALICE 4 --shard 0 --to-shard 1").fails(FAILED, "Nothing was sent");
+        seat.type("money send USD ALICE 4 --shard 0 --to-shard 1 --no-wait").says("under way");
         seat.type("participant add DI").fails(FAILED, "NOT done on shard 1");
         Typed kill = seat.type("participant kill BOB").fails(FAILED, "NOT done on shard 1");
         assertTrue(kill.out().contains("shard 0: BOB is killed"), kill::out);

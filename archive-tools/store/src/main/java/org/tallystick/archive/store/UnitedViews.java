@@ -16,6 +16,7 @@ import org.tallystick.archive.table.ExportTable;
 final class UnitedViews {
     private static final Pattern VIEW = Pattern.compile("CREATE OR REPLACE VIEW (\\w+)");
     private static final Pattern MACRO = Pattern.compile("CREATE OR REPLACE MACRO (\\w+)\\(seconds\\) AS TABLE");
+    private static final Pattern ANY_MACRO = Pattern.compile("CREATE OR REPLACE MACRO (\\w+)");
     private static final Pattern FUNCTION = Pattern.compile(
             "CREATE OR REPLACE FUNCTION (\\w+)\\(seconds BIGINT\\) RETURNS TABLE \\((.*?)\\)\\s+LANGUAGE",
             Pattern.DOTALL);
@@ -44,13 +45,21 @@ final class UnitedViews {
         return definitions;
     }
 
-    /** DuckDB looks for the tables of a macro where it is called. So the macro of a shard must name its schema. */
+    /** DuckDB looks for the tables and macros in a macro where it is called. So the macro of a shard must name its schema. */
     static String inSchema(String definition, String schema) {
-        return MACRO.matcher(definition).find()
-                ? definition.replaceAll(
+        if (!ANY_MACRO.matcher(definition).find()) {
+            return definition;
+        }
+        String macros = Dialect.DUCKDB.views().stream()
+                .map(ANY_MACRO::matcher)
+                .filter(Matcher::find)
+                .map(macro -> macro.group(1))
+                .collect(Collectors.joining("|"));
+        return definition
+                .replaceAll(
                         "\\b(FROM|JOIN) (" + String.join("|", relations(Dialect.DUCKDB)) + ")\\b",
                         "$1 " + schema + ".$2")
-                : definition;
+                .replaceAll("\\b(" + macros + ")\\(", schema + ".$1(");
     }
 
     private static List<String> relations(Dialect dialect) {

@@ -37,7 +37,9 @@ record ViewScales(int price, int qty, int notional, int volume, int amount) {
             try (Statement statement = connection.createStatement();
                     ResultSet row = statement.executeQuery(
                             GREATEST.replaceAll("\\b(FROM|JOIN) (?=\\w)", "$0" + schema + "."))) {
-                row.next();
+                if (!row.next()) {
+                    throw new SQLException("a query of sums gave no row");
+                }
                 price = Math.max(price, row.getInt(1));
                 qty = Math.max(qty, row.getInt(2));
                 notional += row.getDouble(3);
