@@ -192,6 +192,12 @@ class ShardedApiTest {
                 "5", operator.post("/assets/TWICE/admin/halt", "{'shard':5}").text(SHARD));
     }
 
+    /** On a busy machine, a shard's database may take longer than a query waits. The answer then says so. */
+    private static WebClient.Answer history(WebClient user, String path) {
+        return user.await(
+                path, answer -> answer.status() == 200 && !answer.json().has("missingShards"));
+    }
+
     @Test
     void shouldPageThroughTheRowsOfAllShards() {
         fixture.setUp(0, market -> market.participant("PAGER"));
@@ -205,6 +211,7 @@ class ShardedApiTest {
             trades.add(order(user, ticker, "buy", "10").text("fills/0/tradeID"));
         }
         open.sort(Comparator.comparing(Long::valueOf));
+        history(user, "/fills");
         for (int limit : new int[] {1, 2, 3, 7}) {
             assertEquals(trades, pages(user, "/fills?order=asc&limit=" + limit, "after", false), "limit " + limit);
             assertEquals(trades, pages(user, "/fills?limit=" + limit, "before", true), "limit " + limit);
@@ -382,7 +389,7 @@ class ShardedApiTest {
                 operator.post("/admin/insure", "{'assetID':'USD','amount':1}").error());
         operator.post("/admin/deposit?shard=5", deposit).ok();
         assertEquals("5", column(operator.get("/balances").ok().get("balances"), SHARD));
-        assertEquals("5 7.00", operator.get("/statement").text("entries/0/shard", "entries/0/amount"));
+        assertEquals("5 7.00", history(operator, "/statement").text("entries/0/shard", "entries/0/amount"));
 
         String asset = "{'ticker':'NEW','tickSize':1,'lotSize':1,'requestID':'new'}";
         assertEquals(
