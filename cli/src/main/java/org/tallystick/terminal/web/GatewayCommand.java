@@ -160,6 +160,11 @@ public final class GatewayCommand extends TallyCommand {
                     + " With shards, DIR has a folder shard-N for each.")
     private Path seal;
 
+    @Option(
+            names = "--wait",
+            description = "Wait for a cluster that is not up yet, in place of exit code 1. A shard file implies it.")
+    private boolean waits;
+
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private SSLContext tls;
 
@@ -183,12 +188,13 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private int serveLive() {
-        RemoteExchange.Builder way = connection.builder();
+        RemoteExchange.Builder way = waits ? connection.patientBuilder() : connection.builder();
+        boolean isPatient = waits || connection.shardFile() != null;
         check(data != null || connection.folder() != null, "--members needs --data, a folder for tokens and history");
         try (Gateway gateway = listen()) {
             ClusterWait wait = new ClusterWait(stop::isDone, gateway::notReady, this::log);
-            try (RemoteExchange exchange = wait.untilRouted(way::open)) {
-                if (connection.folder() == null) {
+            try (RemoteExchange exchange = isPatient ? wait.untilRouted(way::open) : way.open()) {
+                if (isPatient) {
                     wait.awaitLeader(exchange);
                 }
                 return serveLive(gateway, exchange);

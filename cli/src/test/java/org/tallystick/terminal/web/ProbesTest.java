@@ -58,7 +58,7 @@ class ProbesTest {
                 .threading(Threading.QUIET)
                 .build())) {
             int port = TestPorts.free();
-            start(cluster, hosts, port, "gateway --port " + port + " --data gateway");
+            start(cluster, hosts, port, "gateway --wait --port " + port + " --data gateway");
             for (String command : List.of(
                     "fix --port " + TestPorts.free(),
                     "feed --folder feed --listen 127.0.0.1:" + TestPorts.free(),

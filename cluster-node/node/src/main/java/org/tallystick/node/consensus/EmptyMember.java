@@ -23,8 +23,9 @@ import java.util.stream.IntStream;
  *   <li>Every other member has stated its log. The best of them is needed.
  * </ul>
  *
- * A sender may first deliver a backlog from before the loss, so a heartbeat timeout passes before either counts. Until then the member neither votes, stands nor follows. Afterwards it follows, and votes only for a candidate that has the
- * needed log. Once it has that log itself, it is a member like any other. At a cluster's first start, the needed log is empty.
+ * A sender may first deliver a backlog from before the loss, so a heartbeat timeout passes before either counts. Until
+ * then the member neither votes, stands nor follows. Afterwards it follows, and votes only for a candidate that has the needed
+ * log. Once it has that log itself, it is a member like any other. At a cluster's first start, the needed log is empty.
  */
 public final class EmptyMember {
     /** In heartbeat timeouts. */
