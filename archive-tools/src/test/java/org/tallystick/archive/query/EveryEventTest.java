@@ -89,7 +89,7 @@ final class EveryEventTest {
         addSessions();
         addBlocks(day.client(Scenario.OPERATOR, "hashes"));
         addProtection(operator);
-        new ClearedDay(day);
+        new ClearedDay(day).withReset();
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));

@@ -51,8 +51,10 @@ final class ShardCommands {
         if (link == null) {
             return notLinked(message.toShard(), TO_SHARD);
         }
+        ShardLinks.Credit credit =
+                new ShardLinks.Credit(asset.id(), toAccountId, message.amount(), message.reference());
         Problem problem = hasRoom(link, ownerId)
-                ? links.send(link, asset, message, toAccountId, sender.id())
+                ? links.send(link, message.accountId(), credit, sender.id())
                 : new Problem(RejectReason.BOUND_REACHED, TO_SHARD);
         if (problem == null) {
             report(link.underWay().getLast(), ShardTransferStatus.UNDER_WAY);
@@ -98,7 +100,9 @@ final class ShardCommands {
         if (message.amount() <= 0) {
             return new Problem(RejectReason.BAD_VALUE, "amount");
         }
-        links.take(link, message, statusOf(message));
+        ShardLinks.Credit credit =
+                new ShardLinks.Credit(message.assetId(), message.toAccountId(), message.amount(), message.reference());
+        links.take(link, message.transferHash(), credit, statusOf(message));
         return null;
     }
 

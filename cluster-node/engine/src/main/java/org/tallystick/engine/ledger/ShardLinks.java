@@ -4,8 +4,6 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ExactNumber;
-import org.tallystick.codecs.entry.ShardDeliveryDecoder;
-import org.tallystick.codecs.entry.ShardTransferRequestDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.ShardTransferStatus;
 import org.tallystick.codecs.types.TransferKind;
@@ -24,6 +22,9 @@ public final class ShardLinks {
     private final NavigableMap<Integer, ShardLink> links = new TreeMap<>();
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
     private int sumsCount;
+
+    /** What a transfer gives an account of the receiving shard. The reference may be absent. */
+    public record Credit(int assetId, int accountId, long amount, long reference) {}
 
     public ShardLinks(Ledger ledger, LedgerEvents events, EngineClock clock) {
         this.ledger = ledger;
@@ -47,10 +48,10 @@ public final class ShardLinks {
     }
 
     /** Takes the money from its account, and makes it the newest transfer under way. The link has room for one. */
-    public Problem send(
-            ShardLink link, Asset asset, ShardTransferRequestDecoder request, int toAccountId, int sessionId) {
-        Balance from = asset.balances().get(request.accountId());
-        Problem problem = Payments.checkOutgoing(from, request.amount());
+    public Problem send(ShardLink link, int accountId, Credit credit, int sessionId) {
+        Asset asset = ledger.assets().get(credit.assetId);
+        Balance from = asset.balances().get(accountId);
+        Problem problem = Payments.checkOutgoing(from, credit.amount);
         if (problem != null || !hasRoomForSums(link, asset)) {
             return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
         }
@@ -58,10 +59,10 @@ public final class ShardLinks {
                 link.shard(),
                 link.sentNumber() + 1,
                 asset,
-                request.accountId(),
-                toAccountId,
-                request.amount(),
-                request.reference(),
+                accountId,
+                credit.accountId,
+                credit.amount,
+                credit.reference,
                 clock.nowNs,
                 sessionId);
         book(from, asset.outside, transfer.amount(), TransferKind.TO_SHARD, transfer.reference());
@@ -76,24 +77,22 @@ public final class ShardLinks {
      *
      * @param status {@code ARRIVED} where this shard has its asset and its account; else why it goes back
      */
-    public void take(ShardLink link, ShardDeliveryDecoder delivery, ShardTransferStatus status) {
-        Asset asset = ledger.assets().get(delivery.assetId());
-        int accountId = delivery.toAccountId();
-        long amount = delivery.amount();
+    public void take(ShardLink link, long hash, Credit credit, ShardTransferStatus status) {
+        Asset asset = ledger.assets().get(credit.assetId);
+        int accountId = credit.accountId;
+        long amount = credit.amount;
         boolean isKnown = status == ShardTransferStatus.ARRIVED;
         boolean isBooked = isKnown
                 && Payments.checkIncoming(asset, amount) == null
                 && ledger.hasRoom(accountId, asset, null)
                 && hasRoomForSums(link, asset);
         if (isBooked) {
-            book(asset.outside, ledger.open(asset, accountId), amount, TransferKind.FROM_SHARD, delivery.reference());
+            book(asset.outside, ledger.open(asset, accountId), amount, TransferKind.FROM_SHARD, credit.reference);
             sumsOf(link, asset).received().add(amount);
         }
         link.taken = new ShardLink.Taken(
-                delivery.transferNumber(),
-                delivery.transferHash(),
-                isKnown && !isBooked ? ShardTransferStatus.NO_ROOM : status);
-        events.shardTransferTaken(link, delivery.assetId(), accountId, amount, delivery.reference());
+                link.taken.number() + 1, hash, isKnown && !isBooked ? ShardTransferStatus.NO_ROOM : status);
+        events.shardTransferTaken(link, credit.assetId, accountId, amount, credit.reference);
     }
 
     /** Ends the oldest transfer under way. A return cannot fail: the balance is there, and the total has kept the room. */

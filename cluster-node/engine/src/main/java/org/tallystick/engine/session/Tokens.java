@@ -27,8 +27,11 @@ public final class Tokens {
     private final Int2IntHashMap liveByOwner = new Int2IntHashMap(-1);
 
     public static boolean isHash(String text) {
-        return text.length() == TokenRegistrationDecoder.sha256Length()
-                && text.chars().allMatch(digit -> digit >= '0' && digit <= '9' || digit >= 'a' && digit <= 'f');
+        boolean isHash = text.length() == TokenRegistrationDecoder.sha256Length();
+        for (char digit : text.toCharArray()) {
+            isHash &= digit >= '0' && digit <= '9' || digit >= 'a' && digit <= 'f';
+        }
+        return isHash;
     }
 
     private static long idOf(String sha256) {

@@ -62,7 +62,12 @@ final class MoneyOutcomes {
         Stream.of(RareCase.values())
                 .filter(RareCase::needsMoney)
                 .forEach(reached -> expected.add(ControlOutcomes.name(reached)));
-        EnumSet.complementOf(EnumSet.of(TransferKind.NULL_VAL))
+        // The reference is one cluster. ShardTransfersTest has the random transfers between shards.
+        EnumSet.complementOf(EnumSet.of(
+                        TransferKind.NULL_VAL,
+                        TransferKind.TO_SHARD,
+                        TransferKind.FROM_SHARD,
+                        TransferKind.SHARD_RETURN))
                 .forEach(kind -> expected.add("TransferBooked: " + kind));
         EnumSet.complementOf(EnumSet.of(MarkKind.NULL_VAL)).forEach(kind -> expected.add("MarkSet: " + kind));
         EnumSet.complementOf(EnumSet.of(PositionCause.NULL_VAL))
