@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Reseed;
-import org.tallystick.testing.Polling;
 import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.StoredRecording;
 
@@ -192,7 +191,7 @@ class EmptyFolderTest {
     }
 
     private void await(BooleanSupplier condition) {
-        Polling.await(condition, Polling::pause);
+        RunningNode.await(nodes, condition);
     }
 
     private void start(WhenEmpty whenEmpty, int... ids) {

@@ -53,7 +53,7 @@ class ReseededClusterTest {
             nodes[i] = node(i).launch();
         }
         // The timer alone makes a log.
-        nodes[0].await(() -> hasMark(0, 4_096) && hasMark(1, 4_096) && hasMark(2, 4_096));
+        RunningNode.await(nodes, () -> hasMark(0, 4_096) && hasMark(1, 4_096) && hasMark(2, 4_096));
         for (int i = 0; i < MEMBERS; i++) {
             nodes[i].close();
             nodes[i] = null;
@@ -73,8 +73,8 @@ class ReseededClusterTest {
         nodes[whole] = node(whole).launch();
         for (int i = 0; i < MEMBERS; i++) {
             int member = i;
-            nodes[whole].await(() -> nodes[member].node.isReady() && hasMark(member, length));
-            nodes[whole].await(() -> !ReseedNote.read(stored(member).path).exists());
+            RunningNode.await(nodes, () -> nodes[member].node.isReady() && hasMark(member, length));
+            RunningNode.await(nodes, () -> !ReseedNote.read(stored(member).path).exists());
         }
 
         for (int i = 0; i < MEMBERS; i++) {
@@ -84,9 +84,8 @@ class ReseededClusterTest {
     }
 
     private void assertNoLeader(Duration time) {
-        RunningNode any = nodes[0] == null ? nodes[1] : nodes[0];
         long endNs = System.nanoTime() + time.toNanos();
-        any.await(() -> {
+        RunningNode.await(nodes, () -> {
             for (RunningNode node : nodes) {
                 assertFalse(node != null && node.node.isReady(), "an emptied member takes part without the third");
             }

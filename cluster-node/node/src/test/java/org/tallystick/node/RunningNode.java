@@ -76,6 +76,25 @@ final class RunningNode implements AutoCloseable {
         });
     }
 
+    /**
+     * Waits for a cluster of exchanges, in which a member that does not run is null. One that asks to start anew is replaced, as in
+     * a node's process: a broken-off election can lead to that. Any other failure fails the test.
+     */
+    static void await(RunningNode[] members, BooleanSupplier condition) {
+        Polling.await(condition, () -> {
+            for (int id = 0; id < members.length; id++) {
+                Throwable thrown = members[id] == null ? null : members[id].thread.thrown();
+                if (thrown != null && thrown.getCause() instanceof StartAnewException) {
+                    members[id].close();
+                    members[id] = new RunningNode(members[id].node.config()).launch();
+                } else if (thrown != null) {
+                    members[id].thread.assertNoFailure();
+                }
+            }
+            Polling.pause();
+        });
+    }
+
     @Override
     public void close() {
         thread.stop();
