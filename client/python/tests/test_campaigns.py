@@ -156,6 +156,70 @@ def test_bots_have_the_recorded_fills_after_kills_of_gateways_and_the_leader(tmp
     assert repeated >= 1
 
 
+def test_a_client_trades_on_two_shards_and_its_stream_outlasts_a_kill(tmp_path):
+    cluster = tmp_path / "cluster"
+    with ExitStack() as parts:
+        parts.callback(tally, "cluster", "stop", "--dir", cluster)
+        tally("cluster", "start", "--shards=2", "--nodes=1", "--threading=quiet", "--no-feed", "--dir", cluster)
+        setup = [
+            "instrument add ABC --shard 0",
+            "instrument add XYZ --shard 1",
+            "participant add ANN",
+            "participant add BEN",
+            "money asset USD 2",
+            "money deposit USD ANN 100 --shard 0",
+            "shards relay --once",
+        ]
+        for line in setup:
+            tally(*line.split(), "--cluster", cluster)
+        gateway = Gateway(cluster)
+        parts.callback(gateway.kill)
+        ann, ben, operator = (
+            parts.enter_context(
+                Client(gateway.url, tally("gateway", "token", "new", *who, "--cluster", cluster), patience=PATIENCE)
+            )
+            for who in (["ANN"], ["BEN"], ["OPERATOR", "--roles=view,money"])
+        )
+
+        def await_states(*states):
+            wait_until(lambda: tuple(shard["state"] for shard in ann.get("/shards")) == states)
+
+        def trade(ticker):
+            ben.sell(ticker, 1, limit=10)
+            return ann.buy(ticker, 1, limit=10)
+
+        await_states("SERVING", "SERVING")
+        operator.post("/admin/send", currency="USD", account="ANN", amount=30, shard=0, to_shard=1)
+        tally("shards", "relay", "--once", "--cluster", cluster)
+        wait_until(lambda: len(ann.balances()) == 2)
+        assert ann.balances().to_pandas().set_index("shard")["balance"].to_dict() == {0: 70, 1: 30}
+
+        with pytest.raises(ValueError, match="give shard"):
+            ann.watch_fills()
+        fills = parts.enter_context(ann.watch_fills(shard=1))
+        trades = parts.enter_context(ann.watch_trades("XYZ"))
+        orders = [trade("XYZ"), trade("ABC")]
+        assert [order.shard for order in orders] == [1, 0]
+        heard = wait_until(fills.poll)
+
+        tally("cluster", "kill", "--all", "--shard=1", "--dir", cluster)
+        await_states("SERVING", "AWAY")
+        orders.append(trade("ABC"))
+        with pytest.warns(UserWarning, match="lacks the shards 1"):
+            assert [balance.shard for balance in ann.balances()] == [0]
+
+        tally("cluster", "start", "--no-feed", "--dir", cluster)
+        await_states("SERVING", "SERVING")
+        orders.append(trade("XYZ"))
+        heard += wait_until(fills.poll)
+        assert [(fill.order_id, fill.shard) for fill in heard] == [(orders[0].order_id, 1), (orders[3].order_id, 1)]
+        seen = []
+        wait_until(lambda: seen.extend(trades.poll()) or len(seen) >= 2)
+        assert [each.trade_id for each in seen] == [fill.trade_id for fill in heard]
+        wait_until(lambda: len(ann.fills()) == len(orders))
+        assert [(fill.order_id, fill.shard) for fill in ann.fills()] == [(each.order_id, each.shard) for each in orders]
+
+
 def backtest(flow, pause):
     """A strategy that reacts to the book and to its fills, so that any difference would grow."""
     choice = random.Random(1)

@@ -27,7 +27,7 @@ class Rows(list[M]):
     def to_pandas(self, *, exact: bool = False) -> pandas.DataFrame:
         """Returns a frame with a column for each plain field. Its index is `time`, if the rows have one.
 
-        Times are in UTC, with nanoseconds. Prices and amounts are floats, or with `exact` Decimals.
+        Times are in UTC. Prices and amounts are floats, or with `exact` Decimals. Rows of shards also have `shard`.
         """
         try:
             import pandas
@@ -45,5 +45,7 @@ class Rows(list[M]):
             elif not issubclass(get_origin(kind) or kind, (tuple, Model)):
                 dtype = "object" if exact and kind is Decimal else _DTYPES.get(kind, "object")
                 columns[name] = pandas.Series(values, dtype=dtype)
+        if any(row.shard is not None for row in self):
+            columns["shard"] = pandas.Series([row.shard for row in self], dtype="Int64")
         frame = pandas.DataFrame(columns)
         return frame.set_index("time") if "time" in columns else frame

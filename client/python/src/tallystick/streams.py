@@ -80,7 +80,8 @@ class Stream(Generic[M]):
         else:
             missed = self._history(self._seq, message["seq"]) if message["seq"] > self._seq else []
             items = [{**item, "busted": False} for item in missed]
-        self._pending.extend(sorted(items + busts, key=lambda item: item["seq"]))
+        origin = {"shard": message["shard"]} if "shard" in message else {}
+        self._pending.extend(item | origin for item in sorted(items + busts, key=lambda item: item["seq"]))
         self._seq = max(self._seq, message["seq"])
 
     def close(self) -> None:
