@@ -248,6 +248,22 @@ final class TwoShardsTest {
 
     @Test
     @Order(6)
+    void shouldAddAShardAndDefineOnItWhatTheOthersHave() {
+        cluster("start --shards 3 --no-feed").says("shard 2:");
+        String at = " --timeout 60 --cluster " + dir;
+        Typed.alone("instrument add NEW --shard 2" + at).done();
+        for (JsonNode each :
+                Typed.alone("shards check --json" + at).fails(FAILED).json().get("differences")) {
+            Typed.alone(each.get("mend").textValue().replaceFirst("^tally ", "") + at)
+                    .done();
+        }
+
+        Typed.alone("shards check" + at).says("no difference");
+        Typed.alone("order buy 1 NEW at 1 --as ALICE" + at).says("order 2-1");
+    }
+
+    @Test
+    @Order(7)
     void shouldAnswerAWrongFileAndASymbolOnTwoShards() throws IOException {
         String twice = file("twice.properties", "shard.0.cluster=shard-0\nshard.1.members=" + members(0));
         assertEquals(
