@@ -10,7 +10,11 @@ import static org.tallystick.archive.verify.Planting.template;
 import static org.tallystick.archive.verify.Planting.wholeReports;
 import static org.tallystick.testing.StoredRecording.frame;
 
+import io.aeron.cluster.codecs.SessionCloseEventDecoder;
 import io.aeron.cluster.codecs.SessionOpenEventDecoder;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.codecs.entry.HashRequestDecoder;
 import org.tallystick.codecs.entry.NewOrderSingleDecoder;
@@ -34,13 +38,23 @@ enum RecordDamage implements Damage {
     CONNECTION_OPENED_TWICE(Problem.REPLAY_FAILED, Parts.LOG) {
         @Override
         public long plant(StoredNode node) {
-            Frame first = frame(node.log(), 0, frame -> template(frame) == SessionOpenEventDecoder.TEMPLATE_ID);
-            Frame second =
-                    frame(node.log(), first.end(), frame -> template(frame) == SessionOpenEventDecoder.TEMPLATE_ID);
-            int at = 8 + SessionOpenEventDecoder.clusterSessionIdEncodingOffset();
-            second.data()[at] = first.data()[at];
-            StoredRecording.writeFrame(node.log(), second);
-            return NO_PLACE;
+            int opened = 8 + SessionOpenEventDecoder.clusterSessionIdEncodingOffset();
+            int closed = 8 + SessionCloseEventDecoder.clusterSessionIdEncodingOffset();
+            // The id of a connection that has closed could be used again.
+            List<Long> open = new ArrayList<>();
+            for (Frame entry : StoredRecording.frames(node.log(), 0)) {
+                ByteBuffer data = ByteBuffer.wrap(entry.data()).order(ByteOrder.LITTLE_ENDIAN);
+                if (template(entry) == SessionCloseEventDecoder.TEMPLATE_ID) {
+                    open.remove(Long.valueOf(data.getLong(closed)));
+                } else if (template(entry) == SessionOpenEventDecoder.TEMPLATE_ID && open.isEmpty()) {
+                    open.add(data.getLong(opened));
+                } else if (template(entry) == SessionOpenEventDecoder.TEMPLATE_ID) {
+                    data.putLong(opened, open.get(0));
+                    StoredRecording.writeFrame(node.log(), entry);
+                    return NO_PLACE;
+                }
+            }
+            throw new AssertionError("the log never has two connections at once");
         }
     },
     ENTRY_ALTERED(Problem.REPLAY_DIFFERS, Parts.EVENTS) {
