@@ -28,6 +28,7 @@ class ShardAwayTest {
     private static final String ONE_AWAY = "AWAY SERVING";
     private static final String AWAY = "503 SHARD_AWAY";
     private static final String NODE = "node";
+    private static final String TWICE = "{'clientOrderID':'twice','side':'buy','type':'limit','qty':1,'limit':9}";
 
     @Test
     void shouldTradeOnWhileAShardIsAway(@TempDir Path folder) throws IOException {
@@ -36,7 +37,9 @@ class ShardAwayTest {
             WebClient alice = fixture.user("ALICE", gateway, BOTH);
             String cookie = alice.post("/session", "").header("Set-Cookie").split(";")[0];
             alice = new WebClient(gateway.address()).with("Cookie", cookie);
-            String resting = order(alice, "ABC", "buy", "9").text("orderID");
+            alice.post("/assets/XYZ/orders/makeOrder", TWICE).ok();
+            alice.post("/orders/cancelOrder/by-client-id/twice", "").ok();
+            String resting = alice.post("/assets/ABC/orders/makeOrder", TWICE).text("orderID");
             try (SocketClient socket = new SocketClient(alice)) {
                 socket.send("{'op':'subscribe','channel':'reports'}");
                 long seq = socket.await("type=snapshot shard=0").get("seq").asLong();
@@ -78,6 +81,10 @@ class ShardAwayTest {
         assertTrue(refusal.json().get("message").asText().startsWith("shard 0 is away"));
         assertEquals(AWAY, alice.post("/orders/cancelOrder/" + resting, "").error());
         assertEquals(AWAY, alice.get("/orders/by-client-id/unknown").error(), "a 404 would be final");
+        assertEquals(
+                AWAY, alice.post("/orders/cancelOrder/by-client-id/twice", "").error(), "only an ended order is near");
+        assertEquals(AWAY, alice.get("/orders/by-client-id/twice").error());
+        assertEquals("XYZ", alice.get("/orders/by-client-id/twice?shard=" + FAR).text("ticker"));
         assertEquals("ALICE", alice.get("/session").text("user/participant"));
         assertEquals(
                 200,

@@ -60,7 +60,7 @@ record ShardOrders(ShardDirectory directory, ShardReplies replies) {
                 });
     }
 
-    /** A client takes "no such order" for final, so it needs the word of every shard. */
+    /** A client takes "no such order" and "it has ended" for final, so both need the word of every shard. */
     private static ShardSlot choose(List<Found> all) {
         List<ShardSlot> live = all.stream()
                 .filter(found -> found.order != null && found.order.isLive())
@@ -77,7 +77,7 @@ record ShardOrders(ShardDirectory directory, ShardReplies replies) {
                 .max(Comparator.comparing((Found found) -> found.order.isLive())
                         .thenComparingLong(found -> found.order.entry().timeNs()));
         for (Found found : all) {
-            if (last.isEmpty() && found.doubt != null) {
+            if (live.isEmpty() && found.doubt != null) {
                 throw ShardReply.marked(found.doubt, found.slot.number());
             }
         }
